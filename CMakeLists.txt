@@ -16,8 +16,8 @@ set(MILLRACE_QUICKJS "${PROJECT_SOURCE_DIR}/build/quickjs" CACHE PATH
     "Where packaging/quickjs.sh put QuickJS; not used where the system has a new enough one")
 
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/packaging/cmake")
-include(BuildSpeed)
-find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network Sql)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Core Concurrent Network Sql Widgets Svg LinguistTools)
+find_package(QScintilla 2.13 REQUIRED)
 find_package(QuickJs REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(PkgConfig REQUIRED)
@@ -28,14 +28,21 @@ pkg_check_modules(libcurl REQUIRED IMPORTED_TARGET libcurl)
 pkg_check_modules(zlib REQUIRED IMPORTED_TARGET zlib)
 pkg_check_modules(libxslt REQUIRED IMPORTED_TARGET libexslt libxslt libxml-2.0)
 pkg_check_modules(libcrypto REQUIRED IMPORTED_TARGET libcrypto)
+pkg_check_modules(poppler REQUIRED IMPORTED_TARGET poppler-qt6)
 find_package(DCMTK CONFIG REQUIRED)
 find_package(Threads REQUIRED)
 
-# Files include each other by their path from the top: "engine/model/message.h". So a reader, and the rule test, see at
-# once which room an include comes from.
+include(BuildSpeed)
+include(Modules)
+
+# Headers are included by their full path ("engine/model/message.h"), which shows their module.
 include_directories("${PROJECT_SOURCE_DIR}")
-# Qt 6.4 is what is built against; what later versions deprecate may have no replacement there.
-add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH QT_NO_KEYWORDS QT_WARN_DEPRECATED_UP_TO=0x060400
+# Qt 6.4 is the oldest supported version. It may lack replacements for later deprecations.
+add_compile_definitions(
+    QT_NO_CAST_FROM_ASCII
+    QT_NO_FOREACH
+    QT_NO_KEYWORDS
+    QT_WARN_DEPRECATED_UP_TO=0x060400
     MILLRACE_VERSION="${PROJECT_VERSION}")
 
 add_subdirectory(engine)

@@ -4,7 +4,7 @@
 #include "app/commands/console.h"
 #include "engine/base/log.h"
 #include "engine/base/when_ready.h"
-#include "ui/main_window.h"
+#include "ui/shell/main_window.h"
 
 #include <QApplication>
 #include <QDir>

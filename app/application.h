@@ -6,7 +6,7 @@
 
 #include "app/command_line.h"
 #include "app/control_server.h"
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QObject>
 

@@ -4,7 +4,7 @@
 // The running engine's ear: answers the commands of control_protocol.h. Lives on the main thread of `serve` and of the
 // window; answers come when the engine's futures are done, so nothing waits here.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QJsonObject>
 #include <QLocalServer>

@@ -4,7 +4,7 @@
 // What commands do to a workspace's alerts and settings, whether a running engine is asked or the command opens the workspace
 // itself; and the JSON they print. Main thread; see Engine.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QJsonObject>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 namespace millrace::commands {
 

@@ -5,7 +5,7 @@
 #include "app/commands/open_workspace.h"
 #include "app/control_protocol.h"
 #include "app/message_selection.h"
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QFileInfo>
 #include <QJsonArray>

@@ -4,7 +4,7 @@
 // For commands that work on the database themselves, beside a running engine or without one.
 
 #include "app/command_line.h"
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <memory>
 

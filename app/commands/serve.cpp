@@ -4,7 +4,7 @@
 #include "app/control_server.h"
 #include "engine/base/log.h"
 #include "engine/base/when_ready.h"
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QCoreApplication>
 #include <QSocketNotifier>

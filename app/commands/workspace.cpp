@@ -3,7 +3,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "engine/model/message_json.h"
 
 namespace millrace::commands {

@@ -7,7 +7,7 @@
 #include "engine/channel/channel_builder.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/destination.h"
-#include "engine/channel/destination_queue.h"
+#include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/message_path.h"
 #include "engine/channel/recovery.h"
 #include "engine/channel/script_contexts.h"

@@ -12,7 +12,7 @@
 #include "engine/channel/channel_builder.h"
 #include "engine/channel/flight.h"
 #include "engine/channel/published_state.h"
-#include "engine/channel/source_queue.h"
+#include "engine/channel/queue/source_queue.h"
 #include "engine/model/channel_state.h"
 
 #include <atomic>

@@ -2,7 +2,7 @@
 #include "engine/channel/channel_builder.h"
 
 #include "engine/base/log.h"
-#include "engine/channel/problem_report.h"
+#include "engine/channel/validation/problem_report.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
 
@@ -144,7 +144,7 @@ private:
     }
 
     // A filter and transformer, or a response transformer. Null: something is wrong with it, and was reported.
-    std::unique_ptr<FilterTransformer> stage(const ConnectorConfig &connector, const FilterTransformer::Place &place, ProblemPart part, const FilterConfig &filter,
+    std::unique_ptr<FilterTransformer> stage(const ConnectorConfig &connector, const FilterTransformer::Origin &place, ProblemPart part, const FilterConfig &filter,
                                              const TransformerConfig &transformer)
     {
         const auto inbound = dataType(connector, transformer.inbound, place.name + QStringLiteral(", inbound data type"));
@@ -271,7 +271,7 @@ private:
 
     std::unique_ptr<FilterTransformer> responseStage(const ConnectorConfig &config, const QString &where)
     {
-        const FilterTransformer::Place place{QStringLiteral("Response of ") + where, CodeContext::ResponseTransformer};
+        const FilterTransformer::Origin place{QStringLiteral("Response of ") + where, CodeContext::ResponseTransformer};
         if (config.responseTransformer)
             return stage(config, place, ProblemPart::ResponseTransformer, {}, *config.responseTransformer);
         // Without one the reply has the type of what is sent; a fault of that is the transformer's, and is reported there.

@@ -4,8 +4,8 @@
 // A channel made ready to run: its configuration with everything compiled. Made by channel_builder at deploy, const from
 // then on (but for the global channel map, which guards itself), so all threads of the channel read it freely.
 
-#include "engine/channel/attachment_handler.h"
-#include "engine/channel/connector_registry.h"
+#include "engine/channel/attachment/attachment_handler.h"
+#include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/filter_transformer.h"
 #include "engine/datatype/data_type.h"

@@ -8,7 +8,7 @@
 namespace millrace {
 
 namespace {
-constexpr auto idleTime = std::chrono::seconds(10);
+constexpr auto taskThreadIdleTime = std::chrono::seconds(10);
 }
 
 void ChannelTasks::finish()
@@ -42,7 +42,7 @@ void ChannelTasks::work()
 {
     std::unique_lock lock(m_mutex);
     for (;;) {
-        m_changed.wait_for(lock, idleTime, [this] { return m_closing || !m_tasks.empty(); });
+        m_changed.wait_for(lock, taskThreadIdleTime, [this] { return m_closing || !m_tasks.empty(); });
         if (m_tasks.empty()) {
             m_running = false;
             return;

@@ -2,7 +2,7 @@
 #include "engine/channel/destination.h"
 
 #include "engine/base/log.h"
-#include "engine/channel/attachment_tokens.h"
+#include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/channel_parts.h"
 #include "engine/channel/destination_path.h"
 #include "engine/channel_xml/xml_tree.h"

@@ -6,10 +6,10 @@
 // spec/engine.md section 8.
 // start, startQueue, stop, halt: the channel's lifecycle thread. The rest: any thread.
 
-#include "engine/channel/connector_registry.h"
-#include "engine/channel/destination_queue.h"
+#include "engine/channel/spi/connector_registry.h"
+#include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/filter_transformer.h"
-#include "engine/channel/template_text.h"
+#include "engine/channel/spi/template_text.h"
 
 #include <chrono>
 #include <condition_variable>

@@ -23,7 +23,7 @@ QString serializerError(const DataType &type, const Error &error)
 
 } // namespace
 
-Result<std::unique_ptr<FilterTransformer>> FilterTransformer::create(const Place &place, const FilterConfig &filter,
+Result<std::unique_ptr<FilterTransformer>> FilterTransformer::create(const Origin &place, const FilterConfig &filter,
                                                                      const TransformerConfig &transformer, ScriptPool &scripts,
                                                                      const DataTypeRegistry &dataTypes)
 {

@@ -5,7 +5,7 @@
 #include "engine/base/thread_name.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/error_events.h"
-#include "engine/channel/attachment_tokens.h"
+#include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/processing_scripts.h"
 #include "engine/channel/script_contexts.h"

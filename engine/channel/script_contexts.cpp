@@ -2,8 +2,8 @@
 #include "engine/channel/script_contexts.h"
 
 #include "engine/channel/error_events.h"
-#include "engine/channel/script_attachments.h"
-#include "engine/channel/template_text.h"
+#include "engine/channel/attachment/script_attachments.h"
+#include "engine/channel/spi/template_text.h"
 
 namespace millrace {
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/channel_reader.h"
 
+#include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/channel_xml/xml_tree.h"
@@ -19,11 +20,6 @@ namespace {
 const QVersionNumber oldestReadable(3, 5, 0);
 const QVersionNumber newestKnown(4, 5); // major and minor
 constexpr MetaDataId largestMetaDataId = std::numeric_limits<MetaDataId>::max() - 1; // the next one has to fit, too
-
-Error invalid(const QString &text)
-{
-    return Error{ErrorCode::Invalid, text};
-}
 
 QString text(const QByteArray &utf8)
 {
@@ -126,7 +122,7 @@ std::vector<ScriptElement> readElements(const PropertyTree &parent)
     return list ? readScriptElements(*list) : std::vector<ScriptElement>();
 }
 
-std::vector<ChannelId> readIds(const PropertyTree &document, QByteArrayView path)
+std::vector<ChannelId> readDependencyIds(const PropertyTree &document, QByteArrayView path)
 {
     std::vector<ChannelId> ids;
     const PropertyTree *list = document.find(path);
@@ -197,8 +193,8 @@ Result<ReadChannel> ChannelReader::read(PropertyTree document)
         return *error;
     if (const PropertyTree *properties = wanted(document, "properties", QStringLiteral("the channel")))
         readProperties(*properties);
-    m_channel.dependencyIds = readIds(document, "exportData/dependencyIds");
-    m_channel.dependentIds = readIds(document, "exportData/dependentIds");
+    m_channel.dependencyIds = readDependencyIds(document, "exportData/dependencyIds");
+    m_channel.dependentIds = readDependencyIds(document, "exportData/dependentIds");
     m_channel.document = std::move(document);
     return ReadChannel{std::move(m_channel), std::move(m_warnings)};
 }

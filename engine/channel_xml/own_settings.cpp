@@ -1,22 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/own_settings.h"
 
+#include "engine/channel_xml/elements.h"
+
 namespace millrace {
 
 namespace {
 
 constexpr char productName[] = "Millrace";
 constexpr char prunerPrefix[] = "pruner.";
-
-PropertyTree element(const QByteArray &name, const QByteArray &text = {})
-{
-    return {name, {}, text, {}};
-}
-
-QByteArray flagText(bool flag)
-{
-    return flag ? "true" : "false";
-}
 
 } // namespace
 

@@ -1,25 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/server_configuration.h"
 
+#include "engine/channel_xml/elements.h"
+
 #include <algorithm>
 
 namespace millrace {
 
 namespace {
 
-PropertyTree element(const QByteArray &name, const QByteArray &text = {})
-{
-    return {name, {}, text, {}};
-}
-
 PropertyTree entry(const QByteArray &key, const QString &value)
 {
     return {"entry", {}, {}, {element("string", key), element("string", value.toUtf8())}};
-}
-
-QByteArray flagText(bool flag)
-{
-    return flag ? "true" : "false";
 }
 
 template<typename T, typename Write>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/workspace_parts.h"
 
+#include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/xml_tree.h"
 
@@ -8,19 +9,7 @@ namespace millrace {
 
 namespace {
 
-QString trimmedText(const PropertyTree &tree)
-{
-    return QString::fromUtf8(tree.text).trimmed();
-}
-
-const std::vector<PropertyTree> &childrenOf(const PropertyTree &tree, QByteArrayView path)
-{
-    static const std::vector<PropertyTree> none;
-    const PropertyTree *found = tree.find(path);
-    return found ? found->children : none;
-}
-
-std::set<ChannelId> readIds(const PropertyTree &tree, QByteArrayView path)
+std::set<ChannelId> readIdSet(const PropertyTree &tree, QByteArrayView path)
 {
     std::set<ChannelId> ids;
     for (const PropertyTree &id : childrenOf(tree, path))
@@ -50,8 +39,8 @@ AlertChannels readAlertChannels(const PropertyTree &tree)
     AlertChannels channels;
     channels.newChannelSource = tree.flag("newChannelSource", false);
     channels.newChannelDestination = tree.flag("newChannelDestination", false);
-    channels.enabled = readIds(tree, "enabledChannels");
-    channels.disabled = readIds(tree, "disabledChannels");
+    channels.enabled = readIdSet(tree, "enabledChannels");
+    channels.disabled = readIdSet(tree, "disabledChannels");
     for (const PropertyTree &entry : childrenOf(tree, "partialChannels")) {
         if (entry.children.size() == 2) // <string> the channel's id, <alertConnectors>
             channels.partial.emplace(trimmedText(entry.children[0]), readConnectors(entry.children[1]));

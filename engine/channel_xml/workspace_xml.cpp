@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/workspace_xml.h"
 
+#include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/xml_tree.h"
 
@@ -15,32 +16,10 @@ namespace {
 constexpr char configurationProperty[] = "com.mirth.connect.util.ConfigurationProperty";
 constexpr char unreadDocument[] = "unreadDocument"; // holds one whole, that is no XML
 
-Error invalid(const QString &text)
-{
-    return Error{ErrorCode::Invalid, text};
-}
-
-QString trimmedText(const PropertyTree &tree)
-{
-    return QString::fromUtf8(tree.text).trimmed();
-}
-
-PropertyTree element(const QByteArray &name, const QByteArray &text = {})
-{
-    return {name, {}, text, {}};
-}
-
 // A document for something new.
 PropertyTree versionedElement(const QByteArray &name)
 {
     return {name, {{"version", writtenVersion}}, {}, {}};
-}
-
-const std::vector<PropertyTree> &childrenOf(const PropertyTree &tree, QByteArrayView path)
-{
-    static const std::vector<PropertyTree> none;
-    const PropertyTree *found = tree.find(path);
-    return found ? found->children : none;
 }
 
 template<typename Ids>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/xml_tree.h"
 
-#include "engine/base/xml_reader.h"
+#include "engine/xml/xml_reader.h"
 
 #include <QByteArrayList>
 #include <QStringDecoder>

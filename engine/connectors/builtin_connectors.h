@@ -3,7 +3,7 @@
 
 // THE table of connectors: one row each, in builtin_connectors.cpp. Called once by the engine at start.
 
-#include "engine/channel/connector_registry.h"
+#include "engine/channel/spi/connector_registry.h"
 
 namespace millrace {
 

@@ -72,7 +72,7 @@ const DateRow dateRows[] = {
     {QStringLiteral("responseDate"), &ConnectorMessage::responseDate},
 };
 
-QJsonObject contentToJson(const Content &content)
+QJsonObject exportedContent(const Content &content)
 {
     QJsonObject object{{QStringLiteral("dataType"), content.dataType}};
     if (content.data.isValidUtf8())
@@ -114,7 +114,7 @@ QJsonObject connectorToJson(const ConnectorMessage &row)
     }
     for (const auto &[key, member] : contentRows) {
         if (row.*member && (isSource || member != &ConnectorMessage::raw))
-            object.insert(key, contentToJson(*(row.*member)));
+            object.insert(key, exportedContent(*(row.*member)));
     }
     for (const auto &[key, response, dataType] : responseRows) {
         if (!(row.*response))
@@ -170,7 +170,7 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
     return row;
 }
 
-std::optional<MessageId> optionalId(const QJsonValue &value)
+std::optional<MessageId> idFromJson(const QJsonValue &value)
 {
     return value.isDouble() ? std::optional<MessageId>(value.toInteger()) : std::nullopt;
 }
@@ -221,8 +221,8 @@ Result<MessageDocument> messageFromDocument(const QByteArray &line)
     message.messageId = object.value(QLatin1String("messageId")).toInteger();
     message.processed = object.value(QLatin1String("processed")).toBool();
     message.receivedDate = object.value(QLatin1String("receivedDate")).toInteger();
-    message.originalId = optionalId(object.value(QLatin1String("originalId")));
-    message.importId = optionalId(object.value(QLatin1String("importId")));
+    message.originalId = idFromJson(object.value(QLatin1String("originalId")));
+    message.importId = idFromJson(object.value(QLatin1String("importId")));
     for (const QJsonValue &value : object.value(QLatin1String("connectorMessages")).toArray()) {
         Result<ConnectorMessage> row = connectorFromJson(value.toObject());
         if (!row)

@@ -14,7 +14,7 @@ namespace millrace {
 namespace {
 
 constexpr size_t memoryLimit = 64u << 20;
-constexpr size_t stackBytes = 512u << 10; // the pool threads of a window have less stack than others
+constexpr size_t checkStackBytes = 512u << 10; // the pool threads of a window have less stack than others
 
 struct FreeRuntime
 {
@@ -52,7 +52,7 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
     const std::unique_ptr<JSRuntime, FreeRuntime> runtime(heap.newRuntime());
     if (!runtime)
         return {};
-    JS_SetMaxStackSize(runtime.get(), stackBytes);
+    JS_SetMaxStackSize(runtime.get(), checkStackBytes);
     const std::unique_ptr<JSContext, FreeContext> context(JS_NewContext(runtime.get()));
     if (!context)
         return {};

@@ -7,7 +7,7 @@ namespace millrace {
 
 namespace {
 
-struct Row
+struct MemberRow
 {
     const char *name;
     const char *signature;
@@ -17,7 +17,7 @@ struct Row
 struct Type
 {
     const char *name;
-    std::vector<Row> rows;
+    std::vector<MemberRow> rows;
 };
 
 const std::vector<Type> &types()
@@ -219,7 +219,7 @@ const std::vector<ScriptMember> &scriptMembers()
     static const std::vector<ScriptMember> members = [] {
         std::vector<ScriptMember> result;
         for (const Type &type : types()) {
-            for (const Row &row : type.rows)
+            for (const MemberRow &row : type.rows)
                 result.push_back({QString::fromUtf8(type.name), QString::fromUtf8(row.name), QString::fromUtf8(row.signature), QString::fromUtf8(row.text)});
         }
         return result;

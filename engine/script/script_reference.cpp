@@ -10,9 +10,9 @@ namespace {
 using enum CodeContext;
 using Contexts = std::vector<CodeContext>;
 
-const Contexts everywhere{GlobalDeploy, GlobalUndeploy, GlobalPreprocessor, GlobalPostprocessor, Deploy, Undeploy, Preprocessor, Postprocessor, Attachment,
+const Contexts everywhere{GlobalDeploy, GlobalUndeploy, GlobalPreprocessor, GlobalPostprocessor, Deploy, Undeploy, Preprocessor, Postprocessor, CodeContext::Attachment,
                           Batch, SourceReceiver, SourceFilterTransformer, DestinationFilterTransformer, DestinationDispatcher, ResponseTransformer};
-const Contexts inChannels{GlobalPreprocessor, GlobalPostprocessor, Deploy, Undeploy, Preprocessor, Postprocessor, Attachment, Batch, SourceReceiver,
+const Contexts inChannels{GlobalPreprocessor, GlobalPostprocessor, Deploy, Undeploy, Preprocessor, Postprocessor, CodeContext::Attachment, Batch, SourceReceiver,
                           SourceFilterTransformer, DestinationFilterTransformer, DestinationDispatcher, ResponseTransformer};
 const Contexts transformers{SourceFilterTransformer, DestinationFilterTransformer, ResponseTransformer};
 const Contexts withConnectorMessage{GlobalPreprocessor, Preprocessor, SourceFilterTransformer, DestinationFilterTransformer, DestinationDispatcher,
@@ -25,7 +25,7 @@ const Contexts preprocessors{GlobalPreprocessor, Preprocessor};
 const Contexts postprocessors{GlobalPostprocessor, Postprocessor};
 const Contexts onlyResponse{ResponseTransformer};
 const Contexts onlyGlobalPostprocessor{GlobalPostprocessor};
-const Contexts onlyAttachment{Attachment};
+const Contexts onlyAttachment{CodeContext::Attachment};
 const Contexts onlyBatch{Batch};
 
 struct Row
@@ -301,7 +301,7 @@ QString codeContextLabel(CodeContext context)
     case Undeploy: return QStringLiteral("undeploy");
     case Preprocessor: return QStringLiteral("preprocessor");
     case Postprocessor: return QStringLiteral("postprocessor");
-    case Attachment: return QStringLiteral("attachment");
+    case CodeContext::Attachment: return QStringLiteral("attachment");
     case Batch: return QStringLiteral("batch");
     case SourceReceiver: return QStringLiteral("JavaScript Reader");
     case SourceFilterTransformer: return QStringLiteral("source filter and transformer");

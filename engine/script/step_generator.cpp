@@ -14,14 +14,14 @@ namespace millrace {
 namespace {
 
 // Where a step stands: what a step in an Iterator puts into a map is collected, an array for all its rounds.
-struct Place
+struct ElementScope
 {
     bool inIterator = false;
     QList<QByteArray> before; // the collected arrays, made before the outermost Iterator …
     QList<QByteArray> after;  // … and put into their maps behind it
 };
 
-using StepGenerator = Result<QByteArray> (*)(const ScriptElement &, Place &);
+using StepGenerator = Result<QByteArray> (*)(const ScriptElement &, ElementScope &);
 using RuleGenerator = Result<QByteArray> (*)(const ScriptElement &);
 
 template<typename Generator>
@@ -87,18 +87,18 @@ Result<QByteArray> fileText(const ScriptElement &element)
     return text;
 }
 
-Result<QByteArray> javaScript(const ScriptElement &step, Place &)
+Result<QByteArray> javaScript(const ScriptElement &step, ElementScope &)
 {
     return step.properties.value("script");
 }
 
-Result<QByteArray> externalScript(const ScriptElement &step, Place &)
+Result<QByteArray> externalScript(const ScriptElement &step, ElementScope &)
 {
     return fileText(step);
 }
 
 // Puts `value`, an expression, into a map: at once, or into the array that the Iterator around it puts there at its end.
-QByteArray putIntoMap(Place &place, const QByteArray &map, const QByteArray &key, const QByteArray &value)
+QByteArray putIntoMap(ElementScope &place, const QByteArray &map, const QByteArray &key, const QByteArray &value)
 {
     if (!place.inIterator)
         return map + ".put(" + key + ", " + value + ");";
@@ -108,7 +108,7 @@ QByteArray putIntoMap(Place &place, const QByteArray &map, const QByteArray &key
     return array + ".push(" + value + ");";
 }
 
-Result<QByteArray> mapper(const ScriptElement &step, Place &place)
+Result<QByteArray> mapper(const ScriptElement &step, ElementScope &place)
 {
     static const QList<std::pair<QByteArray, QByteArray>> maps{{"CONNECTOR", "connectorMap"},
                                                                {"CHANNEL", "channelMap"},
@@ -127,7 +127,7 @@ Result<QByteArray> mapper(const ScriptElement &step, Place &place)
     return Error{ErrorCode::Invalid, QStringLiteral("unknown scope %1").arg(QString::fromUtf8(scope))};
 }
 
-Result<QByteArray> messageBuilder(const ScriptElement &step, Place &place)
+Result<QByteArray> messageBuilder(const ScriptElement &step, ElementScope &place)
 {
     const QByteArray target = step.properties.value("messageSegment");
     if (target.trimmed().isEmpty())
@@ -141,13 +141,13 @@ Result<QByteArray> messageBuilder(const ScriptElement &step, Place &place)
 }
 
 // A factory's name means nothing here: there is one XSLT processor.
-Result<QByteArray> xslt(const ScriptElement &step, Place &place)
+Result<QByteArray> xslt(const ScriptElement &step, ElementScope &place)
 {
     return putIntoMap(place, "channelMap", quoted(step.properties.value("resultVariable")),
                       "__steps.xslt(" + expression(step.properties.value("sourceXml")) + ", " + expression(step.properties.value("template")) + ")");
 }
 
-Result<QByteArray> generateStep(const ScriptElement &step, Place &place);
+Result<QByteArray> generateStep(const ScriptElement &step, ElementScope &place);
 
 // The properties of an Iterator, step or rule.
 struct IteratorHead
@@ -188,7 +188,7 @@ Error noIndexVariable()
     return {ErrorCode::Invalid, QStringLiteral("the Iterator has no index variable")};
 }
 
-Result<QByteArray> iterator(const ScriptElement &step, Place &place)
+Result<QByteArray> iterator(const ScriptElement &step, ElementScope &place)
 {
     const IteratorHead head(step);
     if (head.indexVariable.isEmpty())
@@ -245,7 +245,7 @@ Result<QByteArray> ruleBuilder(const ScriptElement &rule)
     return test ? Result<QByteArray>("return " + test.value() + ";") : test;
 }
 
-Result<QByteArray> destinationSetFilter(const ScriptElement &step, Place &)
+Result<QByteArray> destinationSetFilter(const ScriptElement &step, ElementScope &)
 {
     const QByteArray field = expression(step.properties.value("field"));
     const Result<QByteArray> test = condition(step, field, "getArrayOrXmlLength(" + field + ")");
@@ -326,7 +326,7 @@ Error unsupported(const QString &what, const ScriptElement &element)
     return {ErrorCode::Invalid, QStringLiteral("%1 %2 is not supported").arg(what, QString::fromUtf8(elementKind(element)))};
 }
 
-Result<QByteArray> generateStep(const ScriptElement &step, Place &place)
+Result<QByteArray> generateStep(const ScriptElement &step, ElementScope &place)
 {
     for (const Kind<StepGenerator> &kind : stepKinds) {
         if (kind.className == step.className)
@@ -339,7 +339,7 @@ Result<QByteArray> generateStep(const ScriptElement &step, Place &place)
 
 Result<QByteArray> stepScript(const ScriptElement &step)
 {
-    Place place;
+    ElementScope place;
     return generateStep(step, place);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script_database/sql_script_databases.h"
 
-#include "engine/script_database/jdbc_url.h"
+#include "engine/db/jdbc_url.h"
 
 #include <QDateTime>
 #include <QSqlDatabase>

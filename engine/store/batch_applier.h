@@ -7,7 +7,7 @@
 #include "engine/base/result.h"
 #include "engine/model/statistics.h"
 #include "engine/store/schema.h"
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 #include "engine/store/write_batch.h"
 
 #include <array>

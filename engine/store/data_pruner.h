@@ -2,7 +2,7 @@
 #pragma once
 
 // Takes old messages out of one channel: what may go, and in which order. spec/engine.md section 17. When it runs and with which
-// settings is engine/pruner_service.h's.
+// settings is engine/services/pruner_service.h's.
 // One prune() at a time a channel; any thread, which stays there until it is done.
 
 #include "engine/store/message_store.h"

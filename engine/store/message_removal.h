@@ -5,7 +5,7 @@
 // Plain functions: the thread of the connection given.
 
 #include "engine/store/message_store.h"
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 
 #include <map>
 #include <span>

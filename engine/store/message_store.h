@@ -13,7 +13,7 @@
 #include "engine/model/message.h"
 #include "engine/model/message_query.h"
 #include "engine/model/statistics.h"
-#include "engine/store/store_access.h"
+#include "engine/db/store_access.h"
 #include "engine/store/write_batch.h"
 
 #include <limits>

@@ -17,7 +17,7 @@
 
 #include "engine/base/ids.h"
 #include "engine/model/channel_config.h"
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 
 #include <optional>
 #include <vector>

@@ -2,7 +2,7 @@
 // The part of SqlMessageStore that keeps the workspace's list of events.
 #include "engine/store/sql_message_store.h"
 
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 #include "engine/store/writer_pool.h"
 
 #include <QJsonDocument>

@@ -5,7 +5,7 @@
 // Each call reads in short transactions: a long one would keep the write-ahead log from shrinking.
 
 #include "engine/store/message_store.h"
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 
 #include <map>
 

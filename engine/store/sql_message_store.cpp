@@ -7,7 +7,7 @@
 #include "engine/store/schema.h"
 #include "engine/store/sql_message_reader.h"
 #include "engine/store/statistics.h"
-#include "engine/store/sqlite_connection.h"
+#include "engine/db/sqlite_connection.h"
 #include "engine/store/writer_pool.h"
 
 #include <QUuid>

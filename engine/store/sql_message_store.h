@@ -10,7 +10,7 @@
 #include "engine/store/configuration_store.h"
 #include "engine/store/event_store.h"
 #include "engine/store/message_store.h"
-#include "engine/store/store_access.h"
+#include "engine/db/store_access.h"
 
 #include <functional>
 #include <map>

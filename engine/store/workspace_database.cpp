@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/workspace_database.h"
 
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 
 #include <QDir>
 #include <QFileInfo>

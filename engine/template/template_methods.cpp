@@ -60,7 +60,7 @@ TemplateCall outOfBounds(qint64 index, size_t size)
     return TemplateCall::failed(QStringLiteral("index %1 is out of bounds for length %2").arg(index).arg(size));
 }
 
-qint32 indexOf(const TemplateList &list, const TemplateValue &value)
+qint32 listIndexOf(const TemplateList &list, const TemplateValue &value)
 {
     for (size_t i = 0; i < list.items.size(); ++i) {
         if (equalValues(list.items[i], value))
@@ -90,9 +90,9 @@ TemplateCall readList(TemplateList &list, const QByteArray &method, const Templa
         return *index >= 0 && size_t(*index) < items.size() ? Done::done(items[size_t(*index)]) : outOfBounds(*index, items.size());
     }
     if (method == "contains" && arguments.size() == 1)
-        return Done::done(indexOf(list, arguments[0]) >= 0);
+        return Done::done(listIndexOf(list, arguments[0]) >= 0);
     if (method == "indexOf" && arguments.size() == 1)
-        return Done::done(indexOf(list, arguments[0]));
+        return Done::done(listIndexOf(list, arguments[0]));
     if (method == "subList" && arguments.size() == 2) {
         const std::optional<qint64> from = wholeNumber(arguments, 0), to = wholeNumber(arguments, 1);
         if (!from || !to)

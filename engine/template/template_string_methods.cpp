@@ -33,7 +33,7 @@ std::optional<qint32> intAt(const TemplateArguments &arguments, size_t i)
     return qint32(std::clamp<qint64>(number->toLong(), std::numeric_limits<qint32>::min(), std::numeric_limits<qint32>::max()));
 }
 
-TemplateCall outOfBounds(const QString &text, qint64 index)
+TemplateCall stringIndexOutOfBounds(const QString &text, qint64 index)
 {
     return TemplateCall::failed(QStringLiteral("index %1 is out of bounds for a text of length %2").arg(index).arg(text.size()));
 }
@@ -87,7 +87,7 @@ TemplateCall substring(const QString &text, const TemplateArguments &arguments)
     if (!from || !to)
         return {};
     if (*from < 0 || *to > text.size() || *from > *to)
-        return outOfBounds(text, *from < 0 ? *from : *to);
+        return stringIndexOutOfBounds(text, *from < 0 ? *from : *to);
     return done(text.mid(*from, *to - *from));
 }
 
@@ -96,7 +96,7 @@ TemplateCall charAt(const QString &text, const TemplateArguments &arguments)
     const std::optional<qint32> at = intAt(arguments, 0);
     if (!at)
         return {};
-    return *at >= 0 && *at < text.size() ? done(QString(text[*at])) : outOfBounds(text, *at);
+    return *at >= 0 && *at < text.size() ? done(QString(text[*at])) : stringIndexOutOfBounds(text, *at);
 }
 
 TemplateCall indexOf(const QString &text, const TemplateArguments &arguments)

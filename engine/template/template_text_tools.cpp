@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_text_tools.h"
 
-#include "engine/base/xml_reader.h"
+#include "engine/xml/xml_reader.h"
 #include "engine/model/json_text.h"
 
 #include <QJsonArray>
@@ -25,7 +25,7 @@ struct Element
     bool isText() const { return name.isEmpty(); }
 };
 
-constexpr qsizetype maxDepth = 500; // both walk by recursion
+constexpr qsizetype maxDocumentDepth = 500; // both walk by recursion
 
 // Nothing where it is not well formed.
 std::optional<Element> readElement(XmlReader &reader)
@@ -33,7 +33,7 @@ std::optional<Element> readElement(XmlReader &reader)
     Element element{.name = reader.name().toByteArray()};
     for (const auto &[name, value] : reader.attributes())
         element.attributes.emplace_back(name.toByteArray(), value);
-    if (reader.depth() > maxDepth)
+    if (reader.depth() > maxDocumentDepth)
         return std::nullopt;
     for (;;) {
         switch (reader.next()) {

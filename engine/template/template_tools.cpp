@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_tools.h"
 
-#include "engine/base/java_date_format.h"
+#include "engine/text/java_date_format.h"
 #include "engine/template/template_text_tools.h"
 
 #include <QDateTime>

@@ -1,31 +1,61 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A compiler cache, a quick linker and precompiled headers; nothing depends on them. Files include all they use: a build
-# with -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON shows when one does not.
+# Unity builds, precompiled headers, a compiler cache and a fast linker. All are optional: every
+# source file includes what it uses, which the "debug" preset checks.
+
+option(CMAKE_UNITY_BUILD "Compile the sources of a module as one translation unit" ON)
+set(MILLRACE_UI_OPTIMIZATION "" CACHE STRING
+    "Optimization flag for ui/ and app/, which spend their time inside Qt; empty for the default")
+
 find_program(MILLRACE_CCACHE ccache)
 if(MILLRACE_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-    # What ccache asks for where headers are precompiled.
-    set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_COMMAND}" -E env CCACHE_SLOPPINESS=pch_defines,time_macros "${MILLRACE_CCACHE}")
+    # Precompiled headers need the sloppiness. Depend mode saves a preprocessor run on every miss.
+    set(CMAKE_CXX_COMPILER_LAUNCHER
+        env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 "${MILLRACE_CCACHE}")
 endif()
 find_program(MILLRACE_MOLD mold)
 if(MILLRACE_MOLD AND CMAKE_CXX_COMPILER_ID MATCHES "GNU|Clang")
     add_link_options(-fuse-ld=mold)
 endif()
 mark_as_advanced(MILLRACE_CCACHE MILLRACE_MOLD)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-fpch-preprocess>) # ccache's other wish
-endif()
 
-# Reading Qt and the standard library is most of a file's compile time. The first target of a group compiles its headers,
-# the others take them from there; a group is what is compiled with the same options.
-function(millrace_precompile target group)
-    get_property(owner GLOBAL PROPERTY MILLRACE_PRECOMPILED_${group})
-    if(owner)
-        target_precompile_headers(${target} REUSE_FROM ${owner})
+# moc reads only a module's own sources, so it need not wait for the module's dependencies.
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
+set(CMAKE_AUTOMOC_COMPILER_PREDEFINES OFF)
+get_target_property(MILLRACE_MOC Qt6::moc LOCATION)
+set(MILLRACE_FAST_MOC "${PROJECT_BINARY_DIR}/moc_without_includes.sh")
+configure_file("${CMAKE_CURRENT_LIST_DIR}/moc_without_includes.sh" "${MILLRACE_FAST_MOC}" @ONLY)
+
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+
+set(MILLRACE_WIDGET_HEADERS
+    <QAction> <QApplication> <QBoxLayout> <QComboBox> <QDialog> <QHeaderView> <QKeyEvent> <QLabel>
+    <QLineEdit> <QMenu> <QPainter> <QPlainTextEdit> <QPushButton> <QStyledItemDelegate> <QTimer>
+    <QToolButton> <QTreeView>)
+
+# millrace_use_precompiled_header(<name> [DEPENDS <library>...] [HEADERS <header>...])
+#
+# Selects the precompiled header for the targets that follow in this directory and below. The first
+# call with a name builds it from HEADERS and the common Qt Core and standard headers.
+function(millrace_use_precompiled_header name)
+    cmake_parse_arguments(ARG "" "" "DEPENDS;HEADERS" ${ARGN})
+    set(target millrace_pch_${name})
+    set(MILLRACE_PCH ${target} PARENT_SCOPE)
+    if(TARGET ${target})
         return()
     endif()
-    set_property(GLOBAL PROPERTY MILLRACE_PRECOMPILED_${group} ${target})
-    target_precompile_headers(${target} PRIVATE ${ARGN}
-        <QByteArray> <QDateTime> <QHash> <QJsonArray> <QJsonObject> <QList> <QMap> <QObject> <QString> <QStringList> <QVariant>
-        <algorithm> <atomic> <chrono> <condition_variable> <deque> <functional> <map> <memory> <mutex> <optional> <set>
-        <string> <thread> <unordered_map> <variant> <vector>)
+    file(CONFIGURE OUTPUT ${target}.cpp CONTENT "")
+    add_library(${target} OBJECT "${CMAKE_CURRENT_BINARY_DIR}/${target}.cpp")
+    target_link_libraries(${target} PRIVATE ${ARG_DEPENDS})
+    target_precompile_headers(${target} PRIVATE ${ARG_HEADERS}
+        <QByteArray> <QDateTime> <QDir> <QFuture> <QHash> <QJsonArray> <QJsonObject> <QList> <QMap>
+        <QObject> <QRegularExpression> <QString> <QStringList> <QVariant>
+        <algorithm> <atomic> <chrono> <condition_variable> <deque> <functional> <future> <map>
+        <memory> <mutex> <optional> <set> <string> <thread> <unordered_map> <variant> <vector>)
+endfunction()
+
+# Compiles <target> with the selected precompiled header, if there is one.
+function(millrace_precompile target)
+    if(MILLRACE_PCH)
+        target_precompile_headers(${target} REUSE_FROM ${MILLRACE_PCH})
+    endif()
 endfunction()

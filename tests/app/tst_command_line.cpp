@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "app/command_line.h"
 #include "app/message_selection.h"
 
 #include <QtTest>
+
+namespace tst_command_line {
 
 using namespace millrace;
 
@@ -139,5 +142,8 @@ void TestCommandLine::oneContentIsOfOneConnector()
     QVERIFY2(nameless.error().message.contains(QStringLiteral("--content")), qPrintable(nameless.error().message));
 }
 
-QTEST_APPLESS_MAIN(TestCommandLine)
+MILLRACE_TEST(TestCommandLine)
+
+} // namespace tst_command_line
+
 #include "tst_command_line.moc"

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // `millrace import` as scripts run it: the program itself, beside an engine that runs and without one.
+#include "tests/support/test_main.h"
+
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QtTest>
+
+namespace tst_import_command {
 
 class TestImportCommand : public QObject
 {
@@ -83,5 +87,8 @@ void TestImportCommand::aKnownChannelIsReplacedOnlyIfAsked()
     }
 }
 
-QTEST_GUILESS_MAIN(TestImportCommand)
+MILLRACE_TEST(TestImportCommand)
+
+} // namespace tst_import_command
+
 #include "tst_import_command.moc"

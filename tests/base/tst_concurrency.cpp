@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The base room's primitives: the fair semaphore, the worker pool, thread names.
+#include "tests/support/test_main.h"
 #include "engine/base/fair_semaphore.h"
 #include "engine/base/folder_lock.h"
 #include "engine/base/ordered_tasks.h"
@@ -14,6 +15,8 @@
 #include <latch>
 #include <set>
 #include <thread>
+
+namespace tst_concurrency {
 
 using namespace millrace;
 
@@ -190,5 +193,8 @@ void TestConcurrency::folderLockNamesWhatIsWrong()
     QVERIFY(lock.error().message.contains(dir.filePath(QStringLiteral("file/data"))));
 }
 
-QTEST_APPLESS_MAIN(TestConcurrency)
+MILLRACE_TEST(TestConcurrency)
+
+} // namespace tst_concurrency
+
 #include "tst_concurrency.moc"

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/base/cron_schedule.h"
 
 #include <QDateTime>
 #include <QTimeZone>
 #include <QtTest>
+
+namespace tst_cron_schedule {
 
 using namespace millrace;
 
@@ -192,5 +195,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_CronSchedule)
+MILLRACE_TEST(tst_CronSchedule)
+
+} // namespace tst_cron_schedule
+
 #include "tst_cron_schedule.moc"

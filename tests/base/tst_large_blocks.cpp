@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A large block is the system's own, whatever was freed before.
+#include "tests/support/test_main.h"
 #include "engine/base/large_blocks.h"
 
 #include <QTest>
 
 #include <memory>
+
+namespace tst_large_blocks {
 
 using namespace millrace;
 
@@ -34,5 +37,8 @@ void tst_LargeBlocks::stayApart()
 #endif
 }
 
-QTEST_GUILESS_MAIN(tst_LargeBlocks)
+MILLRACE_TEST(tst_LargeBlocks)
+
+} // namespace tst_large_blocks
+
 #include "tst_large_blocks.moc"

@@ -7,7 +7,7 @@
 // Compare lines of one run with each other, never figures of two machines.
 
 #include "engine/store/data_pruner.h"
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/support/store_filler.h"
 

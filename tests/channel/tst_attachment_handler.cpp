@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the attachment handlers take out of a message, and the tokens they leave. spec/engine.md sections 18 and 25.
-#include "engine/channel/attachment_handler.h"
-#include "engine/channel/attachment_tokens.h"
+#include "tests/support/test_main.h"
+#include "engine/channel/attachment/attachment_handler.h"
+#include "engine/channel/attachment/attachment_tokens.h"
 #include "tests/support/dicom_samples.h"
 
 #include <QtTest>
+
+namespace tst_attachment_handler {
 
 using namespace millrace;
 
@@ -276,5 +279,8 @@ void TestAttachmentHandler::handlersTokenIsFound()
     QCOMPARE(findAttachmentToken("x" + absoluteAttachmentToken(QStringLiteral("c"), 7, id))->messageId, 7);
 }
 
-QTEST_APPLESS_MAIN(TestAttachmentHandler)
+MILLRACE_TEST(TestAttachmentHandler)
+
+} // namespace tst_attachment_handler
+
 #include "tst_attachment_handler.moc"

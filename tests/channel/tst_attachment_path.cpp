@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Attachments on a message's path through a channel: stored with T1, put back for the send, read and written by scripts,
 // removed on completion. spec/engine.md sections 2, 6, 18 and 25.
-#include "engine/channel/attachment_tokens.h"
+#include "tests/support/test_main.h"
+#include "engine/channel/attachment/attachment_tokens.h"
 #include "tests/support/dicom_samples.h"
 #include "tests/support/pipeline_harness.h"
 
 #include <QtTest>
 
 #include <mutex>
+
+namespace tst_attachment_path {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -469,5 +472,8 @@ void TestAttachmentPath::refusedAtDeploy()
     QVERIFY(deployed.error().message.contains(QLatin1String("org.example.Handler")));
 }
 
-QTEST_APPLESS_MAIN(TestAttachmentPath)
+MILLRACE_TEST(TestAttachmentPath)
+
+} // namespace tst_attachment_path
+
 #include "tst_attachment_path.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/support/batch_sources.h"
 #include "tests/support/pipeline_harness.h"
 
@@ -6,6 +7,8 @@
 
 #include <latch>
 #include <thread>
+
+namespace tst_batch {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -343,5 +346,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_Batch)
+MILLRACE_TEST(tst_Batch)
+
+} // namespace tst_batch
+
 #include "tst_batch.moc"

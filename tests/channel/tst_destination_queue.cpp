@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Destination queues: what is queued when, who sends it in which order, and what stays when a channel stops. spec/engine.md
 // section 8; the numbers of cases/bugs.md stand at the tests.
+#include "tests/support/test_main.h"
 #include "tests/support/forwarding_store.h"
 #include "tests/support/pipeline_harness.h"
 
@@ -13,6 +14,8 @@
 #include <atomic>
 #include <numeric>
 #include <thread>
+
+namespace tst_destination_queue {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -859,5 +862,8 @@ void TestDestinationQueue::aStorageModeThatKeepsTooLittleIsRefused()
     QTRY_COMPARE(h.status(1), MessageStatus::Sent);
 }
 
-QTEST_GUILESS_MAIN(TestDestinationQueue)
+MILLRACE_TEST(TestDestinationQueue)
+
+} // namespace tst_destination_queue
+
 #include "tst_destination_queue.moc"

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The path of one message through a channel: statuses, what each storage mode keeps, chains, responses, failures.
+#include "tests/support/test_main.h"
 #include "tests/support/pipeline_harness.h"
 
 #include <QtTest>
 
 #include <atomic>
 #include <thread>
+
+namespace tst_message_path {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -656,5 +659,8 @@ void TestMessagePath::statisticsFollowTheStatuses()
     QCOMPARE(counters.error, qint64(2)); // one at the source, one at the destination
 }
 
-QTEST_GUILESS_MAIN(TestMessagePath)
+MILLRACE_TEST(TestMessagePath)
+
+} // namespace tst_message_path
+
 #include "tst_message_path.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/base/thread_name.h"
-#include "engine/channel/polling_source.h"
+#include "engine/channel/spi/polling_source.h"
 
 #include <QDateTime>
 #include <QtTest>
@@ -8,6 +9,8 @@
 #include <atomic>
 #include <condition_variable>
 #include <mutex>
+
+namespace tst_polling_source {
 
 using namespace millrace;
 
@@ -423,5 +426,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_PollingSource)
+MILLRACE_TEST(tst_PollingSource)
+
+} // namespace tst_polling_source
+
 #include "tst_polling_source.moc"

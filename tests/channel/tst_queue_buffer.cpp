@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of a queue that is in memory, over rows that the test holds in place of a database.
-#include "engine/channel/queue_buffer.h"
+#include "tests/support/test_main.h"
+#include "engine/channel/queue/queue_buffer.h"
 
 #include <QtTest>
 
 #include <atomic>
 #include <random>
 #include <thread>
+
+namespace tst_queue_buffer {
 
 using namespace millrace;
 using namespace std::chrono_literals;
@@ -620,5 +623,8 @@ void TestQueueBuffer::manyThreadsLoseAndDoubleNothing()
     QVERIFY(q.buffer.isEmpty());
 }
 
-QTEST_GUILESS_MAIN(TestQueueBuffer)
+MILLRACE_TEST(TestQueueBuffer)
+
+} // namespace tst_queue_buffer
+
 #include "tst_queue_buffer.moc"

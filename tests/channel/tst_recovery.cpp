@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Recovery on start (spec/engine.md section 10): what was inside a channel when it crashed comes to its end, in order, once.
+#include "tests/support/test_main.h"
 #include "engine/base/log.h"
 #include "tests/support/pipeline_harness.h"
 
@@ -7,6 +8,8 @@
 
 #include <atomic>
 #include <thread>
+
+namespace tst_recovery {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -672,5 +675,8 @@ void TestRecovery::destinationsThatAreGoneAreLeftAlone()
     QCOMPARE(two.list(), QByteArrayList());
 }
 
-QTEST_GUILESS_MAIN(TestRecovery)
+MILLRACE_TEST(TestRecovery)
+
+} // namespace tst_recovery
+
 #include "tst_recovery.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SerializerFactory and ACKGenerator, from the script to the data types; replacer.
+#include "tests/support/test_main.h"
 #include "engine/channel/script_data_types.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/dicom_samples.h"
+
+namespace tst_script_data_types {
 
 using namespace millrace;
 
@@ -136,5 +139,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_ScriptDataTypes)
+MILLRACE_TEST(tst_ScriptDataTypes)
+
+} // namespace tst_script_data_types
+
 #include "tst_script_data_types.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The order of global and channel scripts (spec/engine.md section 14), and which error event each failing step publishes
 // (sections 5 and 23).
+#include "tests/support/test_main.h"
 #include "engine/base/log.h"
 #include "tests/support/pipeline_harness.h"
 
@@ -8,6 +9,8 @@
 
 #include <atomic>
 #include <thread>
+
+namespace tst_scripts_and_errors {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -353,5 +356,8 @@ void tst_ScriptsAndErrors::eachChangeOfStateIsTold()
     QCOMPARE(published.states.join(QLatin1Char(' ')), QStringLiteral("STARTING STARTED PAUSING PAUSED STARTED STOPPING STOPPED"));
 }
 
-QTEST_GUILESS_MAIN(tst_ScriptsAndErrors)
+MILLRACE_TEST(tst_ScriptsAndErrors)
+
+} // namespace tst_scripts_and_errors
+
 #include "tst_scripts_and_errors.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The source queue (spec/engine.md section 7): a message is answered when it is stored, and processed later, in order.
+#include "tests/support/test_main.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "tests/support/pipeline_harness.h"
@@ -8,6 +9,8 @@
 
 #include <atomic>
 #include <thread>
+
+namespace tst_source_queue {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -618,5 +621,8 @@ void TestSourceQueue::aDestinationAddedLaterGetsNoQueuedMessage()
     QTRY_COMPARE(b.passed(), QByteArrayList{"4"});
 }
 
-QTEST_GUILESS_MAIN(TestSourceQueue)
+MILLRACE_TEST(TestSourceQueue)
+
+} // namespace tst_source_queue
+
 #include "tst_source_queue.moc"

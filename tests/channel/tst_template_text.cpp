@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/channel/template_text.h"
+#include "tests/support/test_main.h"
+#include "engine/channel/spi/template_text.h"
 
 #include "engine/model/response.h"
 #include "engine/script/script_array.h"
 
 #include <QtTest>
+
+namespace tst_template_text {
 
 using namespace millrace;
 
@@ -132,5 +135,8 @@ void TestTemplateText::problemIsTold()
     QCOMPARE(broken.render({}), QByteArray("$x #if($x)"));
 }
 
-QTEST_APPLESS_MAIN(TestTemplateText)
+MILLRACE_TEST(TestTemplateText)
+
+} // namespace tst_template_text
+
 #include "tst_template_text.moc"

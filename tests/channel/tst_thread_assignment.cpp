@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/channel/thread_assignment.h"
+#include "tests/support/test_main.h"
+#include "engine/channel/queue/thread_assignment.h"
 
 #include <QtTest>
 
 #include <set>
+
+namespace tst_thread_assignment {
 
 using namespace millrace;
 
@@ -132,5 +135,8 @@ void TestThreadAssignment::withoutAVariableThereIsNothingToAssign()
     QCOMPARE(ThreadAssignment(settings(1, QStringLiteral("key")), {}).threads(), 1);
 }
 
-QTEST_GUILESS_MAIN(TestThreadAssignment)
+MILLRACE_TEST(TestThreadAssignment)
+
+} // namespace tst_thread_assignment
+
 #include "tst_thread_assignment.moc"

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Alerts: what files say, and which errors they answer (spec/engine.md section 23).
+#include "tests/support/test_main.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/channel_xml/xml_tree.h"
 
 #include <QtTest>
+
+namespace tst_alert {
 
 using namespace millrace;
 
@@ -264,5 +267,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_Alert)
+MILLRACE_TEST(tst_Alert)
+
+} // namespace tst_alert
+
 #include "tst_alert.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/xml_tree.h"
@@ -8,6 +9,8 @@
 #include <QTest>
 
 #include <random>
+
+namespace tst_channel_reader {
 
 using namespace millrace;
 
@@ -430,5 +433,8 @@ void TestChannelReader::takesAnyBytes()
     QVERIFY(read > 100);
 }
 
-QTEST_GUILESS_MAIN(TestChannelReader)
+MILLRACE_TEST(TestChannelReader)
+
+} // namespace tst_channel_reader
+
 #include "tst_channel_reader.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Groups, tags, code template libraries and the configuration map, in and out of the reference's files.
+#include "tests/support/test_main.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/server_configuration.h"
@@ -7,6 +8,8 @@
 
 #include <QFile>
 #include <QTest>
+
+namespace tst_workspace_xml {
 
 using namespace millrace;
 
@@ -400,5 +403,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_WorkspaceXml)
+MILLRACE_TEST(tst_WorkspaceXml)
+
+} // namespace tst_workspace_xml
+
 #include "tst_workspace_xml.moc"

@@ -4,7 +4,7 @@
 // What connector tests share: connectors built from the reference's default properties, a host that writes down what it is
 // told, and waiting for a condition without sleeping for luck.
 
-#include "engine/channel/connector_registry.h"
+#include "engine/channel/spi/connector_registry.h"
 
 #include <QDeadlineTimer>
 #include <QFile>

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
+
+namespace tst_channel_connectors {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -204,5 +207,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_ChannelConnectors)
+MILLRACE_TEST(tst_ChannelConnectors)
+
+} // namespace tst_channel_connectors
+
 #include "tst_channel_connectors.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/connectors/file/file_reader.h"
 #include "tests/connectors/connector_fixture.h"
@@ -10,6 +11,8 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+namespace tst_file_reader {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -612,5 +615,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_FileReader)
+MILLRACE_TEST(tst_FileReader)
+
+} // namespace tst_file_reader
+
 #include "tst_file_reader.moc"

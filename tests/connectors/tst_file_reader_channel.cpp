@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/pipeline_harness.h"
@@ -6,6 +7,8 @@
 #include <QDateTime>
 #include <QDir>
 #include <QTemporaryDir>
+
+namespace tst_file_reader_channel {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -159,5 +162,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_FileReaderChannel)
+MILLRACE_TEST(tst_FileReaderChannel)
+
+} // namespace tst_file_reader_channel
+
 #include "tst_file_reader_channel.moc"

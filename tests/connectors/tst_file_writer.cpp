@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 
 #include <QTemporaryDir>
 
 #include <thread>
+
+namespace tst_file_writer {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -246,5 +249,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_FileWriter)
+MILLRACE_TEST(tst_FileWriter)
+
+} // namespace tst_file_writer
+
 #include "tst_file_writer.moc"

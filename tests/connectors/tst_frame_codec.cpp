@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/tcp/frame_codec.h"
 
 #include <QRandomGenerator>
 #include <QtTest>
+
+namespace tst_frame_codec {
 
 using namespace millrace;
 
@@ -174,5 +177,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_FrameCodec)
+MILLRACE_TEST(tst_FrameCodec)
+
+} // namespace tst_frame_codec
+
 #include "tst_frame_codec.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
-#include "engine/connectors/http/http_authentication.h"
+#include "engine/net/http_authentication.h"
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/script/script_array.h"
 #include "tests/connectors/connector_fixture.h"
@@ -8,6 +9,8 @@
 #include "tests/support/mllp_peer.h"
 
 #include <thread>
+
+namespace tst_http_sender {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -493,5 +496,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_HttpSender)
+MILLRACE_TEST(tst_HttpSender)
+
+} // namespace tst_http_sender
+
 #include "tst_http_sender.moc"

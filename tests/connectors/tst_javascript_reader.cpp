@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/pipeline_harness.h"
+
+namespace tst_javascript_reader {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -199,5 +202,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_JavaScriptReader)
+MILLRACE_TEST(tst_JavaScriptReader)
+
+} // namespace tst_javascript_reader
+
 #include "tst_javascript_reader.moc"

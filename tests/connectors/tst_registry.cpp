@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 
 #include <QSet>
+
+namespace tst_registry {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -131,5 +134,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_Registry)
+MILLRACE_TEST(tst_Registry)
+
+} // namespace tst_registry
+
 #include "tst_registry.moc"

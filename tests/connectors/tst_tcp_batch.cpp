@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/datatype/data_type.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/mllp_peer.h"
+
+namespace tst_tcp_batch {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -233,5 +236,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_TcpBatch)
+MILLRACE_TEST(tst_TcpBatch)
+
+} // namespace tst_tcp_batch
+
 #include "tst_tcp_batch.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/connectors/builtin_connectors.h"
@@ -6,6 +7,8 @@
 #include "tests/support/mllp_peer.h"
 
 #include <latch>
+
+namespace tst_tcp_listener {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -550,5 +553,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_TcpListener)
+MILLRACE_TEST(tst_TcpListener)
+
+} // namespace tst_tcp_listener
+
 #include "tst_tcp_listener.moc"

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/mllp_peer.h"
 
 #include <latch>
 #include <thread>
+
+namespace tst_tcp_sender {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -397,5 +400,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_TcpSender)
+MILLRACE_TEST(tst_TcpSender)
+
+} // namespace tst_tcp_sender
+
 #include "tst_tcp_sender.moc"

@@ -5,7 +5,7 @@
 // A vector is a message on its way to XML and back (type, serialization, deserialization, in, xml, out, error, meta), or an
 // acknowledgement (in, code, text, error, dateFormat, out with <TS> for its times).
 
-#include "engine/base/java_date_format.h"
+#include "engine/text/java_date_format.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/datatype/hl7v2/hl7v2_batch.h"
 #include "tests/datatype/batch_fixture.h"
+
+namespace tst_batch_splitters {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -146,5 +149,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_BatchSplitters)
+MILLRACE_TEST(tst_BatchSplitters)
+
+} // namespace tst_batch_splitters
+
 #include "tst_batch_splitters.moc"

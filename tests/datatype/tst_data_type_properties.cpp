@@ -3,13 +3,16 @@
 // What must hold for any message of a kind, tried on random ones. The seed is fixed and printed with what fails;
 // MILLRACE_ROUNDS says how many are tried (2000).
 
-#include "engine/base/xml_reader.h"
+#include "tests/support/test_main.h"
+#include "engine/xml/xml_reader.h"
 #include "engine/datatype/data_type.h"
 
 #include <QTest>
 
 #include <map>
 #include <random>
+
+namespace tst_data_type_properties {
 
 using namespace millrace;
 
@@ -339,5 +342,8 @@ private:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_DataTypeProperties)
+MILLRACE_TEST(tst_DataTypeProperties)
+
+} // namespace tst_data_type_properties
+
 #include "tst_data_type_properties.moc"

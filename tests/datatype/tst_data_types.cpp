@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/base/java_date_format.h"
+#include "tests/support/test_main.h"
+#include "engine/text/java_date_format.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/xml/xml_data_type.h"
@@ -8,6 +9,8 @@
 
 #include <chrono>
 #include <random>
+
+namespace tst_data_types {
 
 using namespace millrace;
 
@@ -510,5 +513,8 @@ void TestDataTypes::takesAnyBytes()
     }
 }
 
-QTEST_APPLESS_MAIN(TestDataTypes)
+MILLRACE_TEST(TestDataTypes)
+
+} // namespace tst_data_types
+
 #include "tst_data_types.moc"

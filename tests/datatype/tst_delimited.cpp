@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/datatype/delimited/delimited_reader.h"
 #include "tests/datatype/batch_fixture.h"
+
+namespace tst_delimited {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -301,5 +304,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_Delimited)
+MILLRACE_TEST(tst_Delimited)
+
+} // namespace tst_delimited
+
 #include "tst_delimited.moc"

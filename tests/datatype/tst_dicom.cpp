@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // DICOM to the XML of scripts and back. spec/datatypes.md section 8.
+#include "tests/support/test_main.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/dicom/dicom_deflate.h"
 #include "engine/datatype/dicom/dicom_file.h"
@@ -9,6 +10,8 @@
 #include <QTest>
 
 #include <thread>
+
+namespace tst_dicom {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -454,5 +457,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_Dicom)
+MILLRACE_TEST(tst_Dicom)
+
+} // namespace tst_dicom
+
 #include "tst_dicom.moc"

@@ -3,6 +3,7 @@
 // Random data sets go to XML and back, and no element is lost. The seed is fixed and printed with what fails; MILLRACE_ROUNDS
 // says how many are tried (300).
 
+#include "tests/support/test_main.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/dicom/dicom_deflate.h"
 #include "engine/datatype/dicom/dicom_file.h"
@@ -14,6 +15,8 @@
 #include <cstring>
 #include <map>
 #include <random>
+
+namespace tst_dicom_properties {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -212,5 +215,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_DicomProperties)
+MILLRACE_TEST(tst_DicomProperties)
+
+} // namespace tst_dicom_properties
+
 #include "tst_dicom_properties.moc"

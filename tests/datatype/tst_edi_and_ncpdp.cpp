@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/edi/edi.h"
 
 #include <QTest>
+
+namespace tst_edi_and_ncpdp {
 
 using namespace millrace;
 
@@ -235,5 +238,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_EdiAndNcpdp)
+MILLRACE_TEST(tst_EdiAndNcpdp)
+
+} // namespace tst_edi_and_ncpdp
+
 #include "tst_edi_and_ncpdp.moc"

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/datatype/hl7v2/er7.h"
 
 #include <QTest>
 
 #include <random>
+
+namespace tst_er7 {
 
 using namespace millrace;
 
@@ -232,5 +235,8 @@ void TestEr7::timeGrowsWithSize()
     QVERIFY(toXml(manyFields).endsWith("</HL7Message>"));
 }
 
-QTEST_APPLESS_MAIN(TestEr7)
+MILLRACE_TEST(TestEr7)
+
+} // namespace tst_er7
+
 #include "tst_er7.moc"

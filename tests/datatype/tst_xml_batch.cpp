@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/datatype/batch_fixture.h"
+
+namespace tst_xml_batch {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -233,5 +236,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_XmlBatch)
+MILLRACE_TEST(tst_XmlBatch)
+
+} // namespace tst_xml_batch
+
 #include "tst_xml_batch.moc"

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Events reach whoever asked for their kind, in order, and nobody who publishes waits for them.
+#include "tests/support/test_main.h"
 #include "engine/events/event_bus.h"
 
 #include <QtTest>
 
 #include <atomic>
 #include <condition_variable>
+
+namespace tst_event_bus {
 
 using namespace millrace;
 
@@ -152,5 +155,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_EventBus)
+MILLRACE_TEST(tst_EventBus)
+
+} // namespace tst_event_bus
+
 #include "tst_event_bus.moc"

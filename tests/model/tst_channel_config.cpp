@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/model/channel_config.h"
 
 #include <QTest>
+
+namespace tst_channel_config {
 
 using namespace millrace;
 
@@ -125,5 +128,8 @@ void TestChannelConfig::writesProperties()
     QCOMPARE(escapePropertyText("a<b"), "a&lt;b");
 }
 
-QTEST_APPLESS_MAIN(TestChannelConfig)
+MILLRACE_TEST(TestChannelConfig)
+
+} // namespace tst_channel_config
+
 #include "tst_channel_config.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The order in which channels are deployed and stopped because of what they depend on (spec/engine.md section 13).
+#include "tests/support/test_main.h"
 #include "engine/model/channel_dependencies.h"
 
 #include <QtTest>
+
+namespace tst_channel_dependencies {
 
 using namespace millrace;
 
@@ -119,5 +122,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_ChannelDependencies)
+MILLRACE_TEST(tst_ChannelDependencies)
+
+} // namespace tst_channel_dependencies
+
 #include "tst_channel_dependencies.moc"

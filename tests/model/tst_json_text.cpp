@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is written by hand must be what Qt's parser reads.
 
+#include "tests/support/test_main.h"
 #include "engine/model/json_text.h"
 
 #include <QJsonArray>
@@ -8,6 +9,8 @@
 #include <QtTest>
 
 #include <limits>
+
+namespace tst_json_text {
 
 using namespace millrace;
 
@@ -77,5 +80,8 @@ void TestJsonText::numbersAreRead()
     QCOMPARE(QJsonDocument::fromJson('[' + out + ']').array().at(0).toDouble(), number);
 }
 
-QTEST_APPLESS_MAIN(TestJsonText)
+MILLRACE_TEST(TestJsonText)
+
+} // namespace tst_json_text
+
 #include "tst_json_text.moc"

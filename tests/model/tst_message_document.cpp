@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/model/message_document.h"
 
 #include <QtTest>
 
 #include <limits>
+
+namespace tst_message_document {
 
 using namespace millrace;
 
@@ -104,5 +107,8 @@ void TestMessageDocument::refusesWhatIsNoMessage()
     QCOMPARE(int(read.error().code), code);
 }
 
-QTEST_APPLESS_MAIN(TestMessageDocument)
+MILLRACE_TEST(TestMessageDocument)
+
+} // namespace tst_message_document
+
 #include "tst_message_document.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/model/content_type.h"
 #include "engine/model/storage_settings.h"
 
 #include <QTest>
+
+namespace tst_storage_settings {
 
 using namespace millrace;
 
@@ -111,5 +114,8 @@ void TestStorageSettings::names()
     QCOMPARE(int(StorageMode::Development), 5);
 }
 
-QTEST_APPLESS_MAIN(TestStorageSettings)
+MILLRACE_TEST(TestStorageSettings)
+
+} // namespace tst_storage_settings
+
 #include "tst_storage_settings.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/model/response.h"
 #include "engine/model/value.h"
 
@@ -8,6 +9,8 @@
 
 #include <cmath>
 #include <limits>
+
+namespace tst_value {
 
 using namespace millrace;
 
@@ -183,5 +186,8 @@ void TestValue::keepsWhatItDoesNotKnow()
     QCOMPARE(map->value(QStringLiteral("k")).toText(), QStringLiteral("{\"newer\":[1]}"));
 }
 
-QTEST_APPLESS_MAIN(TestValue)
+MILLRACE_TEST(TestValue)
+
+} // namespace tst_value
+
 #include "tst_value.moc"

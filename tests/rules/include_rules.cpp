@@ -21,7 +21,7 @@ const QStringList belowChannel = {"engine/base/", "engine/model/", "engine/event
                                   "engine/store/", "engine/script/", "engine/datatype/", "engine/template/"};
 const QStringList belowConnectors = belowChannel + QStringList{"engine/channel/"};
 // What is seen of the engine from outside.
-const QStringList face = {"engine/engine.h", "engine/base/", "engine/model/"};
+const QStringList face = {"engine/services/engine.h", "engine/base/", "engine/model/"};
 const QStringList windowModules = {"QtCore", "QtGui", "QtWidgets", "QtSvg", "QtSvgWidgets", "Qsci"};
 
 const std::vector<Room> rooms = {
@@ -56,7 +56,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^quickjs"), "engine/script/"},
     {QRegularExpression("^spdlog/"), "engine/base/"},
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},
-    {QRegularExpression("^poppler"), "ui/messages/pdf_file.cpp"},
+    {QRegularExpression("^poppler"), "ui/messages/viewer/pdf_file.cpp"},
     {QRegularExpression("^(libxml|libxslt|libexslt)/"), "engine/script/"},
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The dependency rule, checked on what the sources include; and the checker, checked on trees that break it.
 
+#include "tests/support/test_main.h"
 #include "tests/rules/include_rules.h"
 
 #include <QDir>
@@ -10,6 +11,8 @@
 #include <QTest>
 
 #include <algorithm>
+
+namespace tst_includes {
 
 using namespace millrace::rules;
 
@@ -103,7 +106,7 @@ void IncludesTest::checkerTellsBreaches_data()
     row("sql in the store", "engine/store/a.cpp", "#include <QSqlQuery>", "");
     row("sql in the channel", "engine/channel/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
     row("sql by module name", "ui/a.cpp", "#include <QtSql/QSqlQuery>", "may not use QtSql");
-    row("sql in the facade", "engine/engine.cpp", "#include <QSqlDatabase>", "may not use QtSql");
+    row("sql in the facade", "engine/services/engine.cpp", "#include <QSqlDatabase>", "may not use QtSql");
     row("sql in the database connector", "engine/connectors/database/a.cpp", "#include <QSqlQuery>", "");
     row("sql for scripts", "engine/script_database/a.cpp", "#include <QSqlQuery>", "");
     row("sql in scripts", "engine/script/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
@@ -112,12 +115,12 @@ void IncludesTest::checkerTellsBreaches_data()
     row("quickjs outside script", "engine/datatype/a.cpp", "#include <quickjs.h>", "only engine/script/");
     row("spdlog outside base", "engine/channel/a.cpp", "#include <spdlog/spdlog.h>", "only engine/base/");
     row("gui in the engine", "engine/model/a.h", "#include <QColor>", "may not use QtGui");
-    row("widgets in the engine", "engine/engine.h", "#include <QtWidgets>", "may not use QtWidgets");
+    row("widgets in the engine", "engine/services/engine.h", "#include <QtWidgets>", "may not use QtWidgets");
     row("widgets in the window", "ui/a.h", "#include <QWidget>", "");
     row("network in the store", "engine/store/a.cpp", "#include <QTcpSocket>", "may not use QtNetwork");
     row("mutex of Qt", "engine/store/a.cpp", "#include <QMutex>", "std primitives only");
     row("std header", "engine/store/a.cpp", "#include <mutex>", "");
-    row("connector and pipeline", "engine/connectors/tcp/a.cpp", "#include \"engine/channel/source_connector.h\"", "");
+    row("connector and pipeline", "engine/connectors/tcp/a.cpp", "#include \"engine/channel/spi/source_connector.h\"", "");
     row("connector and itself", "engine/connectors/tcp/a.cpp", "#include \"engine/connectors/tcp/mllp.h\"", "");
     row("connector and another", "engine/connectors/tcp/a.cpp", "#include \"engine/connectors/file/b.h\"",
         "includes no other connector");
@@ -127,13 +130,13 @@ void IncludesTest::checkerTellsBreaches_data()
     row("channel names a connector", "engine/channel/a.cpp", "if (name == u\"Channel Writer\"_s)",
         "knows no connector by name");
     row("channel's comment may", "engine/channel/a.cpp", "// as \"Channel Writer\" does", "");
-    row("window and facade", "ui/a.cpp", "#include \"engine/engine.h\"", "");
+    row("window and facade", "ui/a.cpp", "#include \"engine/services/engine.h\"", "");
     row("window and model", "ui/a.cpp", "#include \"engine/model/message.h\"", "");
     row("window and store", "ui/a.cpp", "#include \"engine/store/message_store.h\"", "ui/ may not include it");
     row("window and pipeline", "ui/a.cpp", "#include \"engine/channel/channel.h\"", "ui/ may not include it");
-    row("engine and window", "engine/engine.cpp", "#include \"ui/main_window.h\"", "may not include it");
+    row("engine and window", "engine/services/engine.cpp", "#include \"ui/shell/main_window.h\"", "may not include it");
     row("window and app", "ui/a.cpp", "#include \"app/application.h\"", "ui/ may not include it");
-    row("app and window", "app/main.cpp", "#include \"ui/main_window.h\"", "");
+    row("app and window", "app/main.cpp", "#include \"ui/shell/main_window.h\"", "");
     row("app and store", "app/main.cpp", "#include \"engine/store/message_store.h\"", "app/ may not include it");
     row("commented out", "ui/a.cpp", "/*\n#include \"engine/store/a.h\"\n*/", "");
     QTest::newRow("no licence line") << "ui/a.cpp" << "#include <QWidget>\n" << "not the SPDX line";
@@ -169,5 +172,8 @@ void IncludesTest::commentsAreBlankedOut()
     QTEST(withoutComments(text), "code");
 }
 
-QTEST_APPLESS_MAIN(IncludesTest)
+MILLRACE_TEST(IncludesTest)
+
+} // namespace tst_includes
+
 #include "tst_includes.moc"

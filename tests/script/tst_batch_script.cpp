@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/batch_sources.h"
+
+namespace tst_batch_script {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -132,5 +135,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_BatchScript)
+MILLRACE_TEST(tst_BatchScript)
+
+} // namespace tst_batch_script
+
 #include "tst_batch_script.moc"

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What 390 real channels write, a row each: the census of spec/scripting.md, by its own names. The first columns of those tables
 // tell how often; here is what with two or more uses in channels' own scripts. Details are for the tests of each part.
+#include "tests/support/test_main.h"
 #include "tests/script/script_fixture.h"
 
 #include <QTemporaryDir>
+
+namespace tst_census {
 
 using namespace millrace;
 
@@ -233,5 +236,8 @@ private Q_SLOTS:
     void classes() { check(); }
 };
 
-QTEST_GUILESS_MAIN(tst_Census)
+MILLRACE_TEST(tst_Census)
+
+} // namespace tst_census
+
 #include "tst_census.moc"

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What scripts share by code templates: model/code_template.h, and how a pool runs them.
+#include "tests/support/test_main.h"
 #include "tests/script/script_fixture.h"
+
+namespace tst_code_templates {
 
 using namespace millrace;
 
@@ -84,5 +87,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_CodeTemplates)
+MILLRACE_TEST(tst_CodeTemplates)
+
+} // namespace tst_code_templates
+
 #include "tst_code_templates.moc"

@@ -2,7 +2,10 @@
 
 // What scripts read from XML: spec/scripting.md, "Reading XML".
 
+#include "tests/support/test_main.h"
 #include "e4x_fixture.h"
+
+namespace tst_e4x_reading {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -169,5 +172,8 @@ void TestE4xReading::namespaces_data()
               "<ClinicalDocument xmlns=\"urn:hl7-org:v3\" xmlns:sdtc=\"urn:ext-org:sdtc\" xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\"><title xml:");
 }
 
-QTEST_APPLESS_MAIN(TestE4xReading)
+MILLRACE_TEST(TestE4xReading)
+
+} // namespace tst_e4x_reading
+
 #include "tst_e4x_reading.moc"

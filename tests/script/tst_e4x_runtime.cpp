@@ -2,9 +2,12 @@
 
 // The C++ face: parsing errors, limits, XML in maps, and what is left of a run. engine/script/e4x/e4x_runtime.h.
 
+#include "tests/support/test_main.h"
 #include "e4x_fixture.h"
 
 #include <thread>
+
+namespace tst_e4x_runtime {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -269,5 +272,8 @@ void TestE4xRuntime::standardLayoutRules()
     QCOMPARE(runtime.evaluate("new XML('<a> x </a>').toXMLString()"), QStringLiteral("<a> x </a>"));
 }
 
-QTEST_APPLESS_MAIN(TestE4xRuntime)
+MILLRACE_TEST(TestE4xRuntime)
+
+} // namespace tst_e4x_runtime
+
 #include "tst_e4x_runtime.moc"

@@ -2,7 +2,10 @@
 
 // How scripts change XML and what comes out: spec/scripting.md, "Writing XML out", "Changing XML".
 
+#include "tests/support/test_main.h"
 #include "e4x_fixture.h"
+
+namespace tst_e4x_writing {
 
 using namespace millrace;
 using namespace millrace::test;
@@ -180,5 +183,8 @@ void TestE4xWriting::namespaces_data()
     scriptRow("a copy keeps its names", "var c = msg.component.observation.value.copy(); E.equals(c, msg.component.observation.value)", "true");
 }
 
-QTEST_APPLESS_MAIN(TestE4xWriting)
+MILLRACE_TEST(TestE4xWriting)
+
+} // namespace tst_e4x_writing
+
 #include "tst_e4x_writing.moc"

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Scripts that want too much: each ends with the reason, the next one runs, and the process stays within its limits.
 // Issue 4, must-show 5; design.md section 8.
+#include "tests/support/test_main.h"
 #include "tests/script/script_fixture.h"
 
 #include <QFile>
+
+namespace tst_hostile_scripts {
 
 using namespace millrace;
 
@@ -133,5 +136,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_HostileScripts)
+MILLRACE_TEST(tst_HostileScripts)
+
+} // namespace tst_hostile_scripts
+
 #include "tst_hostile_scripts.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/script/java_rows.h"
 
 #include <arpa/inet.h>
@@ -6,6 +7,8 @@
 #include <sys/socket.h>
 #include <thread>
 #include <unistd.h>
+
+namespace tst_java_http {
 
 using namespace millrace;
 
@@ -140,5 +143,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_JavaHttp)
+MILLRACE_TEST(tst_JavaHttp)
+
+} // namespace tst_java_http
+
 #include "tst_java_http.moc"

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/script/java_rows.h"
 
 #include <QDir>
+
+namespace tst_java_io {
 
 using namespace millrace;
 
@@ -101,5 +104,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_JavaIo)
+MILLRACE_TEST(tst_JavaIo)
+
+} // namespace tst_java_io
+
 #include "tst_java_io.moc"

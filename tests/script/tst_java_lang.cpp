@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/script/java_rows.h"
 
 #include <thread>
+
+namespace tst_java_lang {
 
 using namespace millrace;
 
@@ -129,5 +132,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_JavaLang)
+MILLRACE_TEST(tst_JavaLang)
+
+} // namespace tst_java_lang
+
 #include "tst_java_lang.moc"

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/script/java_rows.h"
+
+namespace tst_java_util {
 
 using namespace millrace;
 
@@ -80,5 +83,8 @@ private Q_SLOTS:
     void times() { runRow(); }
 };
 
-QTEST_GUILESS_MAIN(tst_JavaUtil)
+MILLRACE_TEST(tst_JavaUtil)
+
+} // namespace tst_java_util
+
 #include "tst_java_util.moc"

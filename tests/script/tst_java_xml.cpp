@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/script/java_rows.h"
+
+namespace tst_java_xml {
 
 using namespace millrace;
 
@@ -51,5 +54,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_JavaXml)
+MILLRACE_TEST(tst_JavaXml)
+
+} // namespace tst_java_xml
+
 #include "tst_java_xml.moc"

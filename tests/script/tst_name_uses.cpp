@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a script's tokens say of the names it uses, and where they say nothing.
+#include "tests/support/test_main.h"
 #include "engine/script/name_uses.h"
 
 #include <QtTest>
+
+namespace tst_name_uses {
 
 using namespace millrace;
 
@@ -112,5 +115,8 @@ void TestNameUses::declaredNamesAreMentioned()
     QVERIFY(namesIn("eval('function x() {}');").mayDefineAnything);
 }
 
-QTEST_APPLESS_MAIN(TestNameUses)
+MILLRACE_TEST(TestNameUses)
+
+} // namespace tst_name_uses
+
 #include "tst_name_uses.moc"

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/script/e4x/rewriter.h"
 
 #include <QtTest>
 
 #include <algorithm>
+
+namespace tst_rewriter {
 
 using namespace millrace;
 
@@ -265,5 +268,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(tst_Rewriter)
+MILLRACE_TEST(tst_Rewriter)
+
+} // namespace tst_rewriter
+
 #include "tst_rewriter.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Attachments as scripts see them, over a store in memory. spec/engine.md sections 18 and 25; spec/scripting.md.
+#include "tests/support/test_main.h"
 #include "tests/script/script_fixture.h"
 
 #include <map>
+
+namespace tst_script_attachments {
 
 using namespace millrace;
 
@@ -114,5 +117,8 @@ void TestScriptAttachments::withoutAStore()
     QCOMPARE(f.returned("return getAttachments();"), QStringLiteral("<TypeError: there are no attachments here>"));
 }
 
-QTEST_APPLESS_MAIN(TestScriptAttachments)
+MILLRACE_TEST(TestScriptAttachments)
+
+} // namespace tst_script_attachments
+
 #include "tst_script_attachments.moc"

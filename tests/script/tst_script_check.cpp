@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What an editor is told of a script's syntax: nothing, or the line, the column and the reason.
+#include "tests/support/test_main.h"
 #include "engine/script/script_check.h"
 
 #include <QTest>
+
+namespace tst_script_check {
 
 using namespace millrace;
 
@@ -71,5 +74,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_ScriptCheck)
+MILLRACE_TEST(tst_ScriptCheck)
+
+} // namespace tst_script_check
+
 #include "tst_script_check.moc"

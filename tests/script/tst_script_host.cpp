@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/base/log.h"
 #include "tests/script/script_fixture.h"
+
+namespace tst_script_host {
 
 using namespace millrace;
 
@@ -293,5 +296,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_ScriptHost)
+MILLRACE_TEST(tst_ScriptHost)
+
+} // namespace tst_script_host
+
 #include "tst_script_host.moc"

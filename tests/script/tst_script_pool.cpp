@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/script/script_fixture.h"
 
 #include <atomic>
 #include <thread>
+
+namespace tst_script_pool {
 
 using namespace millrace;
 
@@ -494,5 +497,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_ScriptPool)
+MILLRACE_TEST(tst_ScriptPool)
+
+} // namespace tst_script_pool
+
 #include "tst_script_pool.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The table of what scripts may name against what they find, and against the page made from it.
+#include "tests/support/test_main.h"
 #include "engine/script/host/js.h"
 #include "engine/script/host/runtime_code.h"
 #include "engine/script/script_reference.h"
@@ -8,6 +9,8 @@
 
 #include <QFile>
 #include <QSet>
+
+namespace tst_script_reference {
 
 using namespace millrace;
 
@@ -194,5 +197,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_ScriptReference)
+MILLRACE_TEST(tst_ScriptReference)
+
+} // namespace tst_script_reference
+
 #include "tst_script_reference.moc"

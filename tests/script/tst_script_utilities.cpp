@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The utilities of the script API: XmlUtil, JsonUtil, FileUtil and their like. spec/scripting.md.
+#include "tests/support/test_main.h"
 #include "tests/script/script_fixture.h"
 
 #include <QTemporaryDir>
+
+namespace tst_script_utilities {
 
 using namespace millrace;
 
@@ -95,5 +98,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_ScriptUtilities)
+MILLRACE_TEST(tst_ScriptUtilities)
+
+} // namespace tst_script_utilities
+
 #include "tst_script_utilities.moc"

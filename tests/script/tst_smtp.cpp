@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SMTPConnectionFactory, against a server in this test.
-#include "engine/script/host/smtp.h"
+#include "tests/support/test_main.h"
+#include "engine/net/smtp.h"
 #include "tests/script/script_fixture.h"
 
 #include <thread>
@@ -9,6 +10,8 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
+
+namespace tst_smtp {
 
 using namespace millrace;
 
@@ -150,5 +153,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_Smtp)
+MILLRACE_TEST(tst_Smtp)
+
+} // namespace tst_smtp
+
 #include "tst_smtp.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Steps and rules that stand for scripts: spec/scripting.md, "Steps and rules".
+#include "tests/support/test_main.h"
 #include "tests/script/script_fixture.h"
 
 #include <QTemporaryDir>
+
+namespace tst_steps {
 
 using namespace millrace;
 
@@ -230,5 +233,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_Steps)
+MILLRACE_TEST(tst_Steps)
+
+} // namespace tst_steps
+
 #include "tst_steps.moc"

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/script/host/xslt.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
 
 #include <thread>
+
+namespace tst_xslt {
 
 using namespace millrace;
 
@@ -119,5 +122,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_Xslt)
+MILLRACE_TEST(tst_Xslt)
+
+} // namespace tst_xslt
+
 #include "tst_xslt.moc"

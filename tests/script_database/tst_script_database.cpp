@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // DatabaseConnectionFactory, from the script to SQLite.
-#include "engine/script_database/jdbc_url.h"
+#include "tests/support/test_main.h"
+#include "engine/db/jdbc_url.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "tests/script/script_fixture.h"
 
 #include <QTemporaryDir>
+
+namespace tst_script_database {
 
 using namespace millrace;
 
@@ -141,5 +144,8 @@ private:
     SqlScriptDatabases m_databases;
 };
 
-QTEST_GUILESS_MAIN(tst_ScriptDatabase)
+MILLRACE_TEST(tst_ScriptDatabase)
+
+} // namespace tst_script_database
+
 #include "tst_script_database.moc"

@@ -6,7 +6,7 @@
 //     void initTestCase_data() { TestDatabases::addRows(); }
 //     void init() { NEW_DATABASE(m_databases); … m_databases.current() … }
 
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/support/postgres_server.h"
 

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The conformance suite of MessageStore for attachments. spec/engine.md sections 2, 18 and 22.
 
-#include "engine/store/sql_connection.h"
+#include "tests/support/test_main.h"
+#include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
 
 #include <QRegularExpression>
+
+namespace tst_attachments {
 
 using namespace millrace;
 
@@ -212,5 +215,8 @@ void TestAttachments::idsAreUnique()
     }
 }
 
-QTEST_APPLESS_MAIN(TestAttachments)
+MILLRACE_TEST(TestAttachments)
+
+} // namespace tst_attachments
+
 #include "tst_attachments.moc"

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the Data Pruner takes from a channel, and what it leaves: spec/engine.md section 17, cases/bugs.md 20.
 
+#include "tests/support/test_main.h"
 #include "engine/store/data_pruner.h"
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
 
 #include <thread>
+
+namespace tst_data_pruner {
 
 using namespace millrace;
 
@@ -355,5 +358,8 @@ void TestDataPruner::manyMessagesInBlocks()
     QCOMPARE(orphans(), 0);
 }
 
-QTEST_GUILESS_MAIN(TestDataPruner)
+MILLRACE_TEST(TestDataPruner)
+
+} // namespace tst_data_pruner
+
 #include "tst_data_pruner.moc"

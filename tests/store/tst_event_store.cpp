@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The workspace's list of events and its named settings.
+#include "tests/support/test_main.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
+
+namespace tst_event_store {
 
 
 using namespace millrace;
@@ -133,5 +136,8 @@ private:
     std::unique_ptr<SqlMessageStore> m_store;
 };
 
-QTEST_GUILESS_MAIN(tst_EventStore)
+MILLRACE_TEST(tst_EventStore)
+
+} // namespace tst_event_store
+
 #include "tst_event_store.moc"

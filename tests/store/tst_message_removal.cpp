@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a MessageStore removes, replaces and takes in again: spec/engine.md sections 15, 16 and 17.
 
-#include "engine/store/sql_connection.h"
+#include "tests/support/test_main.h"
+#include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
+
+namespace tst_message_removal {
 
 using namespace millrace;
 
@@ -619,5 +622,8 @@ void TestMessageRemoval::clearsLifetimeToo()
     }
 }
 
-QTEST_GUILESS_MAIN(TestMessageRemoval)
+MILLRACE_TEST(TestMessageRemoval)
+
+} // namespace tst_message_removal
+
 #include "tst_message_removal.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What MessageReader::find takes a message for: every condition of a MessageQuery, alone and together, on each database.
 
+#include "tests/support/test_main.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
+
+namespace tst_message_search {
 
 using namespace millrace;
 
@@ -353,5 +356,8 @@ void TestMessageSearch::knowsWhatIsASearch()
     QVERIFY(query.isSearch());
 }
 
-QTEST_GUILESS_MAIN(TestMessageSearch)
+MILLRACE_TEST(TestMessageSearch)
+
+} // namespace tst_message_search
+
 #include "tst_message_search.moc"

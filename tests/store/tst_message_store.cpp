@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The conformance suite of MessageStore: what it must do on each database. spec/engine.md sections 1, 3, 15, 19 and 22.
 
+#include "tests/support/test_main.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
 
@@ -10,6 +11,8 @@
 #include <random>
 #include <set>
 #include <thread>
+
+namespace tst_message_store {
 
 using namespace millrace;
 
@@ -883,5 +886,8 @@ void TestMessageStore::removedChannelIsFreedInSlices()
     QVERIFY_OK(m_store->openReader()->load(channelB, 1));
 }
 
-QTEST_GUILESS_MAIN(TestMessageStore)
+MILLRACE_TEST(TestMessageStore)
+
+} // namespace tst_message_store
+
 #include "tst_message_store.moc"

@@ -2,6 +2,7 @@
 // What only a server does: several writers, connections that are lost, other engines, conflicts. What every database does is in
 // tst_message_store. Skipped where no server is installed.
 
+#include "tests/support/test_main.h"
 #include "engine/store/schema.h"
 #include "tests/store/store_samples.h"
 #include "tests/support/postgres_server.h"
@@ -10,6 +11,8 @@
 #include <atomic>
 #include <set>
 #include <thread>
+
+namespace tst_postgres {
 
 using namespace millrace;
 
@@ -391,5 +394,8 @@ void TestPostgres::anyNumberIsStored()
     }
 }
 
-QTEST_GUILESS_MAIN(TestPostgres)
+MILLRACE_TEST(TestPostgres)
+
+} // namespace tst_postgres
+
 #include "tst_postgres.moc"

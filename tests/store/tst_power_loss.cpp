@@ -2,7 +2,8 @@
 // What is durable survives the loss of power, at any moment; a disk that refuses to work loses no more than it says.
 // design.md section 4.
 
-#include "engine/store/sql_connection.h"
+#include "tests/support/test_main.h"
+#include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/support/power_loss_vfs.h"
 
@@ -15,6 +16,8 @@
 #include <random>
 #include <set>
 #include <thread>
+
+namespace tst_power_loss {
 
 using namespace millrace;
 
@@ -279,5 +282,8 @@ void TestPowerLoss::failingDiskFailsTheGroup()
     }
 }
 
-QTEST_GUILESS_MAIN(TestPowerLoss)
+MILLRACE_TEST(TestPowerLoss)
+
+} // namespace tst_power_loss
+
 #include "tst_power_loss.moc"

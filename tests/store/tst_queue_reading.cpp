@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What queues and recovery read back from a MessageStore: spec/engine.md sections 7, 8 and 10.
 
-#include "engine/store/sql_connection.h"
+#include "tests/support/test_main.h"
+#include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
 
 
 #include <limits>
+
+namespace tst_queue_reading {
 
 using namespace millrace;
 
@@ -338,5 +341,8 @@ void TestQueueReading::unknownChannelIsNotFound()
     QCOMPARE(m_reader->highestId(unknown).error().code, ErrorCode::NotFound);
 }
 
-QTEST_GUILESS_MAIN(TestQueueReading)
+MILLRACE_TEST(TestQueueReading)
+
+} // namespace tst_queue_reading
+
 #include "tst_queue_reading.moc"

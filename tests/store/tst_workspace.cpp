@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The database as a file: opening it in all conditions, beside a running engine, after kill -9; channels and settings in it.
 
+#include "tests/support/test_main.h"
 #include "engine/store/schema.h"
-#include "engine/store/sql_connection.h"
+#include "engine/db/sql_connection.h"
 #include "engine/store/workspace_database.h"
 #include "tests/store/store_samples.h"
 
@@ -12,6 +13,8 @@
 #include <cstdio>
 #include <set>
 #include <thread>
+
+namespace tst_workspace {
 
 using namespace millrace;
 
@@ -266,7 +269,7 @@ void TestWorkspace::killedProcessLosesNothing()
     std::set<MessageId> acknowledged;
     for (int round = 0; round < 3; ++round) {
         QProcess child;
-        child.start(QCoreApplication::applicationFilePath(), {QStringLiteral("--commit-until-killed"), path()});
+        child.start(QCoreApplication::applicationFilePath(), {QStringLiteral("tst_workspace"), QStringLiteral("--commit-until-killed"), path()});
         QVERIFY(child.waitForStarted());
         QByteArray output;
         while (output.count('\n') < 100 * (round + 1)) {
@@ -317,7 +320,7 @@ void TestWorkspace::folderRemembersItsDatabase()
     QCOMPARE(workspaceDatabase(folder, address).error().code, ErrorCode::Invalid); // its messages would be out of sight
 }
 
-int main(int argc, char *argv[])
+int runTest(int argc, char *argv[])
 {
     QCoreApplication app(argc, argv);
     if (argc == 3 && qstrcmp(argv[1], "--commit-until-killed") == 0)
@@ -325,4 +328,9 @@ int main(int argc, char *argv[])
     TestWorkspace test;
     return QTest::qExec(&test, argc, argv);
 }
+
+MILLRACE_TEST_MAIN(runTest)
+
+} // namespace tst_workspace
+
 #include "tst_workspace.moc"

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which rows each storage mode keeps: spec/engine.md section 2 with O1, O2 and O25; seed 000, "Message storage modes".
 
+#include "tests/support/test_main.h"
 #include "tests/store/store_samples.h"
 
 #include <QTemporaryDir>
+
+namespace tst_write_batch {
 
 using namespace millrace;
 
@@ -310,5 +313,8 @@ void TestWriteBatch::emptyBatchIsEmpty()
     QVERIFY(!batch.isEmpty());
 }
 
-QTEST_GUILESS_MAIN(TestWriteBatch)
+MILLRACE_TEST(TestWriteBatch)
+
+} // namespace tst_write_batch
+
 #include "tst_write_batch.moc"

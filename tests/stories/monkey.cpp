@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/stories/monkey.h"
 
-#include "ui/shell/command_registry.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
 #include "ui/theme/fonts.h"
 

@@ -6,7 +6,7 @@
 // events, so that popups, modal dialogs and focus are as in earnest. Window thread only. Used by tst_monkey.
 
 #include "tests/ui/workspace_fixture.h"
-#include "ui/main_window.h"
+#include "ui/shell/main_window.h"
 
 #include <QElapsedTimer>
 #include <QFile>

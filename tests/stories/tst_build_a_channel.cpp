@@ -1,23 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From nothing to MLLP → filter → map → two chained destinations: built by clicks, keys and drags, put into service, and what
 // came of three messages from a real socket read in the dashboard and the Message Browser. Issue 5, story 2.
+#include "tests/support/test_main.h"
 #include "tests/support/mllp_peer.h"
-#include "tests/support/person.h"
+#include "tests/stories/person.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destination_table_model.h"
-#include "ui/messages/content_pane.h"
-#include "ui/messages/message_browser.h"
-#include "ui/messages/message_panes.h"
-#include "ui/messages/message_table_model.h"
-#include "ui/messages/message_table_view.h"
-#include "ui/messages/messages_page.h"
+#include "ui/messages/viewer/content_pane.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/messages/browser/message_table_model.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/messages_page.h"
 #include "ui/shell/page_area.h"
 
 #include <QDir>
 #include <QLabel>
 #include <QTableWidget>
 #include <QTreeView>
+
+namespace tst_build_a_channel {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -249,5 +252,8 @@ void tst_BuildAChannel::fromNothingToTwoChainedDestinations()
     m_workspace.reset(); // before the lab goes
 }
 
-QTEST_MAIN(tst_BuildAChannel)
+MILLRACE_GUI_TEST(tst_BuildAChannel)
+
+} // namespace tst_build_a_channel
+
 #include "tst_build_a_channel.moc"

@@ -1,23 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every screen in {light, dark} × {100 %, 200 %} × {empty, typical, overfull, error}. Always: no text is cut and no page makes
 // the window grow. Where MILLRACE_SCREENSHOTS names a folder, each screen is kept there, and a sheet of all its variants.
+#include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/cut_texts.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/step_edits.h"
-#include "ui/main_window.h"
-#include "ui/messages/message_browser.h"
-#include "ui/messages/message_panes.h"
-#include "ui/messages/messages_page.h"
-#include "ui/shell/command_registry.h"
+#include "ui/shell/main_window.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/page_area.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 
 #include <QDialog>
 #include <QDir>
 #include <QPainter>
+
+namespace tst_contact_sheet {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -442,5 +445,8 @@ void tst_ContactSheet::cleanupTestCase()
     }
 }
 
-QTEST_MAIN(tst_ContactSheet)
+MILLRACE_GUI_TEST(tst_ContactSheet)
+
+} // namespace tst_contact_sheet
+
 #include "tst_contact_sheet.moc"

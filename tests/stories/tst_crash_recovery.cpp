@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The workbench is killed while one edits a channel that is at work: the next start offers the edits, and no message that was
 // acknowledged is missing. The test starts itself as the process that is killed. Issue 5, story 5.
+#include "tests/support/test_main.h"
 #include "tests/support/mllp_peer.h"
-#include "tests/support/person.h"
+#include "tests/stories/person.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QDir>
@@ -18,6 +19,8 @@
 #include <cstdio>
 #include <set>
 #include <thread>
+
+namespace tst_crash_recovery {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -88,7 +91,7 @@ void tst_CrashRecovery::editAndKill()
 {
     QProcess workbench;
     workbench.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    workbench.start(QCoreApplication::applicationFilePath(), {editOption, m_folder});
+    workbench.start(QCoreApplication::applicationFilePath(), {QStringLiteral("tst_crash_recovery"), editOption, m_folder});
     QVERIFY(workbench.waitForStarted());
     QByteArray said;
     QVERIFY(Person::waitFor(QStringLiteral("the edit"), [&] {
@@ -200,15 +203,18 @@ void tst_CrashRecovery::editsAndMessagesOutliveTheCrash()
     m_person.reset();
 }
 
-int main(int argc, char *argv[])
+int runTest(int argc, char *argv[])
 {
     QApplication application(argc, argv);
     const QStringList arguments = application.arguments();
     if (arguments.value(1) == editOption)
         return edit(application, arguments.value(2));
     tst_CrashRecovery test;
-    QTEST_SET_MAIN_SOURCE_PATH
     return QTest::qExec(&test, argc, argv);
 }
+
+MILLRACE_TEST_MAIN(runTest)
+
+} // namespace tst_crash_recovery
 
 #include "tst_crash_recovery.moc"

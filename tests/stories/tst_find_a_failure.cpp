@@ -1,29 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One message of 50,000 failed, because a step did not expect what it got. From the number on the dashboard to the line of the
 // script, mended, deployed, and the message sent after all. Issue 5, story 3.
+#include "tests/support/test_main.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/support/mllp_peer.h"
-#include "tests/support/person.h"
+#include "tests/stories/person.h"
 #include "tests/support/store_filler.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/code_area.h"
 #include "ui/code/script_editor.h"
 #include "ui/dashboard/dashboard_model.h"
-#include "ui/messages/message_actions.h"
-#include "ui/messages/message_browser.h"
-#include "ui/messages/message_details.h"
-#include "ui/messages/message_panes.h"
-#include "ui/messages/message_table_model.h"
-#include "ui/messages/message_table_view.h"
-#include "ui/messages/messages_page.h"
+#include "ui/messages/browser/message_actions.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/messages/browser/message_table_model.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/messages_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QDateTime>
 #include <QDir>
 #include <QTextBrowser>
 #include <QTreeView>
+
+namespace tst_find_a_failure {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -233,5 +236,8 @@ void tst_FindAFailure::oneOfFiftyThousandIsFoundMendedAndSent()
     m_workspace.reset();
 }
 
-QTEST_MAIN(tst_FindAFailure)
+MILLRACE_GUI_TEST(tst_FindAFailure)
+
+} // namespace tst_find_a_failure
+
 #include "tst_find_a_failure.moc"

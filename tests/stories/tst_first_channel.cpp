@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The main job, as a person does it: from an empty workspace to a running channel and a message read at every stage, with
 // real clicks and keys, while another process sends by MLLP.
+#include "tests/support/test_main.h"
 #include "tests/support/mllp_peer.h"
-#include "tests/support/person.h"
+#include "tests/stories/person.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/messages/message_browser.h"
-#include "ui/messages/message_panes.h"
-#include "ui/messages/message_table_view.h"
-#include "ui/messages/messages_page.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/messages_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
@@ -22,6 +23,8 @@
 #include <QPushButton>
 #include <QTimer>
 #include <QTreeView>
+
+namespace tst_first_channel {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -146,5 +149,8 @@ void tst_FirstChannel::importStartSendAndRead()
     m_person.reset();
 }
 
-QTEST_MAIN(tst_FirstChannel)
+MILLRACE_GUI_TEST(tst_FirstChannel)
+
+} // namespace tst_first_channel
+
 #include "tst_first_channel.moc"

@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // More than forty edits of all kinds to one channel, taken back by Ctrl+Z to a clean mark wherever the focus is, and made again to
 // the same end. Issue 5, story 4.
-#include "tests/support/person.h"
+#include "tests/support/test_main.h"
+#include "tests/stories/person.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destination_table_model.h"
 #include "ui/code/script_editor.h"
-#include "ui/shell/command_registry.h"
-#include "ui/start/channel_template.h"
+#include "ui/core/command_registry.h"
+#include "ui/commands/channel_template.h"
 
 #include <QLineEdit>
 #include <QTabBar>
 #include <QTreeView>
 #include <QUndoStack>
+
+namespace tst_forty_edits {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -253,5 +256,8 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
     m_person.reset();
 }
 
-QTEST_MAIN(tst_FortyEdits)
+MILLRACE_GUI_TEST(tst_FortyEdits)
+
+} // namespace tst_forty_edits
+
 #include "tst_forty_edits.moc"

@@ -2,10 +2,13 @@
 // A walk of random commands, clicks and keys through the real window on a workspace with channels, messages and mistakes; then all
 // is closed and the workspace opened again. MILLRACE_MONKEY_STEPS says how many (300), MILLRACE_MONKEY_SEED which walk,
 // MILLRACE_MONKEY_LOG where its steps are written.
+#include "tests/support/test_main.h"
 #include "tests/stories/monkey.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 
 #include <QDesktopServices>
+
+namespace tst_monkey {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -104,12 +107,16 @@ void tst_Monkey::walks()
     QDir::setCurrent(before);
 }
 
-int main(int argc, char **argv)
+int runTest(int argc, char **argv)
 {
     qputenv("QTEST_FUNCTION_TIMEOUT", "36000000"); // a long walk takes its time; CTest watches
     QApplication application(argc, argv);
     tst_Monkey test;
     return QTest::qExec(&test, argc, argv);
 }
+
+MILLRACE_TEST_MAIN(runTest)
+
+} // namespace tst_monkey
 
 #include "tst_monkey.moc"

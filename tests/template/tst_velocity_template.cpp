@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "engine/template/template_tools.h"
 #include "engine/template/velocity_template.h"
 
@@ -6,6 +7,8 @@
 #include <QtTest>
 
 #include <random>
+
+namespace tst_velocity_template {
 
 using namespace millrace;
 
@@ -328,5 +331,8 @@ void TestVelocityTemplate::randomTemplatesNeverCrash()
     }
 }
 
-QTEST_APPLESS_MAIN(TestVelocityTemplate)
+MILLRACE_TEST(TestVelocityTemplate)
+
+} // namespace tst_velocity_template
+
 #include "tst_velocity_template.moc"

@@ -4,8 +4,8 @@
 // The Message Browser's panes with a message in them, for the tests of what they show.
 
 #include "tests/ui/screens.h"
-#include "ui/messages/content_pane.h"
-#include "ui/messages/message_panes.h"
+#include "ui/messages/viewer/content_pane.h"
+#include "ui/messages/viewer/message_panes.h"
 
 #include <QApplication>
 #include <QTest>

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The document that all editors of a channel share: edits, undo, saving, recovery copies. spec/gui.md section 5.4.
 
+#include "tests/support/test_main.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/tree_change.h"
-#include "ui/shell/place.h"
-#include "ui/start/channel_template.h"
+#include "ui/core/place.h"
+#include "ui/commands/channel_template.h"
 #include "workspace_fixture.h"
 
 #include <QSignalSpy>
+
+namespace tst_channel_document {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -373,5 +376,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestChannelDocument)
+MILLRACE_GUI_TEST(TestChannelDocument)
+
+} // namespace tst_channel_document
+
 #include "tst_channel_document.moc"

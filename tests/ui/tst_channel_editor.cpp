@@ -2,6 +2,7 @@
 // The editor of a channel, with real clicks and keys: its tabs, forms, destinations, saving and deploying. spec/gui.md 5.4.
 // With MILLRACE_SCREENSHOTS=<folder> the screens are kept for a person to look at.
 
+#include "tests/support/test_main.h"
 #include "ui/channel/channel_header.h"
 #include "ui/channel/channel_page.h"
 #include "ui/channel/connector_pane.h"
@@ -16,8 +17,8 @@
 #include "ui/forms/property_form.h"
 #include "ui/problems/problem_list.h"
 #include "ui/scripts/channel_scripts_view.h"
-#include "ui/shell/channel_commands.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/key_cap.h"
 #include "ui/widgets/message_bar.h"
@@ -34,6 +35,8 @@
 #include <QTabBar>
 #include <QToolButton>
 #include <QVBoxLayout>
+
+namespace tst_channel_editor {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -506,5 +509,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestChannelEditor)
+MILLRACE_GUI_TEST(TestChannelEditor)
+
+} // namespace tst_channel_editor
+
 #include "tst_channel_editor.moc"

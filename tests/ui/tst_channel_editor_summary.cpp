@@ -2,6 +2,7 @@
 // The Summary of a channel: its own settings, and message storage with the table of what each mode keeps, proved against what
 // runs in all five modes stored. spec/gui.md sections 5.4, 5.5 and 6.
 
+#include "tests/support/test_main.h"
 #include "ui/channel/storage_meter.h"
 #include "ui/channel/storage_slider.h"
 #include "ui/channel/storage_table_model.h"
@@ -9,8 +10,8 @@
 #include "ui/channel/summary_view.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
-#include "ui/shell/channel_list.h"
-#include "ui/start/channel_template.h"
+#include "ui/core/channel_list.h"
+#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
@@ -27,6 +28,8 @@
 #include <QSignalSpy>
 #include <QTableView>
 #include <QTableWidget>
+
+namespace tst_channel_editor_summary {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -407,5 +410,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestChannelEditorSummary)
+MILLRACE_GUI_TEST(TestChannelEditorSummary)
+
+} // namespace tst_channel_editor_summary
+
 #include "tst_channel_editor_summary.moc"

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page of code templates with real clicks and keys. With MILLRACE_SHOTS=folder it leaves pictures there.
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/code_area.h"
 #include "ui/code/script_editor.h"
 #include "ui/scripts/code_template_tree.h"
 #include "ui/scripts/code_templates_page.h"
-#include "ui/shell/channel_list.h"
+#include "ui/core/channel_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/link_button.h"
@@ -20,6 +21,8 @@
 #include <QSignalSpy>
 #include <QToolButton>
 #include <QTreeView>
+
+namespace tst_code_templates_page {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -399,5 +402,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(tst_CodeTemplatesPage)
+MILLRACE_GUI_TEST(tst_CodeTemplatesPage)
+
+} // namespace tst_code_templates_page
+
 #include "tst_code_templates_page.moc"

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/dashboard/dashboard_page.h"
-#include "ui/main_window.h"
-#include "ui/start/channel_template.h"
+#include "ui/shell/main_window.h"
+#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/filter_edit.h"
@@ -25,6 +26,8 @@
 #include <QSignalSpy>
 #include <QToolButton>
 #include <QTreeView>
+
+namespace tst_dashboard {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -612,5 +615,8 @@ void tst_Dashboard::looks()
     shoot(QStringLiteral("overfull"));
 }
 
-QTEST_MAIN(tst_Dashboard)
+MILLRACE_GUI_TEST(tst_Dashboard)
+
+} // namespace tst_dashboard
+
 #include "tst_dashboard.moc"

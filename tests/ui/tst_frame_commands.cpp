@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands: the registry, keys that a person changes, and the locator that finds them and everything else.
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/main_window.h"
-#include "ui/pages.h"
-#include "ui/shell/command_registry.h"
+#include "ui/shell/main_window.h"
+#include "ui/shell/pages.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/keys_page.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/phrase_match.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 
@@ -20,6 +21,8 @@
 #include <QShortcut>
 #include <QSignalSpy>
 #include <QTreeView>
+
+namespace tst_frame_commands {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -332,5 +335,8 @@ void tst_FrameCommands::conflictsAreTold()
     QVERIFY(!conflict->isVisible());
 }
 
-QTEST_MAIN(tst_FrameCommands)
+MILLRACE_GUI_TEST(tst_FrameCommands)
+
+} // namespace tst_frame_commands
+
 #include "tst_frame_commands.moc"

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Where one works in the window, and what follows it: the channel that commands act on, the row that is marked in the workspace,
 // and where the keyboard goes.
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/main_window.h"
-#include "ui/shell/command_registry.h"
+#include "ui/shell/main_window.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -16,6 +17,8 @@
 #include <QToolBar>
 #include <QToolButton>
 #include <QTreeView>
+
+namespace tst_frame_focus {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -247,7 +250,7 @@ void tst_FrameFocus::aPageIsEnteredAtItsFirstField()
     QVERIFY2(QApplication::focusWidget()->objectName().startsWith(QStringLiteral("field.")), qPrintable(QApplication::focusWidget()->objectName()));
 }
 
-QTEST_MAIN(tst_FrameFocus)
+MILLRACE_GUI_TEST(tst_FrameFocus)
 void tst_FrameFocus::aChannelIsRenamedByItsKey_data()
 {
     QTest::addColumn<QString>("view");
@@ -280,5 +283,7 @@ void tst_FrameFocus::aChannelIsRenamedByItsKey()
     QTRY_COMPARE(m_workspace->engine().channelConfig(m_second)->name, QStringLiteral("Laboratory"));
     QCOMPARE(m_workspace->engine().channelConfig(m_first)->name, QStringLiteral("First"));
 }
+
+} // namespace tst_frame_focus
 
 #include "tst_frame_focus.moc"

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How the window looks: scales, languages, themes, and that no text is cut or untranslated. Where MILLRACE_SCREENSHOTS names a
 // folder the screens are kept there for a person to look at.
+#include "tests/support/test_main.h"
 #include "tests/support/pseudo_translator.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/main_window.h"
+#include "ui/shell/main_window.h"
 #include "ui/shell/bottom_panel.h"
-#include "ui/shell/command_registry.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_panes.h"
 #include "ui/shell/stall_watchdog.h"
 #include "ui/shell/state_panel.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/language.h"
 
@@ -32,6 +33,8 @@
 #include <QToolBar>
 #include <QTranslator>
 #include <QTreeView>
+
+namespace tst_frame_look {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -551,5 +554,8 @@ void tst_FrameLook::screens()
     QCOMPARE(m_window->size(), QSize(1440, 900) * scale / 100); // no page has made it grow
 }
 
-QTEST_MAIN(tst_FrameLook)
+MILLRACE_GUI_TEST(tst_FrameLook)
+
+} // namespace tst_frame_look
+
 #include "tst_frame_look.moc"

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The open pages: places, tabs, back and forward, and that nothing unsaved is lost without a question.
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/document/channel_documents.h"
 #include "ui/problems/problem_list.h"
-#include "ui/shell/activity.h"
-#include "ui/shell/channel_commands.h"
-#include "ui/shell/channel_maker.h"
-#include "ui/shell/command_registry.h"
+#include "ui/core/activity.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/commands/channel_maker.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_pane.h"
 #include "ui/shell/page_panes.h"
@@ -21,6 +22,8 @@
 #include <QTimer>
 #include <QUndoGroup>
 #include <QUndoStack>
+
+namespace tst_frame_pages {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -474,5 +477,8 @@ void tst_FramePages::tabMenu()
     QVERIFY(m_area->panes()->isSplit());
 }
 
-QTEST_MAIN(tst_FramePages)
+MILLRACE_GUI_TEST(tst_FramePages)
+
+} // namespace tst_frame_pages
+
 #include "tst_frame_pages.moc"

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window in German: chosen, remembered, and on each screen no text that stayed English and none that is cut off. Where
 // MILLRACE_SCREENSHOTS names a folder the screens are kept there for a person to look at. spec/gui.md section 5.8.
+#include "tests/support/test_main.h"
 #include "tests/support/translation_file.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/main_window.h"
+#include "ui/shell/main_window.h"
 #include "ui/shell/bottom_panel.h"
-#include "ui/shell/command_registry.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/language.h"
@@ -26,6 +27,8 @@
 #include <QTranslator>
 
 #include <typeinfo>
+
+namespace tst_german {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -326,5 +329,8 @@ void tst_German::screens()
     QVERIFY2(flaws.isEmpty(), qPrintable(QLatin1Char('\n') + flaws.join(QLatin1Char('\n'))));
 }
 
-QTEST_MAIN(tst_German)
+MILLRACE_GUI_TEST(tst_German)
+
+} // namespace tst_german
+
 #include "tst_german.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The names of HL7 v2: which version a message means, and what its segments, fields and components are called there.
+#include "tests/support/test_main.h"
 #include "ui/hl7/hl7_names.h"
 
 #include <QTest>
+
+namespace tst_hl7_names {
 
 using namespace millrace::ui;
 
@@ -137,5 +140,8 @@ void TestHl7Names::zSegmentsHaveNoNames()
     QCOMPARE(names.element(QStringLiteral("ZPD"), 1).text(), QString());
 }
 
-QTEST_GUILESS_MAIN(TestHl7Names)
+MILLRACE_TEST(TestHl7Names)
+
+} // namespace tst_hl7_names
+
 #include "tst_hl7_names.moc"

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/document/channel_documents.h"
-#include "ui/main_window.h"
-#include "ui/messages/message_actions.h"
-#include "ui/messages/message_browser.h"
-#include "ui/messages/message_table_view.h"
-#include "ui/messages/messages_page.h"
+#include "ui/shell/main_window.h"
+#include "ui/messages/browser/message_actions.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/messages_page.h"
 #include "ui/shell/bottom_panel.h"
-#include "ui/shell/channel_list.h"
-#include "ui/shell/command_registry.h"
+#include "ui/core/channel_list.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/importer.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/send_dialog.h"
 #include "ui/shell/tail_panel.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 #include "ui/start/start_page.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
@@ -38,6 +39,8 @@
 #include <QToolButton>
 #include <QTreeView>
 #include <QUndoStack>
+
+namespace tst_main_window {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -865,5 +868,8 @@ void tst_MainWindow::unsavedEditsAreOffered()
     QVERIFY(ChannelDocuments(m_workspace->engine()).recoveries().empty());
 }
 
-QTEST_MAIN(tst_MainWindow)
+MILLRACE_GUI_TEST(tst_MainWindow)
+
+} // namespace tst_main_window
+
 #include "tst_main_window.moc"

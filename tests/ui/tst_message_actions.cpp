@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What one does with messages in the browser, by clicks and keys on a real engine: reprocess, edit and resend, export, import,
 // delete; saved searches; filters from menus.
-#include "engine/engine.h"
+#include "tests/support/test_main.h"
+#include "engine/services/engine.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
-#include "ui/messages/attachments_page.h"
-#include "ui/messages/content_pane.h"
-#include "ui/messages/message_actions.h"
-#include "ui/messages/message_browser.h"
-#include "ui/messages/message_details.h"
-#include "ui/messages/message_panes.h"
-#include "ui/messages/message_table_model.h"
-#include "ui/messages/message_table_view.h"
-#include "ui/messages/saved_searches.h"
+#include "ui/messages/viewer/attachments_page.h"
+#include "ui/messages/viewer/content_pane.h"
+#include "ui/messages/browser/message_actions.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/messages/browser/message_table_model.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/filter/saved_searches.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 
@@ -32,6 +33,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
+
+namespace tst_message_actions {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -572,5 +575,8 @@ void tst_MessageActions::nothingToDoWithoutMessages()
     }
 }
 
-QTEST_MAIN(tst_MessageActions)
+MILLRACE_GUI_TEST(tst_MessageActions)
+
+} // namespace tst_message_actions
+
 #include "tst_message_actions.moc"

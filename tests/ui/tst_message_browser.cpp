@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Message Browser on a real engine: a channel runs, messages are sent through it, and they are read with clicks
 // and keys.
-#include "engine/engine.h"
+#include "tests/support/test_main.h"
+#include "engine/services/engine.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/messages/content_pane.h"
-#include "ui/messages/message_browser.h"
-#include "ui/messages/message_panes.h"
-#include "ui/messages/message_table_model.h"
-#include "ui/messages/message_table_view.h"
-#include "ui/messages/messages_page.h"
-#include "ui/shell/channel_list.h"
+#include "ui/messages/viewer/content_pane.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/messages/browser/message_table_model.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/core/channel_list.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 
@@ -26,6 +27,8 @@
 #include <QTest>
 #include <QTimer>
 #include <QToolButton>
+
+namespace tst_message_browser {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -445,5 +448,8 @@ void tst_MessageBrowser::channelThatIsRemoved()
     QTRY_VERIFY(isTold());
 }
 
-QTEST_MAIN(tst_MessageBrowser)
+MILLRACE_GUI_TEST(tst_MessageBrowser)
+
+} // namespace tst_message_browser
+
 #include "tst_message_browser.moc"

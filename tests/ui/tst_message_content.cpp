@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What panes show, as values: display texts, field places, colours, Sent properties, reasons for what is not there.
-#include "ui/messages/code_spans.h"
-#include "ui/messages/content_search.h"
-#include "ui/messages/content_tree.h"
-#include "ui/messages/display_text.h"
-#include "ui/messages/field_differences.h"
-#include "ui/messages/field_map.h"
-#include "ui/messages/sent_properties.h"
-#include "ui/messages/stage_content.h"
+#include "tests/support/test_main.h"
+#include "ui/messages/viewer/code_spans.h"
+#include "ui/messages/viewer/content_search.h"
+#include "ui/messages/viewer/content_tree.h"
+#include "ui/messages/viewer/display_text.h"
+#include "ui/messages/viewer/field_differences.h"
+#include "ui/messages/viewer/field_map.h"
+#include "ui/messages/viewer/sent_properties.h"
+#include "ui/messages/viewer/stage_content.h"
 
 #include <QTest>
+
+namespace tst_message_content {
 
 Q_DECLARE_METATYPE(std::vector<millrace::ContentCondition>)
 
@@ -565,5 +568,8 @@ void tst_MessageContent::stageMissing()
     QTEST(stage.reason, "reason");
 }
 
-QTEST_MAIN(tst_MessageContent)
+MILLRACE_GUI_TEST(tst_MessageContent)
+
+} // namespace tst_message_content
+
 #include "tst_message_content.moc"

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The details beside the panes: maps, errors and where they lead, the tree of a message, its attachments.
+#include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/messages/attachments_page.h"
-#include "ui/messages/error_place.h"
-#include "ui/messages/message_details.h"
-#include "ui/messages/patient_mask.h"
-#include "ui/messages/tree_page.h"
+#include "ui/messages/viewer/attachments_page.h"
+#include "ui/messages/viewer/error_place.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/patient_mask.h"
+#include "ui/messages/viewer/tree_page.h"
 #include "ui/widgets/link_button.h"
 
 #include <QBuffer>
@@ -18,6 +19,8 @@
 #include <QThreadPool>
 #include <QTreeView>
 #include <QTreeWidget>
+
+namespace tst_message_details {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -375,5 +378,8 @@ void tst_MessageDetails::maskedDetailsAreFilledOnce()
     QCOMPARE(filled.count(), 1);
 }
 
-QTEST_MAIN(tst_MessageDetails)
+MILLRACE_GUI_TEST(tst_MessageDetails)
+
+} // namespace tst_message_details
+
 #include "tst_message_details.moc"

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The filter line's grammar: what each word asks the store for, what is said about wrong ones, and what may come next.
-#include "ui/messages/filter_completion.h"
-#include "ui/messages/filter_time.h"
-#include "ui/messages/filter_words.h"
-#include "ui/messages/message_filter.h"
-#include "ui/messages/saved_searches.h"
+#include "tests/support/test_main.h"
+#include "ui/messages/filter/filter_completion.h"
+#include "ui/messages/filter/filter_time.h"
+#include "ui/messages/filter/filter_words.h"
+#include "ui/messages/filter/message_filter.h"
+#include "ui/messages/filter/saved_searches.h"
 
 #include <QSettings>
 #include <QTest>
+
+namespace tst_message_filter {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -464,5 +467,8 @@ void tst_MessageFilter::savedSearchesAreKept()
     QSettings().clear();
 }
 
-QTEST_GUILESS_MAIN(tst_MessageFilter)
+MILLRACE_TEST(tst_MessageFilter)
+
+} // namespace tst_message_filter
+
 #include "tst_message_filter.moc"

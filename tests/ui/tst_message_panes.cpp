@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Message Browser's panes: which stage each shows, why one is missing, what stands above a content, and what is remembered.
+#include "tests/support/test_main.h"
 #include "tests/ui/cut_texts.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/messages/message_details.h"
-#include "ui/messages/pane_panels.h"
-#include "ui/messages/stage_strip.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/pane_panels.h"
+#include "ui/messages/viewer/stage_strip.h"
 #include "ui/theme/theme.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/link_button.h"
@@ -18,6 +19,8 @@
 #include <QTextBrowser>
 #include <QToolButton>
 #include <QToolTip>
+
+namespace tst_message_panes {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -383,5 +386,8 @@ void tst_MessagePanes::namesForScreenReaders()
         QVERIFY(!m_panes->pane(number)->text()->accessibleName().isEmpty());
 }
 
-QTEST_MAIN(tst_MessagePanes)
+MILLRACE_GUI_TEST(tst_MessagePanes)
+
+} // namespace tst_message_panes
+
 #include "tst_message_panes.moc"

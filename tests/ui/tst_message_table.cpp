@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The browser's table without an engine: paging by key, live rows, sparse summaries, the filter line.
-#include "ui/messages/filter_line.h"
-#include "ui/messages/message_filter.h"
-#include "ui/messages/message_table_model.h"
-#include "ui/messages/message_table_view.h"
-#include "ui/messages/message_text.h"
+#include "tests/support/test_main.h"
+#include "ui/messages/filter/filter_line.h"
+#include "ui/messages/filter/message_filter.h"
+#include "ui/messages/browser/message_table_model.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/core/message_text.h"
 #include "ui/theme/tokens.h"
 
 #include <QAbstractItemModelTester>
@@ -17,6 +18,8 @@
 
 #include <algorithm>
 #include <map>
+
+namespace tst_message_table {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -721,5 +724,8 @@ void tst_MessageTable::timesForPeople()
     QCOMPARE(utcTime(1), QStringLiteral("1970-01-01 00:00:00.001 UTC"));
 }
 
-QTEST_MAIN(tst_MessageTable)
+MILLRACE_GUI_TEST(tst_MessageTable)
+
+} // namespace tst_message_table
+
 #include "tst_message_table.moc"

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the panes do with contents: the same field in all of them, differences, trees, bytes, hits, large contents, copies.
+#include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/messages/hex_view.h"
+#include "ui/messages/viewer/hex_view.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_switch.h"
@@ -12,6 +13,8 @@
 #include <QThreadPool>
 #include <QToolButton>
 #include <QTreeView>
+
+namespace tst_pane_contents {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -405,5 +408,8 @@ void tst_PaneContents::embeddedBase64IsFolded()
     QCOMPARE(decodedRun(other.runs[0]), document);
 }
 
-QTEST_MAIN(tst_PaneContents)
+MILLRACE_GUI_TEST(tst_PaneContents)
+
+} // namespace tst_pane_contents
+
 #include "tst_pane_contents.moc"

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The mask over what tells who a patient is, in all that the panes show.
+#include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/messages/hex_view.h"
-#include "ui/messages/message_details.h"
-#include "ui/messages/patient_mask.h"
-#include "ui/messages/pane_panels.h"
+#include "ui/messages/viewer/hex_view.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/patient_mask.h"
+#include "ui/messages/viewer/pane_panels.h"
 
 #include <QClipboard>
 #include <QLabel>
 #include <QTextBrowser>
 #include <QThreadPool>
 #include <QTreeWidget>
+
+namespace tst_patient_mask {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -129,5 +132,8 @@ void tst_PatientMask::largeMessageIsMaskedAside()
     QVERIFY(pane->notice().isEmpty() && shownText(pane).contains(QStringLiteral("TESTFAMILY")));
 }
 
-QTEST_MAIN(tst_PatientMask)
+MILLRACE_GUI_TEST(tst_PatientMask)
+
+} // namespace tst_patient_mask
+
 #include "tst_patient_mask.moc"

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // PDFs among attachments: made here, looked at with real clicks and keys, and broken in many ways.
+#include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
-#include "ui/messages/attachments_page.h"
-#include "ui/messages/pdf_view.h"
+#include "ui/messages/viewer/attachments_page.h"
+#include "ui/messages/viewer/pdf_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/theme.h"
 
@@ -17,6 +18,8 @@
 #include <QTest>
 #include <QToolButton>
 #include <QTreeWidget>
+
+namespace tst_pdf_view {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -209,5 +212,8 @@ private:
     std::unique_ptr<Theme> m_theme;
 };
 
-QTEST_MAIN(tst_PdfView)
+MILLRACE_GUI_TEST(tst_PdfView)
+
+} // namespace tst_pdf_view
+
 #include "tst_pdf_view.moc"

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The list of problems follows edits and saved channels; its panel leads to the places. spec/gui.md section 5.4.
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/document/channel_documents.h"
-#include "ui/main_window.h"
+#include "ui/shell/main_window.h"
 #include "ui/problems/problems_panel.h"
 #include "ui/shell/bottom_panel.h"
-#include "ui/shell/channel_commands.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/key_cap.h"
@@ -21,6 +22,8 @@
 #include <QSignalSpy>
 #include <QToolButton>
 #include <QTreeView>
+
+namespace tst_problems {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -426,5 +429,8 @@ void tst_Problems::look()
     shoot(window, "filtered");
 }
 
-QTEST_MAIN(tst_Problems)
+MILLRACE_GUI_TEST(tst_Problems)
+
+} // namespace tst_problems
+
 #include "tst_problems.moc"

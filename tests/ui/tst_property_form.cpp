@@ -2,6 +2,7 @@
 // The form drawn from property specs: a field of every kind is edited by clicks and keys, lands in the document, and is undone.
 // spec/gui.md sections 5.4 and 5.9.
 
+#include "tests/support/test_main.h"
 #include "ui/code/script_editor.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
@@ -9,8 +10,8 @@
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
 #include "ui/forms/template_variables.h"
-#include "ui/shell/channel_list.h"
-#include "ui/start/channel_template.h"
+#include "ui/core/channel_list.h"
+#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "workspace_fixture.h"
 
@@ -22,6 +23,8 @@
 #include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QTableWidget>
+
+namespace tst_property_form {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -443,5 +446,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestPropertyForm)
+MILLRACE_GUI_TEST(TestPropertyForm)
+
+} // namespace tst_property_form
+
 #include "tst_property_form.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The script editor as a person uses it: real keys, real drops. With MILLRACE_SHOTS=folder it leaves pictures there.
+#include "tests/support/test_main.h"
 #include "ui/code/code_area.h"
 #include "ui/code/completion_popup.h"
 #include "ui/code/find_bar.h"
@@ -23,6 +24,8 @@
 #include <QTest>
 #include <QToolButton>
 #include <QVBoxLayout>
+
+namespace tst_script_editor {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -544,5 +547,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(tst_ScriptEditor)
+MILLRACE_GUI_TEST(tst_ScriptEditor)
+
+} // namespace tst_script_editor
+
 #include "tst_script_editor.moc"

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the script editor knows without a window: colours, searches, what completes.
+#include "tests/support/test_main.h"
 #include "ui/code/script_completion.h"
 #include "ui/code/script_scanner.h"
 #include "ui/code/text_search.h"
 
 #include <QTest>
+
+namespace tst_script_editor_text {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -253,5 +256,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(tst_ScriptEditorText)
+MILLRACE_TEST(tst_ScriptEditorText)
+
+} // namespace tst_script_editor_text
+
 #include "tst_script_editor_text.moc"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The scripts of a channel and of the workspace, as a person edits them. With MILLRACE_SHOTS=folder it leaves pictures there.
+#include "tests/support/test_main.h"
 #include "engine/model/script_text.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/channel_names.h"
@@ -17,6 +18,8 @@
 #include <QDir>
 #include <QListView>
 #include <QSignalSpy>
+
+namespace tst_scripts {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -314,5 +317,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(tst_Scripts)
+MILLRACE_GUI_TEST(tst_Scripts)
+
+} // namespace tst_scripts
+
 #include "tst_scripts.moc"

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The pages of the configuration map and of the settings.
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/settings/configuration_model.h"
 #include "ui/settings/configuration_page.h"
-#include "ui/channel/metadata_columns.h"
+#include "ui/forms/metadata_columns.h"
 #include "ui/settings/settings_page.h"
-#include "ui/shell/channel_list.h"
-#include "ui/shell/channel_maker.h"
-#include "ui/start/channel_template.h"
+#include "ui/core/channel_list.h"
+#include "ui/commands/channel_maker.h"
+#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
@@ -24,6 +25,8 @@
 #include <QTableWidget>
 #include <QTableView>
 #include <QToolButton>
+
+namespace tst_settings_pages {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -411,5 +414,8 @@ void tst_SettingsPages::looks()
     }
 }
 
-QTEST_MAIN(tst_SettingsPages)
+MILLRACE_GUI_TEST(tst_SettingsPages)
+
+} // namespace tst_settings_pages
+
 #include "tst_settings_pages.moc"

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Changes to rules and steps as functions on a channel's tree. spec/channels.md, "Steps and rules".
 
-#include "engine/engine.h"
+#include "tests/support/test_main.h"
+#include "engine/services/engine.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/step_edits.h"
 
@@ -10,6 +11,8 @@
 
 #include <algorithm>
 #include <functional>
+
+namespace tst_step_edits {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -388,5 +391,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestStepEdits)
+MILLRACE_TEST(TestStepEdits)
+
+} // namespace tst_step_edits
+
 #include "tst_step_edits.moc"

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The editor of filters and transformers, by clicks and keys. Pictures of it go to the folder MILLRACE_SCREENSHOTS, if one is set.
 
+#include "tests/support/test_main.h"
 #include "tests/ui/drop.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/problems/problem_list.h"
-#include "ui/shell/channel_commands.h"
-#include "ui/shell/channel_list.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/core/channel_list.h"
+#include "ui/commands/channel_template.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_delegate.h"
@@ -34,6 +35,8 @@
 #include <QTableWidget>
 #include <QToolButton>
 #include <QTreeView>
+
+namespace tst_steps_page {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -771,5 +774,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestSteps)
+MILLRACE_GUI_TEST(TestSteps)
+
+} // namespace tst_steps_page
+
 #include "tst_steps_page.moc"

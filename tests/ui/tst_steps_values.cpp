@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the editor of filters and transformers says and makes of steps and samples, without widgets.
 
-#include "engine/engine.h"
+#include "tests/support/test_main.h"
+#include "engine/services/engine.h"
 #include "ui/document/step_edits.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/sample_tree.h"
@@ -11,6 +12,8 @@
 #include <QAbstractItemModelTester>
 #include <QMimeData>
 #include <QTest>
+
+namespace tst_steps_values {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -253,5 +256,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestStepsValues)
+MILLRACE_GUI_TEST(TestStepsValues)
+
+} // namespace tst_steps_values
+
 #include "tst_steps_values.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/test_main.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
@@ -23,6 +24,8 @@
 #include <QSvgRenderer>
 #include <QTableWidget>
 #include <QTest>
+
+namespace tst_theme {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -303,5 +306,8 @@ void tst_Theme::lengthsFollowTheFont()
     QVERIFY(large.sizeHint().height() >= 2 * small.sizeHint().height() - 2);
 }
 
-QTEST_MAIN(tst_Theme)
+MILLRACE_GUI_TEST(tst_Theme)
+
+} // namespace tst_theme
+
 #include "tst_theme.moc"

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The files of translations/: whole, and true to the source in all that is not language. That no text of the source is missing
 // in them is checked by packaging/translations.sh --check, what the window looks like in German by tst_german.
+#include "tests/support/test_main.h"
 #include "tests/support/translation_file.h"
 #include "tests/ui/workspace_fixture.h"
 
 #include <QRegularExpression>
 #include <QSet>
 #include <QTest>
+
+namespace tst_translations {
 
 using namespace millrace;
 using namespace millrace::ui::test;
@@ -149,5 +152,8 @@ void tst_Translations::settingsOfTheEngineAreThere()
     QCOMPARE(there.size(), wanted.size());
 }
 
-QTEST_MAIN(tst_Translations)
+MILLRACE_GUI_TEST(tst_Translations)
+
+} // namespace tst_translations
+
 #include "tst_translations.moc"

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The workspace tree: groups, tags, the workspace's pages; by mouse, by key and by dragging.
+#include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/shell/tags_dialog.h"
 #include "ui/shell/workspace_pane.h"
 #include "ui/shell/workspace_tree.h"
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/filter_edit.h"
@@ -21,6 +22,8 @@
 #include <QMimeData>
 #include <QPushButton>
 #include <QSignalSpy>
+
+namespace tst_workspace_pane {
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -460,5 +463,8 @@ void tst_WorkspacePane::aGroupStandsForItsChannels()
     QCOMPARE(opened.first().first().toString(), two);
 }
 
-QTEST_MAIN(tst_WorkspacePane)
+MILLRACE_GUI_TEST(tst_WorkspacePane)
+
+} // namespace tst_workspace_pane
+
 #include "tst_workspace_pane.moc"

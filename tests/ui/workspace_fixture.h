@@ -3,7 +3,7 @@
 
 // A workspace of its own for one window test: a real engine on a temporary folder, and settings that touch nobody's.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "tests/support/free_port.h"
 
 #include <QApplication>

@@ -10,11 +10,11 @@
 #include "ui/channel/summary_view.h"
 #include "ui/document/channel_documents.h"
 #include "ui/forms/property_check.h"
-#include "ui/messages/message_text.h"
+#include "ui/core/message_text.h"
 #include "ui/problems/problem_list.h"
 #include "ui/scripts/channel_scripts_view.h"
-#include "ui/shell/channel_commands.h"
-#include "ui/shell/channel_list.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/core/channel_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/focus_target.h"
@@ -37,12 +37,6 @@ const QString summaryTab = QStringLiteral("summary");
 const QString sourceTab = QStringLiteral("source");
 const QString destinationsTab = QStringLiteral("destinations");
 const QString scriptsTab = QStringLiteral("scripts");
-
-bool hasPage(const QString &name)
-{
-    const std::vector<PageType> &types = pageTypes();
-    return std::any_of(types.begin(), types.end(), [&](const PageType &type) { return type.name == name; });
-}
 
 const ConnectorTypeInfo *findType(const std::vector<ConnectorTypeInfo> &types, const ConnectorConfig &connector)
 {
@@ -71,13 +65,6 @@ void putBehind(QWidget *before, QWidget *made)
 
 } // namespace
 
-Page *ChannelPage::make(const Place &place, const PageContext &context, QWidget *parent)
-{
-    std::shared_ptr<ChannelDocument> document = context.documents.open(place.subject);
-    return document ? new ChannelPage(std::move(document), context.engine, context.channels, context.commands, context.problems, place.spot.value(0), parent)
-                    : nullptr;
-}
-
 ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engine, ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
                          const QString &tab, QWidget *parent)
     : Page(parent), m_document(std::move(document)), m_engine(engine), m_channels(channels), m_problems(problems), m_types(engine.connectorTypes()), m_header(new ChannelHeader(this)), m_bar(new MessageBar(this)),
@@ -93,7 +80,7 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engi
         layout->addWidget(part);
     layout->addWidget(m_views, 1);
     addDestinationCommands();
-    m_areStepsReachable = hasPage(QStringLiteral("steps"));
+    m_areStepsReachable = true;
     followParts();
     const ChannelId id = m_document->id();
     m_header->setModified(m_document->isModified());

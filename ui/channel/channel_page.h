@@ -7,8 +7,8 @@
 // {"scripts", …} (channel_scripts_view.h), where a key is a property's.
 // Window thread only. spec/gui.md section 5.4.
 
-#include "engine/engine.h"
-#include "ui/pages.h"
+#include "engine/services/engine.h"
+#include "ui/core/page.h"
 
 #include <map>
 #include <memory>
@@ -20,8 +20,10 @@ class QTabBar;
 
 namespace millrace::ui {
 
+class ChannelCommands;
 class ChannelDocument;
 class ChannelHeader;
+class ChannelList;
 class ChannelScriptsView;
 class ConnectorPane;
 class CountBadge;
@@ -42,8 +44,6 @@ public:
     ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engine, ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
                 const QString &tab = {}, QWidget *parent = nullptr);
     ~ChannelPage() override;
-
-    static Page *make(const Place &place, const PageContext &context, QWidget *parent);
 
     Place place() const override;
     void goTo(const Place &place) override;

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/connector_pane.h"
 
+#include "ui/channel/data_types_dialog.h"
 #include "ui/channel/connector_text.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/field_help.h"
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
-#include "ui/messages/message_text.h"
-#include "ui/messages/now_or_aside.h"
+#include "ui/core/message_text.h"
+#include "ui/core/now_or_aside.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/error_line.h"
@@ -27,7 +28,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double headerHeight = 36;
+constexpr double paneHeaderHeight = 36;
 constexpr double helpFrom = 900; // narrower, and the help column folds away
 
 const QByteArray propertiesPrefix = "properties/";
@@ -42,12 +43,6 @@ PropertySpec prefixed(PropertySpec spec, const QByteArray &prefix)
     if (!spec.shownWhenKey.isEmpty())
         spec.shownWhenKey = prefix + spec.shownWhenKey;
     return spec;
-}
-
-const DataTypeDescription *findDataType(const std::vector<DataTypeDescription> &types, const QString &name)
-{
-    const auto found = std::find_if(types.begin(), types.end(), [&](const DataTypeDescription &type) { return type.name == name; });
-    return found == types.end() ? nullptr : &*found;
 }
 
 } // namespace
@@ -359,7 +354,7 @@ void ConnectorPane::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     const Tokens &tokens = Tokens::of(palette());
-    const int height = scaled(headerHeight, this);
+    const int height = scaled(paneHeaderHeight, this);
     painter.fillRect(rect(), tokens[Token::Base]);
     painter.fillRect(QRect(0, 0, width(), height), tokens[Token::Window]);
     painter.fillRect(QRect(0, 0, width(), 1), tokens[Token::Line]);

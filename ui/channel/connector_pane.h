@@ -4,7 +4,7 @@
 // One connector being edited: its type, its settings as a form drawn from the type's specs, help beside it. For the source
 // also what comes in: its data type and how batches are split. Window thread only. spec/gui.md section 5.4.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "ui/forms/template_variables.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/connector_text.h"
 
-#include "ui/shell/channel_list.h"
+#include "ui/core/channel_list.h"
 
 #include <QCoreApplication>
 
@@ -9,7 +9,7 @@ namespace millrace::ui {
 
 namespace {
 
-struct Tr
+struct ConnectorTextTr
 {
     Q_DECLARE_TR_FUNCTIONS(ConnectorText)
 };
@@ -52,7 +52,7 @@ QString endpointText(const ConnectorConfig &connector, const ChannelList &channe
     if (type == QLatin1String("Channel Writer")) {
         const QString id = properties.trimmed("channelId", QStringLiteral("none"));
         const QString name = channels.name(id);
-        return !name.isEmpty() ? name : id == QLatin1String("none") ? Tr::tr("no channel") : id;
+        return !name.isEmpty() ? name : id == QLatin1String("none") ? ConnectorTextTr::tr("no channel") : id;
     }
     if (properties.find("listenerConnectorProperties/port"))
         return hostAndPort(properties, "listenerConnectorProperties/host", "listenerConnectorProperties/port");
@@ -62,27 +62,27 @@ QString endpointText(const ConnectorConfig &connector, const ChannelList &channe
 QString queueText(const ConnectorConfig &connector)
 {
     const DestinationSettings settings = DestinationSettings::from(connector.properties);
-    return !settings.queueEnabled ? Tr::tr("Never") : settings.sendFirst ? Tr::tr("On failure") : Tr::tr("Always");
+    return !settings.queueEnabled ? ConnectorTextTr::tr("Never") : settings.sendFirst ? ConnectorTextTr::tr("On failure") : ConnectorTextTr::tr("Always");
 }
 
 QString responseText(const ConnectorConfig &connector)
 {
     QStringList parts;
     if (DestinationSettings::from(connector.properties).validateResponse)
-        parts += Tr::tr("Validated");
+        parts += ConnectorTextTr::tr("Validated");
     if (connector.responseTransformer && !connector.responseTransformer->steps.empty())
         parts += stepCountText(int(connector.responseTransformer->steps.size()));
-    return parts.isEmpty() ? QStringLiteral("–") : parts.join(Tr::tr(", "));
+    return parts.isEmpty() ? QStringLiteral("–") : parts.join(ConnectorTextTr::tr(", "));
 }
 
 QString ruleCountText(int count)
 {
-    return count == 0 ? QStringLiteral("–") : Tr::tr("%n rules", nullptr, count);
+    return count == 0 ? QStringLiteral("–") : ConnectorTextTr::tr("%n rules", nullptr, count);
 }
 
 QString stepCountText(int count)
 {
-    return count == 0 ? QStringLiteral("–") : Tr::tr("%n steps", nullptr, count);
+    return count == 0 ? QStringLiteral("–") : ConnectorTextTr::tr("%n steps", nullptr, count);
 }
 
 std::vector<int> chainNumbers(const ChannelConfig &channel)

@@ -4,7 +4,7 @@
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/property_form.h"
-#include "ui/messages/message_text.h"
+#include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 
 #include <QDialogButtonBox>
@@ -19,15 +19,9 @@ namespace millrace::ui {
 
 namespace {
 
-const DataTypeDescription *findType(const std::vector<DataTypeDescription> &types, const QString &name)
-{
-    const auto found = std::find_if(types.begin(), types.end(), [&](const DataTypeDescription &type) { return type.name == name; });
-    return found == types.end() ? nullptr : &*found;
-}
-
 QString typeLabel(const std::vector<DataTypeDescription> &types, const QString &name)
 {
-    const DataTypeDescription *type = findType(types, name);
+    const DataTypeDescription *type = findDataType(types, name);
     return type ? type->label : name;
 }
 
@@ -73,7 +67,7 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const Engine &engine
         const bool isIn = m_shown.part == Part::In || m_shown.part == Part::ResponseIn;
         if (spec.key != (isIn ? "inboundDataType" : "outboundDataType"))
             return;
-        if (const DataTypeDescription *type = findType(m_types, transformer.trimmed(spec.key)))
+        if (const DataTypeDescription *type = findDataType(m_types, transformer.trimmed(spec.key)))
             setDataType(transformer, isIn ? DataSide::Inbound : DataSide::Outbound, *type);
     });
     fill();
@@ -165,7 +159,7 @@ void DataTypesDialog::showSpot()
     for (const DataTypeDescription &type : m_types)
         choice.choices.push_back({type.name.toUtf8(), type.label});
     std::vector<FormGroup> groups{{{}, FormColumn::Left, {choice}}};
-    if (const DataTypeDescription *type = findType(m_types, m_shownType)) {
+    if (const DataTypeDescription *type = findDataType(m_types, m_shownType)) {
         const QByteArray prefix = isIn ? "inboundProperties/" : "outboundProperties/";
         for (FormGroup group : formGroups(relevant(*type, m_shown))) {
             for (PropertySpec &spec : group.specs) {

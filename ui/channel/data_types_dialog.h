@@ -5,7 +5,7 @@
 // a form of its properties. It edits the channel's document as one goes, with undo; there is nothing to confirm.
 // Window thread only. spec/datatypes.md.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QDialog>
 
@@ -52,5 +52,12 @@ private:
     QString m_shownType;
     bool m_isShowing = false;
 };
+
+/// Returns the entry of `types` named `name`, or null.
+inline const DataTypeDescription *findDataType(const std::vector<DataTypeDescription> &types, const QString &name)
+{
+    const auto found = std::find_if(types.begin(), types.end(), [&](const DataTypeDescription &type) { return type.name == name; });
+    return found == types.end() ? nullptr : &*found;
+}
 
 } // namespace millrace::ui

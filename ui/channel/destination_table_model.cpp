@@ -3,7 +3,7 @@
 
 #include "ui/channel/connector_text.h"
 #include "ui/document/channel_edits.h"
-#include "ui/shell/channel_list.h"
+#include "ui/core/channel_list.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 // The tab "Destinations": who gets the message, in what order, and below the table the settings of the chosen one.
 // Window thread only. spec/gui.md section 5.4.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "ui/channel/connector_pane.h"
 
 #include <QKeySequence>

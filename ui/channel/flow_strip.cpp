@@ -2,7 +2,7 @@
 #include "ui/channel/flow_strip.h"
 
 #include "ui/channel/connector_text.h"
-#include "ui/messages/message_text.h"
+#include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"

@@ -4,7 +4,7 @@
 // Measures what messages of a channel cost: reads a few of the last ones and adds up what they hold. What they do not hold,
 // because the mode they were stored in does not keep it, is estimated from what they do. Window thread only.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "ui/channel/storage_table_model.h"
 
 #include <QObject>

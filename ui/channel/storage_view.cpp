@@ -4,7 +4,7 @@
 #include "ui/channel/storage_meter.h"
 #include "ui/channel/storage_slider.h"
 #include "ui/document/channel_document.h"
-#include "ui/messages/message_text.h"
+#include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/message_bar.h"
@@ -25,7 +25,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double rowLength = 22;
+constexpr double storageRowHeight = 22;
 constexpr double modeWidth = 88;
 constexpr double costWidth = 76;
 constexpr double afterWidth = 84;
@@ -198,10 +198,10 @@ void StorageView::makeTable()
     m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setMinimumSectionSize(scaled(16, this));
-    m_table->verticalHeader()->setDefaultSectionSize(scaled(rowLength, this));
+    m_table->verticalHeader()->setDefaultSectionSize(scaled(storageRowHeight, this));
     m_table->horizontalHeader()->setMinimumSectionSize(scaled(48, this));
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->setFixedHeight(scaled(rowLength, this) * storageRowCount + m_table->horizontalHeader()->sizeHint().height() + 2 * m_table->frameWidth());
+    m_table->setFixedHeight(scaled(storageRowHeight, this) * storageRowCount + m_table->horizontalHeader()->sizeHint().height() + 2 * m_table->frameWidth());
     m_table->setMinimumWidth(scaled(200 + modeWidth * 5, this));
 }
 

@@ -4,7 +4,7 @@
 // "Message storage" on the Summary: the slider over its live table, what conflicts with the chosen mode and the two ways out,
 // what goes when a message is done, and what it all costs. Window thread only. spec/gui.md section 5.5.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QWidget>
 

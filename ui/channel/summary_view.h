@@ -4,7 +4,7 @@
 // The tab "Summary": what the channel is called and is, how it starts, its data types, tags and needs, metadata columns,
 // pruning; and beside it what is stored. Window thread only. spec/gui.md sections 5.4 and 5.5.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QWidget>
 

@@ -13,7 +13,7 @@ struct CodeProblem
     int column = 0; // in characters, from 1; 0: the line as a whole
     QString text;   // a sentence, or the end of one: "expecting ')'"
     Severity severity = Severity::Error;
-    auto operator<=>(const CodeProblem &) const = default;
+    bool operator==(const CodeProblem &) const = default;
 };
 
 // The line below an editor that counts its problems and says the first; pressed, it leads there. Hidden while there is none.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/script_completion.h"
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QRegularExpression>
 #include <QSet>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/script_editor.h"
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "ui/code/call_tip.h"
 #include "ui/code/code_area.h"
 #include "ui/code/completion_popup.h"

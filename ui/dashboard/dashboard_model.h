@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/shell/activity.h"
-#include "ui/shell/channel_list.h"
+#include "ui/core/activity.h"
+#include "ui/core/channel_list.h"
 
 #include <QAbstractItemModel>
 #include <QTimer>
@@ -82,5 +82,11 @@ private:
     Period m_period = Period::SinceStart;
     QTimer m_ageTimer;
 };
+
+/// Returns the kind of the row at `index`, a valid index of DashboardModel or of a proxy for it.
+inline DashboardModel::Kind dashboardRowKind(const QModelIndex &index)
+{
+    return DashboardModel::Kind(index.data(DashboardModel::KindRole).toInt());
+}
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/dashboard_page.h"
 
+#include "ui/dashboard/dashboard_model.h"
 #include "ui/dashboard/dashboard_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -24,11 +25,6 @@ namespace millrace::ui {
 namespace {
 
 const QString foldedKey = QStringLiteral("dashboard/foldedGroups");
-
-DashboardModel::Kind kindOf(const QModelIndex &index)
-{
-    return DashboardModel::Kind(index.data(DashboardModel::KindRole).toInt());
-}
 
 QToolButton *makeButton(QWidget *parent, const QString &name, const QString &text)
 {
@@ -268,7 +264,7 @@ void DashboardPage::selectionChanged()
             selection.push_back(id);
     };
     for (const QModelIndex &index : m_view->selectionModel()->selectedRows()) {
-        if (kindOf(index) != DashboardModel::Kind::Group) {
+        if (dashboardRowKind(index) != DashboardModel::Kind::Group) {
             add(index.data(DashboardModel::ChannelIdRole).toString());
             continue;
         }
@@ -350,7 +346,7 @@ void DashboardPage::expandGroups()
     const QSignalBlocker quiet(m_view); // not a person's doing
     for (int row = 0; row < m_proxy->rowCount(); ++row) {
         const QModelIndex index = m_proxy->index(row, 0);
-        if (kindOf(index) == DashboardModel::Kind::Group)
+        if (dashboardRowKind(index) == DashboardModel::Kind::Group)
             m_view->setExpanded(index, !folded.contains(index.data(DashboardModel::GroupIdRole).toString()));
     }
 }

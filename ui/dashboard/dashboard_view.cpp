@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/dashboard_view.h"
 
+#include "ui/dashboard/dashboard_model.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/column_width.h"
 #include "ui/widgets/header_state.h"
@@ -17,11 +18,6 @@ namespace millrace::ui {
 namespace {
 
 const QString headerKey = QStringLiteral("dashboard/header2"); // the number grows when the columns change
-
-DashboardModel::Kind kindOf(const QModelIndex &index)
-{
-    return DashboardModel::Kind(index.data(DashboardModel::KindRole).toInt());
-}
 
 } // namespace
 
@@ -48,7 +44,7 @@ bool DashboardProxy::matches(const QModelIndex &channel) const
 bool DashboardProxy::filterAcceptsRow(int row, const QModelIndex &parent) const
 {
     const QModelIndex index = sourceModel()->index(row, 0, parent);
-    switch (kindOf(index)) {
+    switch (dashboardRowKind(index)) {
     case DashboardModel::Kind::Connector: return true;
     case DashboardModel::Kind::Channel: return matches(index);
     case DashboardModel::Kind::Group: break;
@@ -63,9 +59,9 @@ bool DashboardProxy::filterAcceptsRow(int row, const QModelIndex &parent) const
 bool DashboardProxy::lessThan(const QModelIndex &left, const QModelIndex &right) const
 {
     const auto inOrder = [this](bool isLess) { return sortOrder() == Qt::AscendingOrder ? isLess : !isLess; };
-    if (kindOf(left) != kindOf(right))
-        return inOrder(kindOf(left) == DashboardModel::Kind::Group);
-    if (kindOf(left) == DashboardModel::Kind::Connector)
+    if (dashboardRowKind(left) != dashboardRowKind(right))
+        return inOrder(dashboardRowKind(left) == DashboardModel::Kind::Group);
+    if (dashboardRowKind(left) == DashboardModel::Kind::Connector)
         return inOrder(left.row() < right.row());
     if (left.column() == DashboardModel::Name)
         return m_order.compare(left.data().toString(), right.data().toString()) < 0;
@@ -127,7 +123,7 @@ DashboardView::DashboardView(QWidget *parent) : QTreeView(parent)
     connect(count, &CountDelegate::activated, this, &DashboardView::cellActivated);
     connect(name, &ChannelNameDelegate::tagClicked, this, &DashboardView::tagClicked);
     connect(this, &QTreeView::doubleClicked, this, [this](const QModelIndex &index) {
-        if (kindOf(index) == DashboardModel::Kind::Group)
+        if (dashboardRowKind(index) == DashboardModel::Kind::Group)
             setExpanded(index.siblingAtColumn(0), !isExpanded(index.siblingAtColumn(0)));
         else if (!index.data(LinkRole).toBool()) // the click has opened it already
             Q_EMIT cellActivated(index.siblingAtColumn(DashboardModel::Name));
@@ -175,7 +171,7 @@ void DashboardView::fillColumnsMenu(QMenu *menu)
 
 void DashboardView::drawRow(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    if (kindOf(index) == DashboardModel::Kind::Group)
+    if (dashboardRowKind(index) == DashboardModel::Kind::Group)
         painter->fillRect(option.rect, Tokens::of(palette())[Token::Faint]);
     QTreeView::drawRow(painter, option, index);
 }
@@ -192,7 +188,7 @@ void DashboardView::keyPressEvent(QKeyEvent *event)
         QTreeView::keyPressEvent(event);
         return;
     }
-    if (kindOf(currentIndex()) == DashboardModel::Kind::Group)
+    if (dashboardRowKind(currentIndex()) == DashboardModel::Kind::Group)
         setExpanded(currentIndex().siblingAtColumn(0), !isExpanded(currentIndex().siblingAtColumn(0)));
     else
         Q_EMIT cellActivated(currentIndex());

@@ -6,7 +6,7 @@
 // of it only by save(). While there are unsaved edits a recovery copy is kept beside (ChannelDocuments). Window thread only.
 // spec/gui.md section 5.4.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QObject>
 #include <QUndoStack>

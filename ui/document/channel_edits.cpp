@@ -7,7 +7,6 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr char fileVersion[] = "4.5.2"; // what new elements are written as
 
 std::vector<PropertyTree> *destinationElements(PropertyTree &document)
 {

@@ -4,7 +4,7 @@
 // Changes to a channel's document as functions on its tree, for ChannelDocument::edit. They keep what they don't know. An id that
 // the document does not have changes nothing. spec/channels.md, "The format". Pure functions: any thread.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 namespace millrace::ui {
 
@@ -35,5 +35,8 @@ void setAttachmentHandler(PropertyTree &document, const AttachmentHandlerConfig 
 
 // "Destination 2", where "Destination 1" is taken.
 QString freeDestinationName(const ChannelConfig &channel, const QString &base);
+
+/// The OIE version that newly created elements declare.
+inline constexpr char fileVersion[] = "4.5.2";
 
 } // namespace millrace::ui

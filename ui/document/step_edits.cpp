@@ -172,7 +172,7 @@ StepPath takeMark(PropertyTree &list)
     return {};
 }
 
-struct Tr
+struct StepEditsTr
 {
     Q_DECLARE_TR_FUNCTIONS(StepEdits)
 };
@@ -403,11 +403,11 @@ Result<std::vector<PropertyTree>> stepsIn(const PropertyTree &element, StepPart 
     const auto all = list.children.size();
     std::erase_if(list.children, [](const PropertyTree &step) { return !step.name.endsWith("Step") && !step.name.endsWith("Rule"); });
     if (list.children.empty())
-        return Error{ErrorCode::Invalid, all == 0 ? Tr::tr("It is empty.") : Tr::tr("There are no steps and no rules in it.")};
+        return Error{ErrorCode::Invalid, all == 0 ? StepEditsTr::tr("It is empty.") : StepEditsTr::tr("There are no steps and no rules in it.")};
     std::erase_if(list.children, [&](const PropertyTree &step) { return isRule(step.name) != (part == StepPart::Filter); });
     if (list.children.empty())
-        return Error{ErrorCode::Invalid, part == StepPart::Filter ? Tr::tr("These are steps of a transformer; a filter takes rules.")
-                                                                  : Tr::tr("These are rules of a filter; a transformer takes steps.")};
+        return Error{ErrorCode::Invalid, part == StepPart::Filter ? StepEditsTr::tr("These are steps of a transformer; a filter takes rules.")
+                                                                  : StepEditsTr::tr("These are rules of a filter; a transformer takes steps.")};
     return std::move(list.children);
 }
 

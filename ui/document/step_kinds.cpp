@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/step_kinds.h"
 
+#include "ui/document/channel_edits.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -10,7 +12,6 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr char fileVersion[] = "4.5.2"; // what new elements are written as
 
 using Defaults = std::vector<std::pair<QByteArray, QByteArray>>;
 

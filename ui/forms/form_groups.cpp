@@ -9,7 +9,7 @@ namespace millrace::ui {
 
 namespace {
 
-struct Tr
+struct FormGroupsTr
 {
     Q_DECLARE_TR_FUNCTIONS(FormGroups)
 };
@@ -18,26 +18,26 @@ FormGroup emptyGroupOf(const PropertySpec &spec)
 {
     const QByteArray head = spec.key.contains('/') ? spec.key.left(spec.key.indexOf('/')) : QByteArray();
     if (head == "destinationConnectorProperties")
-        return {Tr::tr("Queue and response"), FormColumn::Right, {}};
+        return {FormGroupsTr::tr("Queue and response"), FormColumn::Right, {}};
     if (head == "sourceConnectorProperties")
-        return {Tr::tr("Processing and response"), FormColumn::Right, {}};
+        return {FormGroupsTr::tr("Processing and response"), FormColumn::Right, {}};
     if (head == "pollConnectorProperties")
-        return {Tr::tr("Schedule"), FormColumn::Right, {}};
+        return {FormGroupsTr::tr("Schedule"), FormColumn::Right, {}};
     if (head == "serializationProperties")
-        return {Tr::tr("Reading"), FormColumn::Left, {}};
+        return {FormGroupsTr::tr("Reading"), FormColumn::Left, {}};
     if (head == "deserializationProperties")
-        return {Tr::tr("Writing"), FormColumn::Left, {}};
+        return {FormGroupsTr::tr("Writing"), FormColumn::Left, {}};
     if (head == "batchProperties")
-        return {Tr::tr("Batches"), FormColumn::Left, {}};
+        return {FormGroupsTr::tr("Batches"), FormColumn::Left, {}};
     if (head == "responseGenerationProperties")
-        return {Tr::tr("Acknowledgements that are sent"), FormColumn::Right, {}};
+        return {FormGroupsTr::tr("Acknowledgements that are sent"), FormColumn::Right, {}};
     if (head == "responseValidationProperties")
-        return {Tr::tr("Responses that are taken"), FormColumn::Right, {}};
+        return {FormGroupsTr::tr("Responses that are taken"), FormColumn::Right, {}};
     const bool isContent = spec.kind == PropertyKind::MultiLine || spec.kind == PropertyKind::Script || spec.kind == PropertyKind::Encoding
         || spec.key == "dataTypeBinary" || spec.key == "binary" || spec.key == "contentType" || spec.key == "multipart";
     if (isContent)
-        return {Tr::tr("Content"), FormColumn::Right, {}};
-    return {Tr::tr("Connection"), FormColumn::Left, {}};
+        return {FormGroupsTr::tr("Content"), FormColumn::Right, {}};
+    return {FormGroupsTr::tr("Connection"), FormColumn::Left, {}};
 }
 
 } // namespace

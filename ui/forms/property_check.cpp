@@ -17,7 +17,7 @@ constexpr int mostPorts = 65535;
 // What the engine says of a setting, in the context of its other texts.
 [[maybe_unused]] constexpr const char *sentences[] = {QT_TRANSLATE_NOOP("PropertySpec", "This must not be empty.")};
 
-struct Tr
+struct PropertyCheckTr
 {
     Q_DECLARE_TR_FUNCTIONS(PropertyCheck)
 };
@@ -35,7 +35,7 @@ bool isTemplate(const PropertySpec &spec, const QByteArray &value)
 
 QString orVariable(const PropertySpec &spec)
 {
-    return spec.use == PropertyUse::Template ? Tr::tr(" or a ${variable}") : QString();
+    return spec.use == PropertyUse::Template ? PropertyCheckTr::tr(" or a ${variable}") : QString();
 }
 
 std::optional<QString> portProblem(const PropertySpec &spec, const QByteArray &value)
@@ -45,10 +45,10 @@ std::optional<QString> portProblem(const PropertySpec &spec, const QByteArray &v
     const int port = value.trimmed().toInt(&isNumber);
     if (isNumber && port >= least && port <= mostPorts)
         return std::nullopt;
-    const QString allowed = Tr::tr("Use %1–%2%3.").arg(QString::number(least), QString::number(mostPorts), orVariable(spec));
+    const QString allowed = PropertyCheckTr::tr("Use %1–%2%3.").arg(QString::number(least), QString::number(mostPorts), orVariable(spec));
     if (value.trimmed().isEmpty())
-        return Tr::tr("A port is missing. %1").arg(allowed);
-    return Tr::tr("%1 is not a port. %2").arg(QString::fromUtf8(value.trimmed()), allowed);
+        return PropertyCheckTr::tr("A port is missing. %1").arg(allowed);
+    return PropertyCheckTr::tr("%1 is not a port. %2").arg(QString::fromUtf8(value.trimmed()), allowed);
 }
 
 std::optional<QString> numberProblem(const PropertySpec &spec, const QByteArray &value)
@@ -57,7 +57,7 @@ std::optional<QString> numberProblem(const PropertySpec &spec, const QByteArray 
     value.trimmed().toLongLong(&isNumber);
     if (isNumber || (value.trimmed().isEmpty() && spec.fallback.isEmpty()))
         return std::nullopt;
-    return Tr::tr("\"%1\" is not a number. Use digits only%2.").arg(QString::fromUtf8(value.trimmed()), orVariable(spec));
+    return PropertyCheckTr::tr("\"%1\" is not a number. Use digits only%2.").arg(QString::fromUtf8(value.trimmed()), orVariable(spec));
 }
 
 std::optional<QString> choiceProblem(const PropertySpec &spec, const QByteArray &value)
@@ -68,18 +68,18 @@ std::optional<QString> choiceProblem(const PropertySpec &spec, const QByteArray 
     QStringList labels;
     for (const PropertyChoice &choice : spec.choices)
         labels += specText(choice.label);
-    return Tr::tr("\"%1\" is not supported. Choose %2.").arg(QString::fromUtf8(chosen), labels.join(Tr::tr(" or ")));
+    return PropertyCheckTr::tr("\"%1\" is not supported. Choose %2.").arg(QString::fromUtf8(chosen), labels.join(PropertyCheckTr::tr(" or ")));
 }
 
 std::optional<QString> cronProblem(const PropertySpec &spec, const PropertyTree &properties)
 {
     const PropertyTree *jobs = properties.find(spec.key);
     if (!jobs || jobs->children.empty())
-        return Tr::tr("There is no expression yet. Add one, such as 0 0/5 * * * ? for every five minutes.");
+        return PropertyCheckTr::tr("There is no expression yet. Add one, such as 0 0/5 * * * ? for every five minutes.");
     for (const PropertyTree &job : jobs->children) {
         const QString expression = job.trimmed("expression");
         if (const auto parsed = CronSchedule::parse(expression); !parsed)
-            return Tr::tr("\"%1\": %2.").arg(expression, parsed.error().message);
+            return PropertyCheckTr::tr("\"%1\": %2.").arg(expression, parsed.error().message);
     }
     return std::nullopt;
 }
@@ -91,7 +91,7 @@ std::optional<QString> weekDaysProblem(const PropertySpec &spec, const PropertyT
         return std::nullopt;
     if (std::any_of(days->children.begin() + 1, days->children.end(), [](const PropertyTree &day) { return day.text.trimmed() != "true"; }))
         return std::nullopt;
-    return Tr::tr("All days are left out. Leave at least one in.");
+    return PropertyCheckTr::tr("All days are left out. Leave at least one in.");
 }
 
 std::optional<QString> numberListProblem(const PropertySpec &spec, const PropertyTree &properties)
@@ -101,7 +101,7 @@ std::optional<QString> numberListProblem(const PropertySpec &spec, const Propert
         bool isNumber = false;
         item.text.trimmed().toInt(&isNumber);
         if (!isNumber)
-            return Tr::tr("\"%1\" is not a number. Use digits only.").arg(QString::fromUtf8(item.text.trimmed()));
+            return PropertyCheckTr::tr("\"%1\" is not a number. Use digits only.").arg(QString::fromUtf8(item.text.trimmed()));
     }
     return std::nullopt;
 }
@@ -169,25 +169,25 @@ QString acceptedText(const PropertySpec &spec)
     switch (spec.kind) {
     case PropertyKind::Port: accepted += QStringLiteral("%1–%2").arg(spec.fallback == "0" ? 0 : 1).arg(mostPorts); break;
     case PropertyKind::Number:
-    case PropertyKind::NumberList: accepted += Tr::tr("whole numbers"); break;
-    case PropertyKind::Duration: accepted += Tr::tr("milliseconds"); break;
-    case PropertyKind::HostName: accepted += Tr::tr("a name or address"); break;
-    case PropertyKind::Folder: accepted += Tr::tr("a folder's path"); break;
-    case PropertyKind::Flag: accepted += Tr::tr("on, off"); break;
+    case PropertyKind::NumberList: accepted += PropertyCheckTr::tr("whole numbers"); break;
+    case PropertyKind::Duration: accepted += PropertyCheckTr::tr("milliseconds"); break;
+    case PropertyKind::HostName: accepted += PropertyCheckTr::tr("a name or address"); break;
+    case PropertyKind::Folder: accepted += PropertyCheckTr::tr("a folder's path"); break;
+    case PropertyKind::Flag: accepted += PropertyCheckTr::tr("on, off"); break;
     case PropertyKind::Choice:
         for (const PropertyChoice &choice : spec.choices)
             accepted += specText(choice.label);
         break;
-    case PropertyKind::Encoding: accepted += Tr::tr("a character set's name"); break;
-    case PropertyKind::Script: accepted += Tr::tr("JavaScript"); break;
-    case PropertyKind::CronJobs: accepted += Tr::tr("cron expressions"); break;
-    case PropertyKind::Channel: accepted += Tr::tr("a channel, or none"); break;
-    case PropertyKind::WeekDays: accepted += Tr::tr("days"); break;
-    case PropertyKind::NameValues: accepted += Tr::tr("names and values"); break;
+    case PropertyKind::Encoding: accepted += PropertyCheckTr::tr("a character set's name"); break;
+    case PropertyKind::Script: accepted += PropertyCheckTr::tr("JavaScript"); break;
+    case PropertyKind::CronJobs: accepted += PropertyCheckTr::tr("cron expressions"); break;
+    case PropertyKind::Channel: accepted += PropertyCheckTr::tr("a channel, or none"); break;
+    case PropertyKind::WeekDays: accepted += PropertyCheckTr::tr("days"); break;
+    case PropertyKind::NameValues: accepted += PropertyCheckTr::tr("names and values"); break;
     case PropertyKind::Text:
     case PropertyKind::MultiLine:
     case PropertyKind::Password:
-    case PropertyKind::TextList: accepted += Tr::tr("text"); break;
+    case PropertyKind::TextList: accepted += PropertyCheckTr::tr("text"); break;
     }
     if (spec.use == PropertyUse::Template)
         accepted += QStringLiteral("${…}");
@@ -197,18 +197,18 @@ QString acceptedText(const PropertySpec &spec)
 QString valueText(const PropertySpec &spec, const QByteArray &value)
 {
     if (spec.kind == PropertyKind::Flag)
-        return value.trimmed() == "true" ? Tr::tr("on") : Tr::tr("off");
+        return value.trimmed() == "true" ? PropertyCheckTr::tr("on") : PropertyCheckTr::tr("off");
     if (spec.kind == PropertyKind::Password)
-        return value.isEmpty() ? Tr::tr("empty") : QStringLiteral("•••");
+        return value.isEmpty() ? PropertyCheckTr::tr("empty") : QStringLiteral("•••");
     for (const PropertyChoice &choice : spec.choices) {
         if (choice.value == value.trimmed())
             return specText(choice.label);
     }
     if (value.trimmed().isEmpty())
-        return Tr::tr("empty");
+        return PropertyCheckTr::tr("empty");
     QString text = QString::fromUtf8(value).simplified();
     if (spec.kind == PropertyKind::Duration)
-        text += Tr::tr(" ms");
+        text += PropertyCheckTr::tr(" ms");
     return text;
 }
 
@@ -220,7 +220,7 @@ QString briefText(const PropertySpec &spec, const PropertyTree &properties)
         || spec.kind == PropertyKind::CronJobs || spec.kind == PropertyKind::WeekDays;
     if (isList) {
         const size_t count = element ? element->children.size() : 0;
-        return count == 0 ? Tr::tr("%1: none").arg(label) : QStringLiteral("%1: %2").arg(label).arg(count);
+        return count == 0 ? PropertyCheckTr::tr("%1: none").arg(label) : QStringLiteral("%1: %2").arg(label).arg(count);
     }
     return QStringLiteral("%1: %2").arg(label, valueText(spec, propertyValue(spec, properties)));
 }

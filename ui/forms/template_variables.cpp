@@ -11,7 +11,7 @@ namespace millrace::ui {
 
 namespace {
 
-struct Tr
+struct TemplateVariablesTr
 {
     Q_DECLARE_TR_FUNCTIONS(TemplateVariables)
 };
@@ -69,19 +69,19 @@ std::vector<TemplateVariable> templateVariables(const SettingTexts &texts)
 
     std::vector<TemplateVariable> variables;
     for (const QString &name : names)
-        variables.push_back({QStringLiteral("${%1}").arg(name), Tr::tr("Set by this channel")});
+        variables.push_back({QStringLiteral("${%1}").arg(name), TemplateVariablesTr::tr("Set by this channel")});
     const TemplateVariable always[] = {
-        {QStringLiteral("${message.encodedData}"), Tr::tr("What the transformer made")},
-        {QStringLiteral("${message.transformedData}"), Tr::tr("The same, before it was encoded")},
-        {QStringLiteral("${message.rawData}"), Tr::tr("What came in, at this connector")},
-        {QStringLiteral("${message.messageId}"), Tr::tr("The message's number")},
-        {QStringLiteral("${originalFilename}"), Tr::tr("The file that was read")},
-        {QStringLiteral("${channelName}"), Tr::tr("This channel's name")},
-        {QStringLiteral("${channelId}"), Tr::tr("This channel's id")},
-        {QStringLiteral("${date.get('yyyyMMddHHmmss')}"), Tr::tr("The time now, in that form")},
-        {QStringLiteral("${SYSTIME}"), Tr::tr("The time now, in milliseconds")},
-        {QStringLiteral("${UUID}"), Tr::tr("A new id each time")},
-        {QStringLiteral("${COUNT}"), Tr::tr("A new number each time")},
+        {QStringLiteral("${message.encodedData}"), TemplateVariablesTr::tr("What the transformer made")},
+        {QStringLiteral("${message.transformedData}"), TemplateVariablesTr::tr("The same, before it was encoded")},
+        {QStringLiteral("${message.rawData}"), TemplateVariablesTr::tr("What came in, at this connector")},
+        {QStringLiteral("${message.messageId}"), TemplateVariablesTr::tr("The message's number")},
+        {QStringLiteral("${originalFilename}"), TemplateVariablesTr::tr("The file that was read")},
+        {QStringLiteral("${channelName}"), TemplateVariablesTr::tr("This channel's name")},
+        {QStringLiteral("${channelId}"), TemplateVariablesTr::tr("This channel's id")},
+        {QStringLiteral("${date.get('yyyyMMddHHmmss')}"), TemplateVariablesTr::tr("The time now, in that form")},
+        {QStringLiteral("${SYSTIME}"), TemplateVariablesTr::tr("The time now, in milliseconds")},
+        {QStringLiteral("${UUID}"), TemplateVariablesTr::tr("A new id each time")},
+        {QStringLiteral("${COUNT}"), TemplateVariablesTr::tr("A new number each time")},
     };
     variables.insert(variables.end(), std::begin(always), std::end(always));
     return variables;

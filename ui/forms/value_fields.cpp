@@ -2,7 +2,7 @@
 #include "ui/forms/value_fields.h"
 
 #include "ui/forms/property_check.h"
-#include "ui/shell/channel_list.h"
+#include "ui/core/channel_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/segmented_switch.h"
 

@@ -17,7 +17,7 @@ namespace millrace::ui {
 
 namespace {
 
-struct Tr
+struct Hl7NamesTr
 {
     Q_DECLARE_TR_FUNCTIONS(Hl7Names)
 };
@@ -111,12 +111,12 @@ Hl7Element componentOf(const Version &version, const Hl7Element &whole, int numb
 QString useText(Hl7Element::Use use)
 {
     switch (use) {
-    case Hl7Element::Use::Required: return Tr::tr("required");
-    case Hl7Element::Use::Conditional: return Tr::tr("conditional");
-    case Hl7Element::Use::Withdrawn: return Tr::tr("for older versions only");
+    case Hl7Element::Use::Required: return Hl7NamesTr::tr("required");
+    case Hl7Element::Use::Conditional: return Hl7NamesTr::tr("conditional");
+    case Hl7Element::Use::Withdrawn: return Hl7NamesTr::tr("for older versions only");
     case Hl7Element::Use::Optional: break;
     }
-    return Tr::tr("optional");
+    return Hl7NamesTr::tr("optional");
 }
 
 } // namespace
@@ -130,9 +130,9 @@ QString Hl7Element::description() const
 {
     if (isEmpty())
         return {};
-    QStringList facts{inType.isEmpty() ? dataType : Tr::tr("%1 in %2").arg(dataType, inType), useText(use)};
+    QStringList facts{inType.isEmpty() ? dataType : Hl7NamesTr::tr("%1 in %2").arg(dataType, inType), useText(use)};
     if (table > 0)
-        facts += Tr::tr("table %1").arg(table, 4, 10, QLatin1Char('0'));
+        facts += Hl7NamesTr::tr("table %1").arg(table, 4, 10, QLatin1Char('0'));
     return name + QStringLiteral(" · ") + facts.join(QStringLiteral(", "));
 }
 

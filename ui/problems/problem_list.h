@@ -6,9 +6,9 @@
 // their dots, counts and for what blocks deploying. The engine checks, one channel at a time beside the window; results of what
 // has changed meanwhile are dropped. Window thread only. spec/gui.md section 5.4.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "engine/model/channel_problem.h"
-#include "ui/shell/place.h"
+#include "ui/core/place.h"
 
 #include <QObject>
 #include <QTimer>

@@ -3,7 +3,7 @@
 
 #include "engine/model/script_text.h"
 #include "ui/code/script_editor.h"
-#include "ui/messages/now_or_aside.h"
+#include "ui/core/now_or_aside.h"
 #include "ui/scripts/script_set.h"
 
 #include <QBoxLayout>

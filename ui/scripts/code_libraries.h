@@ -4,7 +4,7 @@
 // The workspace's code template libraries being edited: all of them as one value, with a stack of undo steps. The engine hears of
 // it only by save(). Window thread only.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 
 #include <QFutureWatcher>
 #include <QObject>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/code_library_form.h"
 
-#include "ui/shell/channel_list.h"
+#include "ui/core/channel_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/filter_edit.h"

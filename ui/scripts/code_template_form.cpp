@@ -3,7 +3,7 @@
 
 #include "ui/code/channel_names.h"
 #include "ui/code/script_editor.h"
-#include "ui/messages/now_or_aside.h"
+#include "ui/core/now_or_aside.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/error_line.h"

@@ -4,9 +4,9 @@
 // The workspace's code templates: libraries and their templates at the left, the chosen one at the right. Place
 // "codeTemplates", no subject; spot: the id of a library or a template, then line and column of its code. Window thread only.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "ui/scripts/code_libraries.h"
-#include "ui/shell/page.h"
+#include "ui/core/page.h"
 
 class QStackedWidget;
 class QToolButton;

@@ -16,7 +16,7 @@ namespace millrace::ui {
 
 namespace {
 
-const std::array parts{&ChannelScripts::preprocessing, &ChannelScripts::postprocessing, &ChannelScripts::deploy, &ChannelScripts::undeploy};
+const std::array globalScriptMembers{&ChannelScripts::preprocessing, &ChannelScripts::postprocessing, &ChannelScripts::deploy, &ChannelScripts::undeploy};
 
 std::vector<ScriptPart> globalParts()
 {
@@ -33,7 +33,7 @@ std::vector<ScriptPart> globalParts()
 
 bool isSame(const ChannelScripts &first, const ChannelScripts &second)
 {
-    return std::all_of(parts.begin(), parts.end(), [&](auto part) { return first.*part == second.*part; });
+    return std::all_of(globalScriptMembers.begin(), globalScriptMembers.end(), [&](auto part) { return first.*part == second.*part; });
 }
 
 } // namespace
@@ -79,15 +79,15 @@ void GlobalScriptsPage::goTo(const Place &place)
 ChannelScripts GlobalScriptsPage::texts() const
 {
     ChannelScripts scripts;
-    for (size_t i = 0; i < parts.size(); ++i)
-        scripts.*parts[i] = m_scripts->script(int(i));
+    for (size_t i = 0; i < globalScriptMembers.size(); ++i)
+        scripts.*globalScriptMembers[i] = m_scripts->script(int(i));
     return scripts;
 }
 
 void GlobalScriptsPage::showScripts(const ChannelScripts &scripts)
 {
-    for (size_t i = 0; i < parts.size(); ++i)
-        m_scripts->setScript(int(i), scripts.*parts[i]);
+    for (size_t i = 0; i < globalScriptMembers.size(); ++i)
+        m_scripts->setScript(int(i), scripts.*globalScriptMembers[i]);
 }
 
 void GlobalScriptsPage::offerNames()

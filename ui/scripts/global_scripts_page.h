@@ -4,8 +4,8 @@
 // The workspace's global scripts. Place "globalScripts", no subject; spot: "preprocessor", "postprocessor", "deploy" or
 // "undeploy", then line and column. Saved by Ctrl+S; channels have them from their next deployment on. GUI thread only.
 
-#include "engine/engine.h"
-#include "ui/shell/page.h"
+#include "engine/services/engine.h"
+#include "ui/core/page.h"
 
 #include <QFutureWatcher>
 

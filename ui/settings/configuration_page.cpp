@@ -3,7 +3,7 @@
 
 #include "engine/base/when_ready.h"
 #include "ui/settings/configuration_model.h"
-#include "ui/shell/write_file.h"
+#include "ui/core/write_file.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"

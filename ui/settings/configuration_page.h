@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/engine.h"
-#include "ui/shell/page.h"
+#include "engine/services/engine.h"
+#include "ui/core/page.h"
 
 #include <QUndoStack>
 

@@ -2,8 +2,8 @@
 #include "ui/settings/settings_page.h"
 
 #include "engine/base/when_ready.h"
-#include "ui/channel/metadata_columns.h"
-#include "ui/shell/write_file.h"
+#include "ui/forms/metadata_columns.h"
+#include "ui/core/write_file.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/ink_label.h"

@@ -3,9 +3,9 @@
 
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/document/channel_documents.h"
-#include "ui/messages/messages_page.h"
+#include "ui/messages/browser/messages_page.h"
 #include "ui/shell/send_dialog.h"
-#include "ui/shell/write_file.h"
+#include "ui/core/write_file.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 

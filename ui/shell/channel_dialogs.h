@@ -4,10 +4,10 @@
 // What is asked and told while channels are made, imported, exported, sent to and removed: file dialogs, the send dialog, and
 // bars in place. Window thread only.
 
-#include "ui/shell/channel_commands.h"
-#include "ui/shell/channel_maker.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/commands/channel_maker.h"
 #include "ui/shell/importer.h"
-#include "ui/shell/place.h"
+#include "ui/core/place.h"
 
 #include <QPointer>
 

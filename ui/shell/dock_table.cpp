@@ -16,7 +16,7 @@ namespace millrace::ui {
 
 namespace {
 
-struct Tr
+struct DockTableTr
 {
     Q_DECLARE_TR_FUNCTIONS(DockTable)
 };
@@ -62,7 +62,7 @@ QLabel *makeDockNotice(QWidget *parent)
 
 QString allHiddenText(int lines)
 {
-    return Tr::tr("No line matches: all %1 are hidden.").arg(grouped(lines));
+    return DockTableTr::tr("No line matches: all %1 are hidden.").arg(grouped(lines));
 }
 
 } // namespace millrace::ui

@@ -3,10 +3,10 @@
 
 #include "engine/base/thread_name.h"
 #include "engine/base/when_ready.h"
-#include "ui/messages/display_text.h"
-#include "ui/messages/message_text.h"
-#include "ui/messages/messages_page.h"
-#include "ui/messages/value_text.h"
+#include "ui/messages/viewer/display_text.h"
+#include "ui/core/message_text.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/core/value_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/text.h"
 

@@ -4,7 +4,7 @@
 // Tool panes that look into the engine: what waits in queues, what scripts keep in shared maps, which threads there are. Window
 // thread only.
 
-#include "ui/shell/channel_list.h"
+#include "ui/core/channel_list.h"
 #include "ui/shell/state_panel.h"
 
 #include <map>

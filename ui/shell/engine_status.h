@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/shell/activity.h"
+#include "ui/core/activity.h"
 
 #include <QWidget>
 

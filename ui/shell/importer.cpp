@@ -2,8 +2,8 @@
 #include "engine/base/when_ready.h"
 #include "ui/shell/importer.h"
 
-#include "ui/shell/channel_maker.h"
-#include "ui/steps/run_aside.h"
+#include "ui/commands/channel_maker.h"
+#include "ui/core/run_aside.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/keys_page.h"
 
-#include "ui/shell/command_registry.h"
+#include "ui/core/command_registry.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/filter_edit.h"

@@ -4,7 +4,7 @@
 // The page "keys": all commands with their keys, and another key for the one that is selected. A key that another command has is
 // told in place, and can be taken from it. Spot: {command id}. Window thread only. spec/gui.md section 5.7.
 
-#include "ui/shell/page.h"
+#include "ui/core/page.h"
 
 #include <QKeySequence>
 

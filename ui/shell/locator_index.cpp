@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/locator_index.h"
 
-#include "ui/shell/channel_commands.h"
-#include "ui/shell/command_registry.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
 
 #include <algorithm>

@@ -5,9 +5,9 @@
 // and a message by its number. ">" in front asks for commands only, "#12" for message 12 of the selected channel. Window thread
 // only. spec/gui.md section 5.1.
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "ui/shell/phrase_match.h"
-#include "ui/shell/place.h"
+#include "ui/core/place.h"
 
 #include <QAction>
 #include <QObject>

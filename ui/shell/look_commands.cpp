@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/look_commands.h"
 
-#include "ui/shell/command_registry.h"
+#include "ui/core/command_registry.h"
 #include "ui/theme/language.h"
 #include "ui/theme/theme.h"
 

@@ -3,7 +3,7 @@
 
 // Where one has been, for back and forward. Window thread only.
 
-#include "ui/shell/place.h"
+#include "ui/core/place.h"
 
 #include <QList>
 #include <QObject>

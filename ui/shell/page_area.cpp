@@ -2,7 +2,7 @@
 #include "ui/shell/page_area.h"
 
 #include "ui/document/channel_documents.h"
-#include "ui/shell/command_registry.h"
+#include "ui/core/command_registry.h"
 #include "ui/shell/page_pane.h"
 #include "ui/shell/page_panes.h"
 #include "ui/widgets/focus_target.h"

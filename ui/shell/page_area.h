@@ -4,7 +4,7 @@
 // The centre of the window: the open pages. Leads to a place by the page that is open on it, or makes one by the table of
 // pages; asks before a modified page is closed; remembers where one has been. Window thread only. spec/gui.md section 5.1.
 
-#include "ui/pages.h"
+#include "ui/shell/pages.h"
 #include "ui/shell/navigation_history.h"
 
 #include <QPointer>

@@ -4,7 +4,7 @@
 // Pages behind a row of tabs. The tab shows its page's icon, title and, while there is something to save, a dot in the place
 // of its cross. Shows what it is given; what opens, closes and moves is decided by others. Window thread only.
 
-#include "ui/shell/page.h"
+#include "ui/core/page.h"
 
 class QStackedWidget;
 class QTabBar;

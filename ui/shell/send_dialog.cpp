@@ -2,7 +2,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/shell/send_dialog.h"
 
-#include "ui/start/channel_template.h"
+#include "ui/commands/channel_template.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"

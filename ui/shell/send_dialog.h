@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/shell/channel_list.h"
+#include "ui/core/channel_list.h"
 #include "ui/shell/line_ends.h"
 
 #include <QDialog>

@@ -4,7 +4,7 @@
 // A tool pane that shows how things are at the moment, as a table with a filter line: queues, maps, threads. It is read anew
 // once a second while it can be seen; rows stay where they are, so that a selection holds. Window thread only.
 
-#include "ui/shell/place.h"
+#include "ui/core/place.h"
 #include "ui/theme/tokens.h"
 
 #include <QAbstractTableModel>

@@ -4,7 +4,7 @@
 // What the status bar says: at the left what the page in front has to say, else what is wrong with the selected channel; at
 // the right the counts of the whole workspace. Window thread only.
 
-#include "ui/shell/channel_commands.h"
+#include "ui/commands/channel_commands.h"
 #include "ui/theme/theme.h"
 
 class QLabel;

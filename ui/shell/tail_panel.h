@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/log.h"
-#include "ui/shell/channel_list.h"
+#include "ui/core/channel_list.h"
 
 #include <QAbstractTableModel>
 #include <QTimer>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/window_menus.h"
 
-#include "ui/shell/command_registry.h"
+#include "ui/core/command_registry.h"
 #include "ui/theme/icons.h"
 
 #include <QMainWindow>

@@ -27,11 +27,6 @@ namespace millrace::ui {
 
 namespace {
 
-WorkspaceModel::Kind kindOf(const QModelIndex &index)
-{
-    return WorkspaceModel::Kind(index.data(WorkspaceModel::KindRole).toInt());
-}
-
 QString idOf(const QModelIndex &index)
 {
     return index.data(WorkspaceModel::IdRole).toString();
@@ -150,12 +145,12 @@ void WorkspacePane::connectTree()
     m_view->installEventFilter(this);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &WorkspacePane::selectionChanged);
     connect(m_view, &QTreeView::doubleClicked, this, [this](const QModelIndex &index) {
-        if (kindOf(index) != WorkspaceModel::Kind::Place)
+        if (workspaceRowKind(index) != WorkspaceModel::Kind::Place)
             openRow(index);
     });
     connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex &index) {
         // A page has nothing to be selected for, unless to be one of several rows.
-        if (kindOf(index) == WorkspaceModel::Kind::Place && QApplication::keyboardModifiers() == Qt::NoModifier)
+        if (workspaceRowKind(index) == WorkspaceModel::Kind::Place && QApplication::keyboardModifiers() == Qt::NoModifier)
             openRow(index);
     });
     connect(m_view, &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
@@ -174,7 +169,7 @@ void WorkspacePane::connectTree()
 
 void WorkspacePane::fillMenu(QMenu *menu, const QModelIndex &index)
 {
-    if (index.isValid() && kindOf(index) == WorkspaceModel::Kind::Place) {
+    if (index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::Place) {
         menu->addAction(tr("Open"), this, [this, index = QPersistentModelIndex(index)] { openRow(index); });
         return;
     }
@@ -186,7 +181,7 @@ void WorkspacePane::fillMenu(QMenu *menu, const QModelIndex &index)
         menu->addSeparator();
     }
     menu->addAction(m_newGroup);
-    if (!index.isValid() || kindOf(index) != WorkspaceModel::Kind::Group)
+    if (!index.isValid() || workspaceRowKind(index) != WorkspaceModel::Kind::Group)
         return;
     const QString id = idOf(index);
     QAction *rename = menu->addAction(tr("Rename group"), this, [this, index = QPersistentModelIndex(index)] { m_view->edit(index); });
@@ -228,7 +223,7 @@ void WorkspacePane::addTagMenu(QMenu *menu)
 
 void WorkspacePane::openRow(const QModelIndex &index)
 {
-    switch (kindOf(index)) {
+    switch (workspaceRowKind(index)) {
     case WorkspaceModel::Kind::Group: m_view->setExpanded(index, !m_view->isExpanded(index)); break;
     case WorkspaceModel::Kind::Channel: Q_EMIT channelOpened(idOf(index)); break;
     case WorkspaceModel::Kind::Place: Q_EMIT placeRequested({idOf(index), {}, {}}); break;
@@ -357,7 +352,7 @@ bool WorkspacePane::eventFilter(QObject *watched, QEvent *event)
             openRow(m_view->currentIndex());
             return true;
         }
-        if (key == Qt::Key_F2 && kindOf(m_view->currentIndex()) == WorkspaceModel::Kind::Channel) { // a group is edited in its place
+        if (key == Qt::Key_F2 && workspaceRowKind(m_view->currentIndex()) == WorkspaceModel::Kind::Channel) { // a group is edited in its place
             m_commands.run(ChannelCommands::Command::Rename, idOf(m_view->currentIndex())); // one, however many are selected
             return true;
         }

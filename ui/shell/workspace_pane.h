@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/shell/channel_commands.h"
-#include "ui/shell/place.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/core/place.h"
 
 #include <QWidget>
 

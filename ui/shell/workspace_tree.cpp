@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/workspace_tree.h"
 
-#include "ui/pages.h"
+#include "ui/shell/pages.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/cell_delegates.h"
@@ -25,12 +25,7 @@ namespace {
 const QString channelsMime = QStringLiteral("application/x-millrace-channels");
 const QString dashboardPage = QStringLiteral("dashboard");
 
-WorkspaceModel::Kind kindOf(const QModelIndex &index)
-{
-    return WorkspaceModel::Kind(index.data(WorkspaceModel::KindRole).toInt());
-}
-
-WorkspaceModel::Kind kindOf(const QStandardItem *item)
+WorkspaceModel::Kind workspaceRowKind(const QStandardItem *item)
 {
     return WorkspaceModel::Kind(item->data(WorkspaceModel::KindRole).toInt());
 }
@@ -138,7 +133,7 @@ WorkspaceModel::WorkspaceModel(const ChannelList &channels, QObject *parent) : Q
     connect(&channels, &ChannelList::partsChanged, this, &WorkspaceModel::reconcile);
     connect(&channels, &ChannelList::channelsChanged, this, &WorkspaceModel::refreshStates);
     connect(this, &QStandardItemModel::itemChanged, this, [this](QStandardItem *item) {
-        if (!m_filling && kindOf(item) == Kind::Group)
+        if (!m_filling && workspaceRowKind(item) == Kind::Group)
             Q_EMIT groupRenamed(item->data(IdRole).toString(), item->text().trimmed());
     });
 }
@@ -172,7 +167,7 @@ void WorkspaceModel::addPlaces()
 QStandardItem *WorkspaceModel::findGroup(const QString &id) const
 {
     for (int row = 0; row < rowCount(); ++row) {
-        if (kindOf(item(row)) == Kind::Group && item(row)->data(IdRole).toString() == id)
+        if (workspaceRowKind(item(row)) == Kind::Group && item(row)->data(IdRole).toString() == id)
             return item(row);
     }
     return nullptr;
@@ -180,7 +175,7 @@ QStandardItem *WorkspaceModel::findGroup(const QString &id) const
 
 QStandardItem *WorkspaceModel::findChannel(const ChannelId &id) const
 {
-    const auto isIt = [&id](const QStandardItem *item) { return kindOf(item) == Kind::Channel && item->data(IdRole).toString() == id; };
+    const auto isIt = [&id](const QStandardItem *item) { return workspaceRowKind(item) == Kind::Channel && item->data(IdRole).toString() == id; };
     for (int row = 0; row < rowCount(); ++row) {
         if (isIt(item(row)))
             return item(row);
@@ -195,7 +190,7 @@ QStandardItem *WorkspaceModel::findChannel(const ChannelId &id) const
 QStandardItem *WorkspaceModel::findPlace(const QString &page) const
 {
     for (int row = 0; row < rowCount(); ++row) {
-        if (kindOf(item(row)) == Kind::Place && item(row)->data(IdRole).toString() == page)
+        if (workspaceRowKind(item(row)) == Kind::Place && item(row)->data(IdRole).toString() == page)
             return item(row);
     }
     return nullptr;
@@ -229,7 +224,7 @@ void WorkspaceModel::reconcile()
     }
     dropGone();
     for (int row = 0; row < rowCount(); ++row) {
-        if (kindOf(item(row)) == Kind::Group)
+        if (workspaceRowKind(item(row)) == Kind::Group)
             item(row)->setData(item(row)->rowCount(), CountRole);
     }
 }
@@ -243,8 +238,8 @@ void WorkspaceModel::dropGone()
                 top->removeRow(child);
         }
         const QString id = top->data(IdRole).toString();
-        const bool isGone = kindOf(top) == Kind::Channel ? !m_channels.find(id)
-            : kindOf(top) == Kind::Group && std::none_of(m_channels.groups().begin(), m_channels.groups().end(), [&id](const ChannelGroup &group) { return group.id == id; });
+        const bool isGone = workspaceRowKind(top) == Kind::Channel ? !m_channels.find(id)
+            : workspaceRowKind(top) == Kind::Group && std::none_of(m_channels.groups().begin(), m_channels.groups().end(), [&id](const ChannelGroup &group) { return group.id == id; });
         if (isGone)
             removeRow(row);
     }
@@ -310,13 +305,13 @@ WorkspaceProxy::WorkspaceProxy(QObject *parent) : QSortFilterProxyModel(parent)
 bool WorkspaceProxy::lessThan(const QModelIndex &left, const QModelIndex &right) const
 {
     const auto isDashboard = [](const QModelIndex &index) {
-        return kindOf(index) == WorkspaceModel::Kind::Place && index.data(WorkspaceModel::IdRole).toString() == dashboardPage;
+        return workspaceRowKind(index) == WorkspaceModel::Kind::Place && index.data(WorkspaceModel::IdRole).toString() == dashboardPage;
     };
     if (isDashboard(left) || isDashboard(right))
         return !isDashboard(right); // above all others
-    if (kindOf(left) != kindOf(right))
-        return kindOf(left) < kindOf(right);
-    if (kindOf(left) == WorkspaceModel::Kind::Place)
+    if (workspaceRowKind(left) != workspaceRowKind(right))
+        return workspaceRowKind(left) < workspaceRowKind(right);
+    if (workspaceRowKind(left) == WorkspaceModel::Kind::Place)
         return left.row() < right.row();
     return m_order.compare(left.data().toString(), right.data().toString()) < 0;
 }
@@ -346,7 +341,7 @@ std::vector<ChannelId> WorkspaceTree::selectedChannels() const
     std::vector<ChannelId> channels;
     const auto add = [&channels](const QModelIndex &index) {
         const ChannelId id = index.data(WorkspaceModel::IdRole).toString();
-        if (kindOf(index) == WorkspaceModel::Kind::Channel && std::find(channels.begin(), channels.end(), id) == channels.end())
+        if (workspaceRowKind(index) == WorkspaceModel::Kind::Channel && std::find(channels.begin(), channels.end(), id) == channels.end())
             channels.push_back(id);
     };
     for (const QModelIndex &index : selectionModel()->selectedRows()) {
@@ -403,9 +398,9 @@ void WorkspaceTree::dropEvent(QDropEvent *event)
 QModelIndex WorkspaceTree::groupAt(const QPoint &position) const
 {
     QModelIndex index = indexAt(position);
-    if (index.isValid() && kindOf(index) == WorkspaceModel::Kind::Channel)
+    if (index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::Channel)
         index = index.parent();
-    return index.isValid() && kindOf(index) == WorkspaceModel::Kind::Group ? index : QModelIndex();
+    return index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::Group ? index : QModelIndex();
 }
 
 void WorkspaceTree::markTarget(const QModelIndex &group)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/shell/channel_list.h"
-#include "ui/shell/place.h"
+#include "ui/core/channel_list.h"
+#include "ui/core/place.h"
 
 #include <QCollator>
 #include <QSortFilterProxyModel>
@@ -85,5 +85,11 @@ private:
 
     QPersistentModelIndex m_target; // the group that a drop would go to
 };
+
+/// Returns the kind of the row at `index`, a valid index of WorkspaceModel or of a proxy for it.
+inline WorkspaceModel::Kind workspaceRowKind(const QModelIndex &index)
+{
+    return WorkspaceModel::Kind(index.data(WorkspaceModel::KindRole).toInt());
+}
 
 } // namespace millrace::ui

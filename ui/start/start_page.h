@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/shell/channel_list.h"
-#include "ui/shell/page.h"
-#include "ui/start/channel_template.h"
+#include "ui/core/channel_list.h"
+#include "ui/core/page.h"
+#include "ui/commands/channel_template.h"
 
 class QBoxLayout;
 class QLabel;

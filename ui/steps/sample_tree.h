@@ -4,7 +4,7 @@
 // A sample message as the tree that scripts see, and what each node is called in them: what one drags into code and onto the
 // list of steps. Values and pure functions, any thread; the model: window thread only.
 
-#include "ui/messages/content_tree.h"
+#include "ui/messages/viewer/content_tree.h"
 #include "ui/steps/field_drag.h"
 
 #include <QStyledItemDelegate>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_fields.h"
 
-#include "engine/engine.h"
+#include "engine/services/engine.h"
 #include "engine/model/script_elements.h"
 
 #include <QCoreApplication>
@@ -15,7 +15,7 @@ namespace {
 
 using Input = StepField::Input;
 
-struct Tr
+struct StepFieldsTr
 {
     Q_DECLARE_TR_FUNCTIONS(StepFields)
 };
@@ -24,31 +24,31 @@ const std::vector<QByteArray> comparing{"EQUALS", "NOT_EQUAL", "CONTAINS", "NOT_
 
 std::vector<StepField> conditionFields()
 {
-    return {{"field", Input::Expression, Tr::tr("Field"), Tr::tr("JavaScript that has the value to look at; drag it here from the sample."), {}, {}, {},
-             Tr::tr("The field is missing: write or drag in what is to be looked at.")},
-            {"condition", Input::Choice, Tr::tr("Condition"), Tr::tr("Exists and Does not exist count characters, so they ask for a text: end the field with .toString()."),
-             {{"EXISTS", Tr::tr("Exists")}, {"NOT_EXIST", Tr::tr("Does not exist")}, {"EQUALS", Tr::tr("Equals")}, {"NOT_EQUAL", Tr::tr("Does not equal")},
-              {"CONTAINS", Tr::tr("Contains")}, {"NOT_CONTAIN", Tr::tr("Does not contain")}}},
-            {"values", Input::Values, Tr::tr("Values"), Tr::tr("JavaScript each: a text stands in quotes, 'A01'. One of them is enough; for the negations none may fit."),
+    return {{"field", Input::Expression, StepFieldsTr::tr("Field"), StepFieldsTr::tr("JavaScript that has the value to look at; drag it here from the sample."), {}, {}, {},
+             StepFieldsTr::tr("The field is missing: write or drag in what is to be looked at.")},
+            {"condition", Input::Choice, StepFieldsTr::tr("Condition"), StepFieldsTr::tr("Exists and Does not exist count characters, so they ask for a text: end the field with .toString()."),
+             {{"EXISTS", StepFieldsTr::tr("Exists")}, {"NOT_EXIST", StepFieldsTr::tr("Does not exist")}, {"EQUALS", StepFieldsTr::tr("Equals")}, {"NOT_EQUAL", StepFieldsTr::tr("Does not equal")},
+              {"CONTAINS", StepFieldsTr::tr("Contains")}, {"NOT_CONTAIN", StepFieldsTr::tr("Does not contain")}}},
+            {"values", Input::Values, StepFieldsTr::tr("Values"), StepFieldsTr::tr("JavaScript each: a text stands in quotes, 'A01'. One of them is enough; for the negations none may fit."),
              {}, "condition", comparing}};
 }
 
 std::vector<StepField> mappingFields()
 {
-    return {{"mapping", Input::Expression, Tr::tr("Mapping"), Tr::tr("JavaScript that has the value; drag it here from the sample.")},
-            {"defaultValue", Input::Expression, Tr::tr("Default value"), Tr::tr("JavaScript; taken where the mapping is empty. A text stands in quotes.")},
-            {"replacements", Input::Replacements, Tr::tr("Replacements"),
-             Tr::tr("Done one after the other on a text, with Java's regular expressions; both are JavaScript, a text stands in quotes.")}};
+    return {{"mapping", Input::Expression, StepFieldsTr::tr("Mapping"), StepFieldsTr::tr("JavaScript that has the value; drag it here from the sample.")},
+            {"defaultValue", Input::Expression, StepFieldsTr::tr("Default value"), StepFieldsTr::tr("JavaScript; taken where the mapping is empty. A text stands in quotes.")},
+            {"replacements", Input::Replacements, StepFieldsTr::tr("Replacements"),
+             StepFieldsTr::tr("Done one after the other on a text, with Java's regular expressions; both are JavaScript, a text stands in quotes.")}};
 }
 
 std::vector<StepField> mapperFields()
 {
     std::vector<StepField> fields{
-        {"variable", Input::Line, Tr::tr("Variable"), Tr::tr("The name it is read by: $('name') in scripts, ${name} in templates."), {}, {}, {},
-         Tr::tr("The variable is missing: give it a name.")},
-        {"scope", Input::Choice, Tr::tr("Add to"), Tr::tr("How long the variable lives, and who can see it."),
-         {{"CONNECTOR", Tr::tr("Connector map")}, {"CHANNEL", Tr::tr("Channel map")}, {"GLOBAL_CHANNEL", Tr::tr("Global channel map")}, {"GLOBAL", Tr::tr("Global map")},
-          {"RESPONSE", Tr::tr("Response map")}}}};
+        {"variable", Input::Line, StepFieldsTr::tr("Variable"), StepFieldsTr::tr("The name it is read by: $('name') in scripts, ${name} in templates."), {}, {}, {},
+         StepFieldsTr::tr("The variable is missing: give it a name.")},
+        {"scope", Input::Choice, StepFieldsTr::tr("Add to"), StepFieldsTr::tr("How long the variable lives, and who can see it."),
+         {{"CONNECTOR", StepFieldsTr::tr("Connector map")}, {"CHANNEL", StepFieldsTr::tr("Channel map")}, {"GLOBAL_CHANNEL", StepFieldsTr::tr("Global channel map")}, {"GLOBAL", StepFieldsTr::tr("Global map")},
+          {"RESPONSE", StepFieldsTr::tr("Response map")}}}};
     for (StepField &field : mappingFields())
         fields.push_back(std::move(field));
     return fields;
@@ -56,8 +56,8 @@ std::vector<StepField> mapperFields()
 
 std::vector<StepField> builderFields()
 {
-    std::vector<StepField> fields{{"messageSegment", Input::Expression, Tr::tr("Message segment"), Tr::tr("What is set: a field of tmp, or of msg where there is no outbound template."),
-                                   {}, {}, {}, Tr::tr("The message segment is missing: write or drag in what is to be set.")}};
+    std::vector<StepField> fields{{"messageSegment", Input::Expression, StepFieldsTr::tr("Message segment"), StepFieldsTr::tr("What is set: a field of tmp, or of msg where there is no outbound template."),
+                                   {}, {}, {}, StepFieldsTr::tr("The message segment is missing: write or drag in what is to be set.")}};
     for (StepField &field : mappingFields())
         fields.push_back(std::move(field));
     return fields;
@@ -66,13 +66,13 @@ std::vector<StepField> builderFields()
 std::vector<StepField> destinationSetFields()
 {
     std::vector<StepField> fields{
-        {"behavior", Input::Choice, Tr::tr("What to do"), Tr::tr("With the destinations that the message would go to."),
-         {{"REMOVE", Tr::tr("Remove the following destinations")}, {"REMOVE_ALL_EXCEPT", Tr::tr("Remove all destinations but the following")},
-          {"REMOVE_ALL", Tr::tr("Remove all destinations")}}},
-        {"metaDataIds", Input::Destinations, Tr::tr("Destinations"), {}, {}, "behavior", {"REMOVE", "REMOVE_ALL_EXCEPT"}}};
+        {"behavior", Input::Choice, StepFieldsTr::tr("What to do"), StepFieldsTr::tr("With the destinations that the message would go to."),
+         {{"REMOVE", StepFieldsTr::tr("Remove the following destinations")}, {"REMOVE_ALL_EXCEPT", StepFieldsTr::tr("Remove all destinations but the following")},
+          {"REMOVE_ALL", StepFieldsTr::tr("Remove all destinations")}}},
+        {"metaDataIds", Input::Destinations, StepFieldsTr::tr("Destinations"), {}, {}, "behavior", {"REMOVE", "REMOVE_ALL_EXCEPT"}}};
     for (StepField &field : conditionFields()) {
         if (field.path == "condition")
-            field.help = Tr::tr("Exists is also right for elements of the message.");
+            field.help = StepFieldsTr::tr("Exists is also right for elements of the message.");
         fields.push_back(std::move(field));
     }
     return fields;
@@ -81,28 +81,28 @@ std::vector<StepField> destinationSetFields()
 std::vector<StepField> iteratorFields(StepPart part)
 {
     std::vector<StepField> fields{
-        {"properties/target", Input::Expression, Tr::tr("Iterate on"), Tr::tr("What has several of a kind, as msg['OBX']; drag it here from the sample."), {}, {}, {},
-         Tr::tr("Nothing to iterate on: write or drag in what there are several of.")},
-        {"properties/indexVariable", Input::Line, Tr::tr("Index variable"), Tr::tr("Counts the rounds from 0."), {}, {}, {},
-         Tr::tr("The index variable is missing: it needs a name, as i.")},
-        {"properties/prefixSubstitutions", Input::Values, Tr::tr("Drag-and-drop substitutions"),
-         Tr::tr("What is dragged into this Iterator and begins like one of these gets the index variable behind it.")}};
+        {"properties/target", Input::Expression, StepFieldsTr::tr("Iterate on"), StepFieldsTr::tr("What has several of a kind, as msg['OBX']; drag it here from the sample."), {}, {}, {},
+         StepFieldsTr::tr("Nothing to iterate on: write or drag in what there are several of.")},
+        {"properties/indexVariable", Input::Line, StepFieldsTr::tr("Index variable"), StepFieldsTr::tr("Counts the rounds from 0."), {}, {}, {},
+         StepFieldsTr::tr("The index variable is missing: it needs a name, as i.")},
+        {"properties/prefixSubstitutions", Input::Values, StepFieldsTr::tr("Drag-and-drop substitutions"),
+         StepFieldsTr::tr("What is dragged into this Iterator and begins like one of these gets the index variable behind it.")}};
     if (part == StepPart::Filter) {
-        fields.push_back({"properties/intersectIterations", Input::Choice, Tr::tr("Accept"), {},
-                          {{"false", Tr::tr("If one of the rounds accepts")}, {"true", Tr::tr("Only if all rounds accept")}}});
-        fields.push_back({"properties/breakEarly", Input::Flag, Tr::tr("Stop as soon as the result is certain"), {}});
+        fields.push_back({"properties/intersectIterations", Input::Choice, StepFieldsTr::tr("Accept"), {},
+                          {{"false", StepFieldsTr::tr("If one of the rounds accepts")}, {"true", StepFieldsTr::tr("Only if all rounds accept")}}});
+        fields.push_back({"properties/breakEarly", Input::Flag, StepFieldsTr::tr("Stop as soon as the result is certain"), {}});
     }
     return fields;
 }
 
 std::vector<StepField> xsltFields()
 {
-    return {{"sourceXml", Input::Expression, Tr::tr("Source"), Tr::tr("JavaScript that has the XML as a text, as msg.toXMLString()."), {}, {}, {}, Tr::tr("The source is missing.")},
-            {"resultVariable", Input::Line, Tr::tr("Result variable"), Tr::tr("The channel map keeps the result by this name."), {}, {}, {}, Tr::tr("The result variable is missing: give it a name.")},
-            {"template", Input::LongExpression, Tr::tr("Template"), Tr::tr("JavaScript that has the stylesheet as a text."), {}, {}, {}, Tr::tr("The template is missing.")},
-            {"useCustomFactory", Input::Choice, Tr::tr("Transformer factory"), Tr::tr("Kept for the reference engine; here there is one XSLT processor."),
-             {{"false", Tr::tr("The engine's")}, {"true", Tr::tr("Custom")}}},
-            {"customFactory", Input::Line, Tr::tr("Factory class"), {}, {}, "useCustomFactory", {"true"}}};
+    return {{"sourceXml", Input::Expression, StepFieldsTr::tr("Source"), StepFieldsTr::tr("JavaScript that has the XML as a text, as msg.toXMLString()."), {}, {}, {}, StepFieldsTr::tr("The source is missing.")},
+            {"resultVariable", Input::Line, StepFieldsTr::tr("Result variable"), StepFieldsTr::tr("The channel map keeps the result by this name."), {}, {}, {}, StepFieldsTr::tr("The result variable is missing: give it a name.")},
+            {"template", Input::LongExpression, StepFieldsTr::tr("Template"), StepFieldsTr::tr("JavaScript that has the stylesheet as a text."), {}, {}, {}, StepFieldsTr::tr("The template is missing.")},
+            {"useCustomFactory", Input::Choice, StepFieldsTr::tr("Transformer factory"), StepFieldsTr::tr("Kept for the reference engine; here there is one XSLT processor."),
+             {{"false", StepFieldsTr::tr("The engine's")}, {"true", StepFieldsTr::tr("Custom")}}},
+            {"customFactory", Input::Line, StepFieldsTr::tr("Factory class"), {}, {}, "useCustomFactory", {"true"}}};
 }
 
 // What is wrong with JavaScript that must have a value.
@@ -113,14 +113,14 @@ std::optional<StepProblem> expressionProblem(const QByteArray &expression)
     const auto problem = Engine::checkScript(QLatin1Char('(') + QString::fromUtf8(expression) + QStringLiteral("\n)"));
     if (!problem)
         return std::nullopt;
-    const QString where = expression.contains('\n') ? Tr::tr("line %1: ").arg(problem->line) : QString();
-    return StepProblem{Tr::tr("This is no JavaScript value: %1%2.").arg(where, problem->text)};
+    const QString where = expression.contains('\n') ? StepFieldsTr::tr("line %1: ").arg(problem->line) : QString();
+    return StepProblem{StepFieldsTr::tr("This is no JavaScript value: %1%2.").arg(where, problem->text)};
 }
 
 std::optional<StepProblem> scriptProblem(const QByteArray &script)
 {
     if (const auto problem = Engine::checkScript(QString::fromUtf8(script)))
-        return StepProblem{Tr::tr("Line %1: %2").arg(problem->line).arg(problem->text), problem->line};
+        return StepProblem{StepFieldsTr::tr("Line %1: %2").arg(problem->line).arg(problem->text), problem->line};
     return std::nullopt;
 }
 
@@ -166,10 +166,10 @@ std::vector<StepField> stepFields(StepKind kind, StepPart part)
     case StepKind::RuleBuilder: return conditionFields();
     case StepKind::Mapper: return mapperFields();
     case StepKind::MessageBuilder: return builderFields();
-    case StepKind::JavaScript: return {{"script", Input::Script, Tr::tr("Script"), {}}};
+    case StepKind::JavaScript: return {{"script", Input::Script, StepFieldsTr::tr("Script"), {}}};
     case StepKind::Xslt: return xsltFields();
     case StepKind::ExternalScript:
-        return {{"scriptPath", Input::File, Tr::tr("Script file"), Tr::tr("Read when the channel is deployed, from the machine that the engine runs on."), {}, {}, {}, Tr::tr("The script file is missing.")}};
+        return {{"scriptPath", Input::File, StepFieldsTr::tr("Script file"), StepFieldsTr::tr("Read when the channel is deployed, from the machine that the engine runs on."), {}, {}, {}, StepFieldsTr::tr("The script file is missing.")}};
     case StepKind::DestinationSetFilter: return destinationSetFields();
     case StepKind::Iterator: return iteratorFields(part);
     case StepKind::Unknown: break;
@@ -199,7 +199,7 @@ std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTr
     case Input::Replacements: return listProblem(step.find(field.path));
     case Input::Line:
         if (field.path.endsWith("indexVariable") && !name.match(QString::fromUtf8(value.trimmed())).hasMatch())
-            return StepProblem{Tr::tr("This is no name of a variable: letters, digits, _ and $ are allowed, no digit in front.")};
+            return StepProblem{StepFieldsTr::tr("This is no name of a variable: letters, digits, _ and $ are allowed, no digit in front.")};
         break;
     default: break;
     }

@@ -2,7 +2,7 @@
 #include "ui/steps/step_form.h"
 
 #include "ui/code/script_editor.h"
-#include "ui/messages/now_or_aside.h"
+#include "ui/core/now_or_aside.h"
 #include "ui/steps/step_inputs.h"
 #include "ui/steps/step_text.h"
 #include "ui/theme/fonts.h"

@@ -4,7 +4,7 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/script_elements.h"
 #include "ui/code/script_editor.h"
-#include "ui/steps/run_aside.h"
+#include "ui/core/run_aside.h"
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_text.h"
 #include "ui/theme/fonts.h"

@@ -11,7 +11,7 @@ namespace millrace::ui {
 
 namespace {
 
-struct Tr
+struct StepTextTr
 {
     Q_DECLARE_TR_FUNCTIONS(StepText)
 };
@@ -28,7 +28,7 @@ QString valuesText(const PropertyTree &step)
         for (const PropertyTree &value : list->children)
             values << QString::fromUtf8(value.text).simplified();
     }
-    return values.isEmpty() ? QStringLiteral("''") : values.join(Tr::tr(" or "));
+    return values.isEmpty() ? QStringLiteral("''") : values.join(StepTextTr::tr(" or "));
 }
 
 QString conditionText(const PropertyTree &step)
@@ -36,19 +36,19 @@ QString conditionText(const PropertyTree &step)
     const QString field = expressionAt(step, "field");
     const QString condition = step.trimmed("condition", QStringLiteral("EXISTS"));
     if (field.isEmpty())
-        return Tr::tr("no field yet");
+        return StepTextTr::tr("no field yet");
     if (condition == QLatin1String("EXISTS"))
-        return Tr::tr("%1 exists").arg(field);
+        return StepTextTr::tr("%1 exists").arg(field);
     if (condition == QLatin1String("NOT_EXIST"))
-        return Tr::tr("%1 does not exist").arg(field);
+        return StepTextTr::tr("%1 does not exist").arg(field);
     if (condition == QLatin1String("EQUALS"))
-        return Tr::tr("%1 equals %2").arg(field, valuesText(step));
+        return StepTextTr::tr("%1 equals %2").arg(field, valuesText(step));
     if (condition == QLatin1String("NOT_EQUAL"))
-        return Tr::tr("%1 does not equal %2").arg(field, valuesText(step));
+        return StepTextTr::tr("%1 does not equal %2").arg(field, valuesText(step));
     if (condition == QLatin1String("CONTAINS"))
-        return Tr::tr("%1 contains %2").arg(field, valuesText(step));
+        return StepTextTr::tr("%1 contains %2").arg(field, valuesText(step));
     if (condition == QLatin1String("NOT_CONTAIN"))
-        return Tr::tr("%1 does not contain %2").arg(field, valuesText(step));
+        return StepTextTr::tr("%1 does not contain %2").arg(field, valuesText(step));
     return condition;
 }
 
@@ -61,31 +61,31 @@ QString destinationsText(const PropertyTree &step, const ChannelConfig &channel)
             names << (destination ? destination->name : QString::fromUtf8(id.text.trimmed()));
         }
     }
-    return names.isEmpty() ? Tr::tr("no destination") : names.join(QLatin1String(", "));
+    return names.isEmpty() ? StepTextTr::tr("no destination") : names.join(QLatin1String(", "));
 }
 
 QString destinationSetText(const PropertyTree &step, const ChannelConfig &channel)
 {
     const QString behavior = step.trimmed("behavior", QStringLiteral("REMOVE"));
     if (behavior == QLatin1String("REMOVE_ALL"))
-        return Tr::tr("removes all if %1").arg(conditionText(step));
+        return StepTextTr::tr("removes all if %1").arg(conditionText(step));
     const QString names = destinationsText(step, channel);
-    return behavior == QLatin1String("REMOVE") ? Tr::tr("removes %1 if %2").arg(names, conditionText(step))
-                                               : Tr::tr("keeps only %1 if %2").arg(names, conditionText(step));
+    return behavior == QLatin1String("REMOVE") ? StepTextTr::tr("removes %1 if %2").arg(names, conditionText(step))
+                                               : StepTextTr::tr("keeps only %1 if %2").arg(names, conditionText(step));
 }
 
 QString mapperText(const PropertyTree &step)
 {
     const QString mapping = expressionAt(step, "mapping");
-    const QString from = mapping.isEmpty() ? Tr::tr("no mapping yet") : Tr::tr("from %1").arg(mapping);
+    const QString from = mapping.isEmpty() ? StepTextTr::tr("no mapping yet") : StepTextTr::tr("from %1").arg(mapping);
     const QByteArray scope = step.value("scope", "CHANNEL").trimmed();
     if (scope == "CONNECTOR")
-        return Tr::tr("%1, connector map").arg(from);
+        return StepTextTr::tr("%1, connector map").arg(from);
     if (scope == "GLOBAL_CHANNEL")
-        return Tr::tr("%1, global channel map").arg(from);
+        return StepTextTr::tr("%1, global channel map").arg(from);
     if (scope == "GLOBAL")
-        return Tr::tr("%1, global map").arg(from);
-    return scope == "RESPONSE" ? Tr::tr("%1, response map").arg(from) : from;
+        return StepTextTr::tr("%1, global map").arg(from);
+    return scope == "RESPONSE" ? StepTextTr::tr("%1, response map").arg(from) : from;
 }
 
 QString builderText(const PropertyTree &step)
@@ -93,14 +93,14 @@ QString builderText(const PropertyTree &step)
     const QString target = expressionAt(step, "messageSegment");
     const QString mapping = expressionAt(step, "mapping");
     if (target.isEmpty())
-        return Tr::tr("no message segment yet");
-    return mapping.isEmpty() ? Tr::tr("empties %1").arg(target) : Tr::tr("%1 from %2").arg(target, mapping);
+        return StepTextTr::tr("no message segment yet");
+    return mapping.isEmpty() ? StepTextTr::tr("empties %1").arg(target) : StepTextTr::tr("%1 from %2").arg(target, mapping);
 }
 
 QString scriptText(const QString &script)
 {
     const QString text = script.trimmed();
-    return text.isEmpty() ? Tr::tr("JavaScript, empty") : Tr::tr("JavaScript, %n lines", nullptr, int(text.count(QLatin1Char('\n'))) + 1);
+    return text.isEmpty() ? StepTextTr::tr("JavaScript, empty") : StepTextTr::tr("JavaScript, %n lines", nullptr, int(text.count(QLatin1Char('\n'))) + 1);
 }
 
 } // namespace
@@ -161,12 +161,12 @@ QString stepSummary(const PropertyTree &step, const ChannelConfig &channel)
     case StepKind::Mapper: return mapperText(step);
     case StepKind::MessageBuilder: return builderText(step);
     case StepKind::JavaScript: return scriptText(step.string("script"));
-    case StepKind::Xslt: return Tr::tr("XSLT into %1").arg(step.string("resultVariable"));
-    case StepKind::ExternalScript: return Tr::tr("External Script");
+    case StepKind::Xslt: return StepTextTr::tr("XSLT into %1").arg(step.string("resultVariable"));
+    case StepKind::ExternalScript: return StepTextTr::tr("External Script");
     case StepKind::DestinationSetFilter: return destinationSetText(step, channel);
     case StepKind::Iterator: {
         const QString target = expressionAt(step, "properties/target");
-        return target.isEmpty() ? Tr::tr("Iterator") : Tr::tr("Iterator over %1").arg(target);
+        return target.isEmpty() ? StepTextTr::tr("Iterator") : StepTextTr::tr("Iterator over %1").arg(target);
     }
     case StepKind::Unknown: break;
     }

@@ -6,7 +6,7 @@
 // "response", sequence number, line}, each but the first may be missing. Window thread only. spec/gui.md section 5.4.
 
 #include "ui/document/channel_document.h"
-#include "ui/shell/page.h"
+#include "ui/core/page.h"
 #include "ui/steps/step_list_pane.h"
 
 #include <QThreadPool>

@@ -16,7 +16,7 @@ namespace {
 constexpr double chipWidth = 20;
 constexpr double chipHeight = 16;
 
-struct Tr
+struct StatusTr
 {
     Q_DECLARE_TR_FUNCTIONS(Status)
 };
@@ -107,13 +107,13 @@ double chainWidth(size_t count)
 QString statusWord(MessageStatus status)
 {
     switch (status) {
-    case MessageStatus::Received: return Tr::tr("Received");
-    case MessageStatus::Filtered: return Tr::tr("Filtered");
-    case MessageStatus::Transformed: return Tr::tr("Transformed");
-    case MessageStatus::Sent: return Tr::tr("Sent");
-    case MessageStatus::Queued: return Tr::tr("Queued");
-    case MessageStatus::Error: return Tr::tr("Error");
-    case MessageStatus::Pending: return Tr::tr("Pending");
+    case MessageStatus::Received: return StatusTr::tr("Received");
+    case MessageStatus::Filtered: return StatusTr::tr("Filtered");
+    case MessageStatus::Transformed: return StatusTr::tr("Transformed");
+    case MessageStatus::Sent: return StatusTr::tr("Sent");
+    case MessageStatus::Queued: return StatusTr::tr("Queued");
+    case MessageStatus::Error: return StatusTr::tr("Error");
+    case MessageStatus::Pending: return StatusTr::tr("Pending");
     }
     return {};
 }
@@ -213,15 +213,15 @@ std::pair<int, int> chainChipAt(const QPoint &position, const QRect &rect, const
 QString channelStateWord(ChannelState state)
 {
     switch (state) {
-    case ChannelState::Undeployed: return Tr::tr("Not deployed");
-    case ChannelState::Deploying: return Tr::tr("Deploying");
-    case ChannelState::Undeploying: return Tr::tr("Undeploying");
-    case ChannelState::Starting: return Tr::tr("Starting");
-    case ChannelState::Started: return Tr::tr("Started");
-    case ChannelState::Pausing: return Tr::tr("Pausing");
-    case ChannelState::Paused: return Tr::tr("Paused");
-    case ChannelState::Stopping: return Tr::tr("Stopping");
-    case ChannelState::Stopped: return Tr::tr("Stopped");
+    case ChannelState::Undeployed: return StatusTr::tr("Not deployed");
+    case ChannelState::Deploying: return StatusTr::tr("Deploying");
+    case ChannelState::Undeploying: return StatusTr::tr("Undeploying");
+    case ChannelState::Starting: return StatusTr::tr("Starting");
+    case ChannelState::Started: return StatusTr::tr("Started");
+    case ChannelState::Pausing: return StatusTr::tr("Pausing");
+    case ChannelState::Paused: return StatusTr::tr("Paused");
+    case ChannelState::Stopping: return StatusTr::tr("Stopping");
+    case ChannelState::Stopped: return StatusTr::tr("Stopped");
     }
     return {};
 }
@@ -229,14 +229,14 @@ QString channelStateWord(ChannelState state)
 QString connectionStateWord(ConnectionState state)
 {
     switch (state) {
-    case ConnectionState::Idle: return Tr::tr("Idle");
-    case ConnectionState::Connecting: return Tr::tr("Connecting");
-    case ConnectionState::Connected: return Tr::tr("Connected");
-    case ConnectionState::Receiving: return Tr::tr("Receiving");
-    case ConnectionState::Sending: return Tr::tr("Sending");
-    case ConnectionState::WaitingForResponse: return Tr::tr("Waiting for reply");
-    case ConnectionState::Disconnected: return Tr::tr("Disconnected");
-    case ConnectionState::Failure: return Tr::tr("Failed");
+    case ConnectionState::Idle: return StatusTr::tr("Idle");
+    case ConnectionState::Connecting: return StatusTr::tr("Connecting");
+    case ConnectionState::Connected: return StatusTr::tr("Connected");
+    case ConnectionState::Receiving: return StatusTr::tr("Receiving");
+    case ConnectionState::Sending: return StatusTr::tr("Sending");
+    case ConnectionState::WaitingForResponse: return StatusTr::tr("Waiting for reply");
+    case ConnectionState::Disconnected: return StatusTr::tr("Disconnected");
+    case ConnectionState::Failure: return StatusTr::tr("Failed");
     }
     return {};
 }

@@ -9,7 +9,7 @@ namespace {
 
 constexpr qsizetype mostNames = 6;
 
-struct Tr
+struct ChangeWordsTr
 {
     Q_DECLARE_TR_FUNCTIONS(ChangeWords)
 };
@@ -17,8 +17,8 @@ struct Tr
 QString codeSentence(const QStringList &changed)
 {
     const QString names = changed.first(std::min(changed.size(), mostNames)).join(QStringLiteral(", "));
-    return changed.size() > mostNames ? Tr::tr("Code was changed since it was deployed: %1 and %2 more.").arg(names).arg(changed.size() - mostNames)
-                                      : Tr::tr("Code was changed since it was deployed: %1.").arg(names);
+    return changed.size() > mostNames ? ChangeWordsTr::tr("Code was changed since it was deployed: %1 and %2 more.").arg(names).arg(changed.size() - mostNames)
+                                      : ChangeWordsTr::tr("Code was changed since it was deployed: %1.").arg(names);
 }
 
 } // namespace
@@ -27,7 +27,7 @@ QString changeTag(const ChannelSnapshot &channel)
 {
     if (!channel.isChangedSinceDeployed())
         return {};
-    return channel.revision == channel.deployedRevision ? Tr::tr("≠ code", "code templates and scripts are others since it was deployed")
+    return channel.revision == channel.deployedRevision ? ChangeWordsTr::tr("≠ code", "code templates and scripts are others since it was deployed")
                                                         : QStringLiteral("r%1 ≠ r%2").arg(channel.revision).arg(channel.deployedRevision);
 }
 
@@ -37,10 +37,10 @@ QString changeText(const ChannelSnapshot &channel)
         return {};
     QStringList sentences;
     if (channel.revision != channel.deployedRevision)
-        sentences << Tr::tr("Saved revision %1 is not the deployed revision %2.").arg(channel.revision).arg(channel.deployedRevision);
+        sentences << ChangeWordsTr::tr("Saved revision %1 is not the deployed revision %2.").arg(channel.revision).arg(channel.deployedRevision);
     if (!channel.changedCode.isEmpty())
         sentences << codeSentence(channel.changedCode);
-    sentences << Tr::tr("Deploy (F9) to use it.");
+    sentences << ChangeWordsTr::tr("Deploy (F9) to use it.");
     return sentences.join(QLatin1Char(' '));
 }
 

@@ -13,7 +13,7 @@ namespace {
 
 constexpr double gap = 4;
 
-struct Tr
+struct TagColoursTr
 {
     Q_DECLARE_TR_FUNCTIONS(TagColours)
 };
@@ -53,8 +53,8 @@ void forEachChip(const QRect &rect, const std::vector<ChannelTag> &tags, const Q
 
 std::vector<NamedTagColour> tagColours()
 {
-    return {{Tr::tr("Blue"), {46, 125, 180}},   {Tr::tr("Orange"), {196, 98, 16}}, {Tr::tr("Green"), {52, 142, 86}}, {Tr::tr("Pink"), {176, 62, 110}},
-            {Tr::tr("Violet"), {122, 92, 190}}, {Tr::tr("Olive"), {150, 125, 20}}, {Tr::tr("Teal"), {20, 140, 140}}, {Tr::tr("Red"), {190, 60, 50}}};
+    return {{TagColoursTr::tr("Blue"), {46, 125, 180}},   {TagColoursTr::tr("Orange"), {196, 98, 16}}, {TagColoursTr::tr("Green"), {52, 142, 86}}, {TagColoursTr::tr("Pink"), {176, 62, 110}},
+            {TagColoursTr::tr("Violet"), {122, 92, 190}}, {TagColoursTr::tr("Olive"), {150, 125, 20}}, {TagColoursTr::tr("Teal"), {20, 140, 140}}, {TagColoursTr::tr("Red"), {190, 60, 50}}};
 }
 
 TagColour nextTagColour(size_t tagCount)

@@ -4,7 +4,7 @@
 // The source connector "Channel Reader": receives nothing by itself; messages come from Channel Writers, scripts and people.
 // All functions: the lifecycle thread.
 
-#include "engine/channel/source_connector.h"
+#include "engine/channel/spi/source_connector.h"
 #include "engine/model/property_spec.h"
 
 #include <memory>

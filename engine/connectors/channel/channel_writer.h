@@ -4,8 +4,8 @@
 // The destination connector "Channel Writer": hands the message to another channel and waits for its end; "none" takes it
 // and does nothing. spec/engine.md sections 9 and 21. send: any thread.
 
-#include "engine/channel/destination_connector.h"
-#include "engine/channel/outside_use.h"
+#include "engine/channel/spi/destination_connector.h"
+#include "engine/channel/spi/outside_use.h"
 #include "engine/model/property_spec.h"
 
 #include <memory>

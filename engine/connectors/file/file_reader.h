@@ -9,9 +9,9 @@
 // A message that the channel does not take now (it stops, the disk is full) leaves its file where it is. A file that changed
 // while it was read, or since, is not the one that was read: it is left for the next poll.
 
-#include "engine/channel/outside_use.h"
-#include "engine/channel/polling_source.h"
-#include "engine/connectors/charset.h"
+#include "engine/channel/spi/outside_use.h"
+#include "engine/channel/spi/polling_source.h"
+#include "engine/text/charset.h"
 #include "engine/connectors/file/file_listing.h"
 #include "engine/model/property_spec.h"
 

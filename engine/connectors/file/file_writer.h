@@ -7,9 +7,9 @@
 // send: any thread. Appends never interleave, not with those of other destinations and programs either. A file that gets
 // one message after the other stays open between them; that it was removed or rotated is noticed.
 
-#include "engine/channel/destination_connector.h"
-#include "engine/channel/outside_use.h"
-#include "engine/connectors/charset.h"
+#include "engine/channel/spi/destination_connector.h"
+#include "engine/channel/spi/outside_use.h"
+#include "engine/text/charset.h"
 #include "engine/model/property_spec.h"
 
 #include <memory>

@@ -3,9 +3,9 @@
 
 // The request that an HTTP Sender's settings make of a message. spec/channels.md, "HTTP Sender". Pure functions.
 
-#include "engine/channel/destination_connector.h"
-#include "engine/connectors/http/http_client.h"
-#include "engine/connectors/http/http_content.h"
+#include "engine/channel/spi/destination_connector.h"
+#include "engine/net/http_client.h"
+#include "engine/net/http_content.h"
 
 namespace millrace {
 

@@ -6,11 +6,11 @@
 //
 // send: any thread. Each send has a client to itself, whose connections stay open for the next one.
 
-#include "engine/channel/destination_connector.h"
-#include "engine/channel/outside_use.h"
-#include "engine/connectors/http/http_authentication.h"
-#include "engine/connectors/http/http_client.h"
-#include "engine/connectors/http/http_content.h"
+#include "engine/channel/spi/destination_connector.h"
+#include "engine/channel/spi/outside_use.h"
+#include "engine/net/http_authentication.h"
+#include "engine/net/http_client.h"
+#include "engine/net/http_content.h"
 #include "engine/model/property_spec.h"
 
 #include <memory>

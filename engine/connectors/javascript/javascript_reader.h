@@ -4,7 +4,7 @@
 // The source connector "JavaScript Reader": runs a script at each poll, and what it returns are messages. The channel compiles
 // the script at deploy and supplies the run (SourceConnector::runScript). spec/channels.md.
 
-#include "engine/channel/polling_source.h"
+#include "engine/channel/spi/polling_source.h"
 #include "engine/model/property_spec.h"
 
 namespace millrace {

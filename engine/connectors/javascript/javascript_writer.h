@@ -4,7 +4,7 @@
 // The destination connector "JavaScript Writer": runs a script, whose value is the response. The pipeline compiles the
 // script at deploy and supplies the run (OutgoingMessage::runScript). spec/channels.md. send: any thread.
 
-#include "engine/channel/destination_connector.h"
+#include "engine/channel/spi/destination_connector.h"
 #include "engine/model/property_spec.h"
 
 #include <memory>

@@ -6,7 +6,7 @@
 
 #include "engine/base/byte_source.h"
 #include "engine/connectors/tcp/frame_codec.h"
-#include "engine/connectors/tcp/socket.h"
+#include "engine/net/socket.h"
 
 #include <functional>
 

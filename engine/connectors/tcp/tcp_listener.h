@@ -9,11 +9,11 @@
 // start, stop: the lifecycle thread. respondToRecovered: while it waits to start. halt: any thread, also while stop() waits. endpoint, connectionCount: any thread.
 
 #include "engine/base/worker_pool.h"
-#include "engine/channel/outside_use.h"
-#include "engine/channel/source_connector.h"
-#include "engine/connectors/charset.h"
+#include "engine/channel/spi/outside_use.h"
+#include "engine/channel/spi/source_connector.h"
+#include "engine/text/charset.h"
 #include "engine/connectors/tcp/frame_codec.h"
-#include "engine/connectors/tcp/socket.h"
+#include "engine/net/socket.h"
 #include "engine/model/property_spec.h"
 
 #include <atomic>

@@ -7,10 +7,10 @@
 // send: any thread. Each send has a connection to itself; with keepConnectionOpen it is kept for the next send of the same
 // thread, or of any thread where only one sends at a time.
 
-#include "engine/channel/destination_connector.h"
-#include "engine/channel/outside_use.h"
-#include "engine/connectors/charset.h"
-#include "engine/connectors/tcp/connection_pool.h"
+#include "engine/channel/spi/destination_connector.h"
+#include "engine/channel/spi/outside_use.h"
+#include "engine/text/charset.h"
+#include "engine/net/connection_pool.h"
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/model/property_spec.h"
 

@@ -30,31 +30,31 @@ struct DicomCodeSet
 
 namespace {
 
-using Kind = DicomCodeSet::Kind;
+using CodeSetKind = DicomCodeSet::Kind;
 
 constexpr DicomCodeSet codeSets[] = {
-    {"100", "ISO-8859-1", "\x1b-A", Kind::Right},
-    {"101", "ISO-8859-2", "\x1b-B", Kind::Right},
-    {"109", "ISO-8859-3", "\x1b-C", Kind::Right},
-    {"110", "ISO-8859-4", "\x1b-D", Kind::Right},
-    {"126", "ISO-8859-7", "\x1b-F", Kind::Right},
-    {"127", "ISO-8859-6", "\x1b-G", Kind::Right},
-    {"138", "ISO-8859-8", "\x1b-H", Kind::Right},
-    {"144", "ISO-8859-5", "\x1b-L", Kind::Right},
-    {"148", "ISO-8859-9", "\x1b-M", Kind::Right},
-    {"166", "TIS-620", "\x1b-T", Kind::Right},
-    {"203", "ISO-8859-15", "\x1b-b", Kind::Right},
-    {"13", "", "\x1b)I", Kind::Katakana},
-    {"149", "EUC-KR", "\x1b$)C", Kind::RightDouble},
-    {"58", "GB2312", "\x1b$)A", Kind::RightDouble},
-    {"87", "EUC-JP", "\x1b$B", Kind::LeftDouble},
-    {"159", "EUC-JP", "\x1b$(D", Kind::LeftDouble, "\x8f"},
+    {"100", "ISO-8859-1", "\x1b-A", CodeSetKind::Right},
+    {"101", "ISO-8859-2", "\x1b-B", CodeSetKind::Right},
+    {"109", "ISO-8859-3", "\x1b-C", CodeSetKind::Right},
+    {"110", "ISO-8859-4", "\x1b-D", CodeSetKind::Right},
+    {"126", "ISO-8859-7", "\x1b-F", CodeSetKind::Right},
+    {"127", "ISO-8859-6", "\x1b-G", CodeSetKind::Right},
+    {"138", "ISO-8859-8", "\x1b-H", CodeSetKind::Right},
+    {"144", "ISO-8859-5", "\x1b-L", CodeSetKind::Right},
+    {"148", "ISO-8859-9", "\x1b-M", CodeSetKind::Right},
+    {"166", "TIS-620", "\x1b-T", CodeSetKind::Right},
+    {"203", "ISO-8859-15", "\x1b-b", CodeSetKind::Right},
+    {"13", "", "\x1b)I", CodeSetKind::Katakana},
+    {"149", "EUC-KR", "\x1b$)C", CodeSetKind::RightDouble},
+    {"58", "GB2312", "\x1b$)A", CodeSetKind::RightDouble},
+    {"87", "EUC-JP", "\x1b$B", CodeSetKind::LeftDouble},
+    {"159", "EUC-JP", "\x1b$(D", CodeSetKind::LeftDouble, "\x8f"},
 };
 
 constexpr char escape = '\x1b';
 constexpr QByteArrayView asciiEscape("\x1b(B"), romanEscape("\x1b(J");
 
-bool isRight(const DicomCodeSet &set) { return set.kind != Kind::LeftDouble; }
+bool isRight(const DicomCodeSet &set) { return set.kind != CodeSetKind::LeftDouble; }
 
 bool isDelimiter(char c, DicomCharset::Delimiters delimiters)
 {

@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-constexpr qint64 undefinedLength = 0xffffffff;
+constexpr qint64 undefinedElementLength = 0xffffffff;
 // An element takes half a kilobyte while it is read, and its XML, though the file may have eight bytes for it: a quarter of a
 // gigabyte here. Large files of real devices, a per-frame description of thousands of frames, stay below half of it.
 constexpr qint64 mostElements = 500000;
@@ -25,7 +25,7 @@ struct Head
     qsizetype start = 0;
     qsizetype valueStart = 0;
 
-    bool isUndefined() const { return length == undefinedLength; }
+    bool isUndefined() const { return length == undefinedElementLength; }
 };
 
 // As DCMTK looks it up: up to a zero, without blanks at its end.

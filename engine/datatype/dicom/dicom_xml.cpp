@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_xml.h"
 
-#include "engine/base/xml_reader.h"
+#include "engine/xml/xml_reader.h"
 #include "engine/datatype/dicom/dicom_charset.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_values.h"

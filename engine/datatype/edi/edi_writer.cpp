@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/base/xml_reader.h"
+#include "engine/xml/xml_reader.h"
 #include "engine/datatype/byte_sink.h"
 #include "engine/datatype/edi/edi.h"
 #include "engine/datatype/numbered_names.h"

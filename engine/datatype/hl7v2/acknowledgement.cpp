@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/acknowledgement.h"
 
-#include "engine/base/java_date_format.h"
+#include "engine/text/java_date_format.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/xml_text_writer.h"
@@ -16,7 +16,7 @@ namespace millrace {
 
 namespace {
 
-constexpr qsizetype shortestMessage = 9;
+constexpr qsizetype minAcknowledgedLength = 9;
 
 // From 2.4 on an acknowledgement names the event. 2.3.1 is 2.3 here; what can't be read but has a dot counts as new.
 bool namesEvent(QByteArrayView version)
@@ -173,7 +173,7 @@ QByteArray xmlAcknowledgement(const Reply &reply)
 Result<QByteArray> makeAcknowledgement(const QByteArray &message, const Er7ReadOptions &reading,
                                        const AcknowledgementContent &content, Timestamp now)
 {
-    if (utf16Length(message) < shortestMessage) {
+    if (utf16Length(message) < minAcknowledgedLength) {
         return Error{ErrorCode::Invalid, QStringLiteral("Error generating HL7v2 ACK. Unable to parse, message is null or too short: %1")
                                              .arg(QString::fromUtf8(message))};
     }

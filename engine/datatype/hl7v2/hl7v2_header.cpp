@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 
-#include "engine/base/xml_reader.h"
+#include "engine/xml/xml_reader.h"
 #include "engine/datatype/delimiter.h"
 
 #include <algorithm>

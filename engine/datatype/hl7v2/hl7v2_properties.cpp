@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/hl7v2_properties.h"
 
-#include "engine/base/java_date_format.h"
+#include "engine/text/java_date_format.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/property_specs.h"
 

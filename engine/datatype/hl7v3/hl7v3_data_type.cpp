@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v3/hl7v3_data_type.h"
 
-#include "engine/base/xml_reader.h"
+#include "engine/xml/xml_reader.h"
 #include "engine/datatype/property_specs.h"
 
 namespace millrace {

@@ -37,7 +37,7 @@ constexpr std::array xmlSettings{
 };
 
 template<typename Names>
-bool contains(const Names &names, QByteArrayView name)
+bool containsName(const Names &names, QByteArrayView name)
 {
     return std::find(names.begin(), names.end(), name) != names.end();
 }
@@ -46,12 +46,12 @@ bool contains(const Names &names, QByteArrayView name)
 
 bool BuiltInUse::isBuiltIn(QByteArrayView name)
 {
-    return contains(builtIns, name);
+    return containsName(builtIns, name);
 }
 
 void BuiltInUse::sawName(QByteArrayView name)
 {
-    m_mayChange |= contains(suspectNames, name);
+    m_mayChange |= containsName(suspectNames, name);
 }
 
 void BuiltInUse::usedAsValue(const BuiltInPath &path)
@@ -62,7 +62,7 @@ void BuiltInUse::usedAsValue(const BuiltInPath &path)
 
 void BuiltInUse::assigned(const BuiltInPath &path)
 {
-    if (path.names.size() == 2 && path.names.front() == "XML" && contains(xmlSettings, path.names.back()))
+    if (path.names.size() == 2 && path.names.front() == "XML" && containsName(xmlSettings, path.names.back()))
         return;
     // JSON = … makes a global of the run's own; JSON.parse = … changes the built-in.
     m_mayChange |= path.names.size() > 1;

@@ -194,7 +194,7 @@ XmlListRef findDescendants(JSContext *ctx, JSValueConst xml, JSValueConst name)
     return result;
 }
 
-JSValue descendants(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
+JSValue descendantsOperator(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     XmlListRef result = argc < 2 ? XmlListRef() : findDescendants(ctx, argv[0], argv[1]);
     return result ? wrapList(ctx, std::move(result)) : JS_EXCEPTION;
@@ -435,7 +435,7 @@ constexpr OperatorRow operators[] = {
     {"add", 2, add},
     {"attributeKey", 2, attributeKey},
     {"deleteDescendants", 2, deleteDescendants},
-    {"descendants", 2, descendants},
+    {"descendants", 2, descendantsOperator},
     {"equals", 2, equals},
     {"filter", 2, filter},
     {"key", 2, key},

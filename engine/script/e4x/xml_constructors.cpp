@@ -29,14 +29,14 @@ std::optional<std::vector<XmlRef>> parse(JSContext *ctx, std::string_view text, 
     return std::move(parsed.nodes);
 }
 
-bool isNothing(int argc, JSValueConst *argv)
+bool lacksArgument(int argc, JSValueConst *argv)
 {
     return argc == 0 || JS_IsUndefined(argv[0]) || JS_IsNull(argv[0]);
 }
 
 JSValue constructXml(JSContext *ctx, JSValueConst newTarget, int argc, JSValueConst *argv)
 {
-    if (isNothing(argc, argv))
+    if (lacksArgument(argc, argv))
         return newText(ctx, {});
     if (!std::holds_alternative<std::monostate>(targetOf(argv[0]))) {
         XmlNode *node = singleNodeOf(argv[0]);
@@ -54,7 +54,7 @@ JSValue constructXml(JSContext *ctx, JSValueConst newTarget, int argc, JSValueCo
 JSValue constructList(JSContext *ctx, JSValueConst newTarget, int argc, JSValueConst *argv)
 {
     XmlListRef result = XmlList::create(E4xState::of(ctx).pool());
-    if (isNothing(argc, argv))
+    if (lacksArgument(argc, argv))
         return wrapList(ctx, std::move(result));
     if (XmlList *list = listOf(argv[0])) {
         if (JS_IsUndefined(newTarget))
@@ -151,7 +151,7 @@ JSValue getDefaultSettings(JSContext *ctx, JSValueConst, int, JSValueConst *)
 JSValue setSettings(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     XmlSettings &settings = E4xState::of(ctx).settings;
-    if (isNothing(argc, argv)) {
+    if (lacksArgument(argc, argv)) {
         const XmlLayoutRules rules = settings.rules;
         settings = standardSettings();
         settings.rules = rules;

@@ -121,7 +121,7 @@ JSValue normalize(XmlMethodCall &call)
     return JS_UNDEFINED;
 }
 
-bool hasName(const XmlNode &node)
+bool isNamedKind(const XmlNode &node)
 {
     return node.isElement() || node.isAttribute() || node.kind() == XmlKind::Instruction;
 }
@@ -136,7 +136,7 @@ JSValue rename(const XmlMethodCall &call, XmlName name)
 
 JSValue setLocalName(XmlMethodCall &call)
 {
-    if (!hasName(*call.node))
+    if (!isNamedKind(*call.node))
         return JS_UNDEFINED;
     const XmlName *qname = qnameOf(call.arg(0));
     const std::optional<std::string> local = qname ? std::string(qname->local.text()) : toText(call.ctx, call.arg(0));
@@ -149,7 +149,7 @@ JSValue setLocalName(XmlMethodCall &call)
 
 JSValue setName(XmlMethodCall &call)
 {
-    if (!hasName(*call.node))
+    if (!isNamedKind(*call.node))
         return JS_UNDEFINED;
     if (call.node->kind() == XmlKind::Instruction)
         return setLocalName(call);

@@ -121,7 +121,7 @@ void escape(std::string_view text, Out &out, EscapeFor use)
     out.append(text.substr(plain));
 }
 
-std::string_view trimmed(std::string_view text)
+std::string_view trimmedForOutput(std::string_view text)
 {
     const size_t start = text.find_first_not_of(" \t\r\n");
     return start == std::string_view::npos ? std::string_view() : text.substr(start, text.find_last_not_of(" \t\r\n") - start + 1);
@@ -367,7 +367,7 @@ void Writer::writeLeaf(const XmlNode &node)
 {
     switch (node.kind()) {
     case XmlKind::Element: break;
-    case XmlKind::Text: escape(m_indent ? trimmed(node.text()) : node.text(), m_out, EscapeFor::Text); break;
+    case XmlKind::Text: escape(m_indent ? trimmedForOutput(node.text()) : node.text(), m_out, EscapeFor::Text); break;
     case XmlKind::CData: appendCData(node.text(), m_out); break;
     case XmlKind::Attribute: escape(node.text(), m_out, EscapeFor::Attribute); break;
     case XmlKind::Comment:

@@ -183,7 +183,7 @@ struct Function
     int length;
 };
 
-constexpr Function functions[] = {
+constexpr Function attachmentFunctions[] = {
     {"newAttachmentId", newAttachmentId, 0},
     {"attachmentIds", attachmentIds, 2},
     {"readAttachment", readAttachment, 3},
@@ -198,7 +198,7 @@ constexpr Function functions[] = {
 
 void addAttachmentFunctions(JSContext *context, JSValueConst native)
 {
-    for (const Function &f : functions)
+    for (const Function &f : attachmentFunctions)
         JS_DefinePropertyValueStr(context, native, f.name, JS_NewCFunction(context, f.function, f.name, f.length), JS_PROP_C_W_E);
 }
 

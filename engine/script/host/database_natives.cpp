@@ -143,7 +143,7 @@ JSValue rollback(JSContext *context, JSValueConst self, int, JSValueConst *)
     return database ? done(context, database->rollback()) : JS_EXCEPTION;
 }
 
-JSValue close(JSContext *context, JSValueConst self, int, JSValueConst *)
+JSValue closeDatabase(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     ScriptDatabase *database = databaseOf(context, self);
     if (!database)
@@ -188,7 +188,7 @@ void addDatabaseFunctions(JSContext *context, JSValueConst native)
     }
     const JSValue prototype = JS_NewObject(context);
     addNatives(context, prototype, {{"query", query, 2}, {"update", update, 2}, {"insertedKeys", insertedKeys, 2}, {"setAutoCommit", setAutoCommit, 1},
-                                    {"commit", commit, 0}, {"rollback", rollback, 0}, {"close", close, 0}});
+                                    {"commit", commit, 0}, {"rollback", rollback, 0}, {"close", closeDatabase, 0}});
     JS_SetClassProto(context, id, prototype);
     addNatives(context, native, {{"connectDatabase", connectDatabase, 5}});
 }

@@ -140,4 +140,13 @@ private:
     std::array<JSValue, hostHelperCount> m_helpers;
 };
 
+/// Returns the context of the running script. If none runs, throws a TypeError and returns null.
+inline ScriptContext *runContext(JSContext *context)
+{
+    HostRun *run = Host::of(context).run();
+    if (!run)
+        JS_ThrowTypeError(context, "no script is running");
+    return run ? run->context : nullptr;
+}
+
 } // namespace millrace

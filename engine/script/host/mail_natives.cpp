@@ -3,7 +3,7 @@
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
-#include "engine/script/host/smtp.h"
+#include "engine/net/smtp.h"
 
 namespace millrace {
 

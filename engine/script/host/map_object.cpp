@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/map_object.h"
 
+#include "engine/script/host/natives.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
@@ -383,14 +384,7 @@ int defineOwnProperty(JSContext *context, JSValueConst self, JSAtom name, JSValu
     return setProperty(context, self, name, value, self, 0);
 }
 
-struct Method
-{
-    const char *name;
-    JSCFunction *function;
-    int length;
-};
-
-constexpr Method methods[] = {
+constexpr NativeFunction mapMethods[] = {
     {"get", mapGet, 1},           {"put", mapPut, 2},       {"remove", mapRemove, 1},   {"containsKey", mapContainsKey, 1},
     {"size", mapSize, 0},         {"isEmpty", mapIsEmpty, 0}, {"clear", mapClear, 0},   {"entriesFlat", mapEntries, 0},
 };
@@ -455,7 +449,7 @@ void installMapObjects(JSContext *context)
     if (!JS_IsRegisteredClass(JS_GetRuntime(context), mapClass()))
         JS_NewClass(JS_GetRuntime(context), mapClass(), &definition);
     const JSValue prototype = JS_NewObject(context);
-    for (const Method &m : methods)
+    for (const NativeFunction &m : mapMethods)
         JS_DefinePropertyValueStr(context, prototype, m.name, JS_NewCFunction(context, m.function, m.name, m.length), JS_PROP_CONFIGURABLE | JS_PROP_WRITABLE);
     JS_SetClassProto(context, mapClass(), prototype);
 }
@@ -469,7 +463,7 @@ JSValue wrapMap(JSContext *context, MapObject *object)
         delete object;
         return value;
     }
-    for (const Method &m : methods)
+    for (const NativeFunction &m : mapMethods)
         object->methods.push_back(JS_NewAtom(context, m.name));
     for (const char *name : otherMethods)
         object->methods.push_back(JS_NewAtom(context, name));

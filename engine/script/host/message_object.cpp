@@ -60,11 +60,6 @@ const View *view(JSContext *context, JSValueConst self, JSClassID classId)
     return v;
 }
 
-JSValue javaString(JSContext *context, QByteArrayView text)
-{
-    return newJavaBox(context, JavaKind::String, js::newUtf8(context, text));
-}
-
 JSValue javaInteger(JSContext *context, int number)
 {
     return newJavaBox(context, JavaKind::Integer, JS_NewInt32(context, number));
@@ -77,7 +72,7 @@ JSValue javaDate(JSContext *context, Timestamp time)
 
 JSValue contentText(JSContext *context, const std::optional<Content> &content)
 {
-    return content ? javaString(context, content->data) : JS_NULL;
+    return content ? newJavaString(context, content->data) : JS_NULL;
 }
 
 // An object with getContent() and getDataType(), as getRaw() and its like return it.
@@ -85,8 +80,8 @@ JSValue contentObject(JSContext *context, const std::optional<Content> &content)
 {
     if (!content)
         return JS_NULL;
-    const js::Owned text(context, javaString(context, content->data));
-    const js::Owned type(context, javaString(context, content->dataType.toUtf8()));
+    const js::Owned text(context, newJavaString(context, content->data));
+    const js::Owned type(context, newJavaString(context, content->dataType.toUtf8()));
     JSValueConst arguments[] = {text, type};
     return JS_Call(context, Host::of(context).helper(HostHelper::MessageContent), JS_UNDEFINED, 2, arguments);
 }
@@ -109,7 +104,7 @@ JSValue connectorMap(JSContext *context, const ConnectorMessage &message, MapKin
 
 JSValue errorText(JSContext *context, const QString &text)
 {
-    return text.isEmpty() ? JS_NULL : javaString(context, text.toUtf8());
+    return text.isEmpty() ? JS_NULL : newJavaString(context, text.toUtf8());
 }
 
 JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int item)
@@ -121,9 +116,9 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
     switch (Item(item)) {
     case Item::MessageId: return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, m.messageId));
     case Item::MetaDataId: return javaInteger(context, m.metaDataId);
-    case Item::ChannelId: return javaString(context, m.channelId.toUtf8());
-    case Item::ChannelName: return javaString(context, m.channelName.toUtf8());
-    case Item::ConnectorName: return javaString(context, m.connectorName.toUtf8());
+    case Item::ChannelId: return newJavaString(context, m.channelId.toUtf8());
+    case Item::ChannelName: return newJavaString(context, m.channelName.toUtf8());
+    case Item::ConnectorName: return newJavaString(context, m.connectorName.toUtf8());
     case Item::Status: return JS_DupValue(context, Host::of(context).status(m.status));
     case Item::SendAttempts: return javaInteger(context, m.sendAttempts);
     case Item::OrderId: return javaInteger(context, m.orderId);
@@ -225,7 +220,7 @@ JSValue getMessageItem(JSContext *context, JSValueConst self, int, JSValueConst 
     Host &host = Host::of(context);
     switch (MessageItem(item)) {
     case MessageItem::MessageId: return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, m.messageId));
-    case MessageItem::ChannelId: return javaString(context, m.channelId.toUtf8());
+    case MessageItem::ChannelId: return newJavaString(context, m.channelId.toUtf8());
     case MessageItem::Processed: return newJavaBox(context, JavaKind::Boolean, JS_NewBool(context, m.processed));
     case MessageItem::ReceivedDate: return javaDate(context, m.receivedDate);
     case MessageItem::ConnectorMessages: {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/natives.h"
 
-#include "engine/base/java_date_format.h"
+#include "engine/text/java_date_format.h"
 #include "engine/base/log.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/attachment_natives.h"
@@ -13,7 +13,7 @@
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/java_regex.h"
+#include "engine/text/java_regex.h"
 #include "engine/script/java/zones.h"
 #include "engine/script/script_array.h"
 #include "engine/script/script_program.h"
@@ -29,14 +29,6 @@
 namespace millrace {
 
 namespace {
-
-ScriptContext *runContext(JSContext *context)
-{
-    HostRun *run = Host::of(context).run();
-    if (!run)
-        JS_ThrowTypeError(context, "no script is running");
-    return run ? run->context : nullptr;
-}
 
 JSValue isXml(JSContext *, JSValueConst, int argc, JSValueConst *argv)
 {

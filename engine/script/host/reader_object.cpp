@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/reader_object.h"
 
+#include "engine/script/host/natives.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/java/java_box.h"
@@ -9,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-struct View
+struct ReaderView
 {
     quint64 run = 0; // the run it belongs to
     TextReader *reader = nullptr;
@@ -24,14 +25,14 @@ JSClassID readerClass()
     return id;
 }
 
-void finalizeView(JSRuntime *, JSValue value)
+void finalizeReaderView(JSRuntime *, JSValue value)
 {
-    delete static_cast<View *>(JS_GetOpaque(value, readerClass()));
+    delete static_cast<ReaderView *>(JS_GetOpaque(value, readerClass()));
 }
 
 TextReader *readerOf(JSContext *context, JSValueConst self)
 {
-    const auto *view = static_cast<const View *>(JS_GetOpaque2(context, self, readerClass()));
+    const auto *view = static_cast<const ReaderView *>(JS_GetOpaque2(context, self, readerClass()));
     if (view && view->run != Host::of(context).runNumber()) {
         JS_ThrowTypeError(context, "this reader belongs to a run that is over");
         return nullptr;
@@ -119,21 +120,14 @@ JSValue yes(JSContext *context, JSValueConst self, int, JSValueConst *)
 }
 
 // The engine closes the payload; a script that does it too need not fail.
-JSValue close(JSContext *context, JSValueConst self, int, JSValueConst *)
+JSValue closeReader(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     return readerOf(context, self) ? JS_UNDEFINED : JS_EXCEPTION;
 }
 
-struct Method
-{
-    const char *name;
-    JSCFunction *function;
-    int length;
-};
-
-constexpr Method methods[] = {
+constexpr NativeFunction readerMethods[] = {
     {"read", read, 0}, {"readLine", readLine, 0}, {"skip", skip, 1}, {"mark", mark, 1},
-    {"reset", reset, 0}, {"ready", yes, 0}, {"markSupported", yes, 0}, {"close", close, 0},
+    {"reset", reset, 0}, {"ready", yes, 0}, {"markSupported", yes, 0}, {"close", closeReader, 0},
 };
 
 } // namespace
@@ -142,11 +136,11 @@ void installReaderObjects(JSContext *context)
 {
     const JSClassID id = readerClass();
     if (!JS_IsRegisteredClass(JS_GetRuntime(context), id)) {
-        const JSClassDef definition{"java.io.BufferedReader", finalizeView, nullptr, nullptr, nullptr};
+        const JSClassDef definition{"java.io.BufferedReader", finalizeReaderView, nullptr, nullptr, nullptr};
         JS_NewClass(JS_GetRuntime(context), id, &definition);
     }
     const JSValue prototype = JS_NewObject(context);
-    for (const Method &m : methods)
+    for (const NativeFunction &m : readerMethods)
         JS_DefinePropertyValueStr(context, prototype, m.name, JS_NewCFunction(context, m.function, m.name, m.length), JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     JS_SetClassProto(context, id, prototype);
 }
@@ -155,7 +149,7 @@ JSValue newReaderObject(JSContext *context, TextReader &reader)
 {
     const JSValue object = JS_NewObjectClass(context, int(readerClass()));
     if (!JS_IsException(object))
-        JS_SetOpaque(object, new View{Host::of(context).runNumber(), &reader});
+        JS_SetOpaque(object, new ReaderView{Host::of(context).runNumber(), &reader});
     return object;
 }
 

@@ -10,20 +10,20 @@ namespace millrace {
 
 namespace {
 
-struct Classes
+struct ResponseClasses
 {
     JSClassID response = 0;
     JSClassID status = 0;
-    Classes()
+    ResponseClasses()
     {
         JS_NewClassID(&response);
         JS_NewClassID(&status);
     }
 };
 
-const Classes &classes()
+const ResponseClasses &responseClasses()
 {
-    static const Classes ids;
+    static const ResponseClasses ids;
     return ids;
 }
 
@@ -35,17 +35,12 @@ struct ResponseObject
 
 void finalizeResponse(JSRuntime *, JSValue value)
 {
-    delete static_cast<ResponseObject *>(JS_GetOpaque(value, classes().response));
+    delete static_cast<ResponseObject *>(JS_GetOpaque(value, responseClasses().response));
 }
 
 ResponseObject *objectOf(JSContext *context, JSValueConst self)
 {
-    return static_cast<ResponseObject *>(JS_GetOpaque2(context, self, classes().response));
-}
-
-JSValue javaString(JSContext *context, QByteArrayView text)
-{
-    return newJavaBox(context, JavaKind::String, js::newUtf8(context, text));
+    return static_cast<ResponseObject *>(JS_GetOpaque2(context, self, responseClasses().response));
 }
 
 enum ResponseField { FieldStatus, FieldMessage, FieldStatusMessage, FieldError };
@@ -60,11 +55,11 @@ JSValue getField(JSContext *context, JSValueConst self, int field)
     case FieldStatus:
         return JS_DupValue(context, Host::of(context).status(response->status));
     case FieldMessage:
-        return javaString(context, response->message);
+        return newJavaString(context, response->message);
     case FieldStatusMessage:
-        return javaString(context, response->statusMessage.toUtf8());
+        return newJavaString(context, response->statusMessage.toUtf8());
     default:
-        return object->errorIsNull ? JS_NULL : javaString(context, response->error.toUtf8());
+        return object->errorIsNull ? JS_NULL : newJavaString(context, response->error.toUtf8());
     }
 }
 
@@ -197,20 +192,20 @@ void method(JSContext *context, JSValueConst object, const char *name, JSValue f
 void installStatusClass(JSContext *context)
 {
     const JSClassDef definition{"Status", nullptr, nullptr, nullptr, nullptr};
-    JS_NewClass(JS_GetRuntime(context), classes().status, &definition);
+    JS_NewClass(JS_GetRuntime(context), responseClasses().status, &definition);
     const JSValue prototype = JS_NewObject(context);
     method(context, prototype, "toString", JS_NewCFunction(context, statusToString, "toString", 0));
     method(context, prototype, "name", JS_NewCFunction(context, statusToString, "name", 0));
     method(context, prototype, "toJSON", JS_NewCFunction(context, statusToString, "toJSON", 0));
     method(context, prototype, "equals", JS_NewCFunction(context, statusEquals, "equals", 1));
     method(context, prototype, "ordinal", JS_NewCFunction(context, statusOrdinal, "ordinal", 0));
-    JS_SetClassProto(context, classes().status, prototype);
+    JS_SetClassProto(context, responseClasses().status, prototype);
 }
 
 void installResponseClass(JSContext *context)
 {
     const JSClassDef definition{"Response", finalizeResponse, nullptr, nullptr, nullptr};
-    JS_NewClass(JS_GetRuntime(context), classes().response, &definition);
+    JS_NewClass(JS_GetRuntime(context), responseClasses().response, &definition);
     const JSValue prototype = JS_NewObject(context);
     struct Property { const char *name, *getter, *setter; };
     constexpr std::array<Property, 4> properties{{{"status", "getStatus", "setStatus"},
@@ -227,7 +222,7 @@ void installResponseClass(JSContext *context)
                                 JS_PROP_CONFIGURABLE);
     }
     method(context, prototype, "toString", JS_NewCFunction(context, responseToString, "toString", 0));
-    JS_SetClassProto(context, classes().response, prototype);
+    JS_SetClassProto(context, responseClasses().response, prototype);
 }
 
 } // namespace
@@ -240,7 +235,7 @@ void installResponseObjects(JSContext *context)
 
 JSValue newResponseObject(JSContext *context, const Response &response)
 {
-    const JSValue object = JS_NewObjectClass(context, int(classes().response));
+    const JSValue object = JS_NewObjectClass(context, int(responseClasses().response));
     if (!JS_IsException(object))
         JS_SetOpaque(object, new ResponseObject{response});
     return object;
@@ -248,13 +243,13 @@ JSValue newResponseObject(JSContext *context, const Response &response)
 
 const Response *responseOf(JSValueConst value)
 {
-    const auto *object = static_cast<const ResponseObject *>(JS_GetOpaque(value, classes().response));
+    const auto *object = static_cast<const ResponseObject *>(JS_GetOpaque(value, responseClasses().response));
     return object ? &object->response : nullptr;
 }
 
 JSValue newStatusObject(JSContext *context, MessageStatus status)
 {
-    const JSValue object = JS_NewObjectClass(context, int(classes().status));
+    const JSValue object = JS_NewObjectClass(context, int(responseClasses().status));
     if (!JS_IsException(object))
         JS_SetOpaque(object, reinterpret_cast<void *>(intptr_t(status)));
     return object;
@@ -262,14 +257,14 @@ JSValue newStatusObject(JSContext *context, MessageStatus status)
 
 std::optional<MessageStatus> statusOf(JSValueConst value)
 {
-    const auto letter = reinterpret_cast<intptr_t>(JS_GetOpaque(value, classes().status));
+    const auto letter = reinterpret_cast<intptr_t>(JS_GetOpaque(value, responseClasses().status));
     return letter == 0 ? std::nullopt : std::optional(MessageStatus(char(letter)));
 }
 
 JSValue newResponseConstructor(JSContext *context)
 {
     const JSValue constructor = JS_NewCFunction2(context, constructResponse, "Response", 4, JS_CFUNC_constructor_or_func, 0);
-    const js::Owned prototype(context, JS_GetClassProto(context, classes().response));
+    const js::Owned prototype(context, JS_GetClassProto(context, responseClasses().response));
     JS_SetConstructor(context, constructor, prototype);
     return constructor;
 }

@@ -14,14 +14,6 @@ namespace millrace {
 
 namespace {
 
-ScriptContext *runContext(JSContext *context)
-{
-    HostRun *run = Host::of(context).run();
-    if (!run)
-        JS_ThrowTypeError(context, "the run is over");
-    return run ? run->context : nullptr;
-}
-
 JSValue notHere(JSContext *context)
 {
     return JS_ThrowTypeError(context, "this is not to be had here");

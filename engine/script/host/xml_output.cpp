@@ -7,14 +7,14 @@ namespace {
 
 constexpr int indentWidth = 4;
 
-QByteArrayView view(const xmlChar *text)
+QByteArrayView toByteView(const xmlChar *text)
 {
     return text ? QByteArrayView(reinterpret_cast<const char *>(text)) : QByteArrayView();
 }
 
 bool isBlank(const xmlNode *node)
 {
-    return (node->type == XML_TEXT_NODE || node->type == XML_CDATA_SECTION_NODE) && view(node->content).trimmed().isEmpty();
+    return (node->type == XML_TEXT_NODE || node->type == XML_CDATA_SECTION_NODE) && toByteView(node->content).trimmed().isEmpty();
 }
 
 bool isText(const xmlNode *node)
@@ -33,29 +33,29 @@ public:
         case XML_ELEMENT_NODE:
             return element(node, depth);
         case XML_TEXT_NODE:
-            return text(view(node->content));
+            return text(toByteView(node->content));
         case XML_CDATA_SECTION_NODE:
             out += "<![CDATA[";
-            out += view(node->content);
+            out += toByteView(node->content);
             out += "]]>";
             return;
         case XML_COMMENT_NODE:
             out += "<!--";
-            out += view(node->content);
+            out += toByteView(node->content);
             out += "-->";
             return;
         case XML_PI_NODE:
             out += "<?";
-            out += view(node->name);
+            out += toByteView(node->name);
             if (node->content) {
                 out += ' ';
-                out += view(node->content);
+                out += toByteView(node->content);
             }
             out += "?>";
             return;
         case XML_ENTITY_REF_NODE:
             out += '&';
-            out += view(node->name);
+            out += toByteView(node->name);
             out += ';';
             return;
         default:
@@ -69,10 +69,10 @@ private:
     void name(const xmlNs *space, const xmlChar *local)
     {
         if (space && space->prefix) {
-            out += view(space->prefix);
+            out += toByteView(space->prefix);
             out += ':';
         }
-        out += view(local);
+        out += toByteView(local);
     }
 
     void element(const xmlNode *node, int depth)
@@ -81,9 +81,9 @@ private:
         name(node->ns, node->name);
         for (const xmlNs *space = node->nsDef; space; space = space->next) {
             out += space->prefix ? " xmlns:" : " xmlns";
-            out += view(space->prefix);
+            out += toByteView(space->prefix);
             out += "=\"";
-            attributeText(view(space->href));
+            attributeText(toByteView(space->href));
             out += '"';
         }
         for (const xmlAttr *attribute = node->properties; attribute; attribute = attribute->next) {
@@ -92,7 +92,7 @@ private:
             out += "=\"";
             for (const xmlNode *part = attribute->children; part; part = part->next) {
                 if (part->type == XML_TEXT_NODE)
-                    attributeText(view(part->content));
+                    attributeText(toByteView(part->content));
                 else
                     this->node(part, depth);
             }
@@ -125,7 +125,7 @@ private:
                 continue;
             line(depth + 1);
             if (child->type == XML_TEXT_NODE)
-                text(view(child->content).trimmed());
+                text(toByteView(child->content).trimmed());
             else
                 node(child, depth + 1);
         }

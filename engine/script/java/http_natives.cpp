@@ -13,7 +13,7 @@ namespace millrace {
 
 namespace {
 
-constexpr int pollMillis = 50;
+constexpr int httpPollMillis = 50;
 
 struct Request
 {
@@ -136,7 +136,7 @@ std::optional<CURLcode> perform(CURL *easy, const Host &host)
             break;
         }
         if (running > 0)
-            curl_multi_poll(multi.get(), nullptr, 0, pollMillis, nullptr);
+            curl_multi_poll(multi.get(), nullptr, 0, httpPollMillis, nullptr);
     }
     int left = 0;
     while (const CURLMsg *message = curl_multi_info_read(multi.get(), &left)) {

@@ -55,7 +55,7 @@ JSValue valueOf(JSContext *context, JSValueConst self, int, JSValueConst *)
 }
 
 // The text of a box: "5.0" of a Double.
-JSValue textOf(JSContext *context, JavaKind kind, JSValueConst primitive)
+JSValue boxedText(JSContext *context, JavaKind kind, JSValueConst primitive)
 {
     double number = 0;
     if (kind == JavaKind::Double && JS_ToFloat64(context, &number, primitive) == 0)
@@ -70,7 +70,7 @@ JSValue toString(JSContext *context, JSValueConst self, int, JSValueConst *)
     JSValueConst primitive;
     if (!javaBox(self, kind, primitive))
         return JS_ThrowTypeError(context, "not a Java value");
-    return kind == JavaKind::String ? JS_DupValue(context, self) : newJavaBox(context, JavaKind::String, textOf(context, kind, primitive));
+    return kind == JavaKind::String ? JS_DupValue(context, self) : newJavaBox(context, JavaKind::String, boxedText(context, kind, primitive));
 }
 
 // What JavaScript makes of it: String(x) is the text, x + '' and x == y go by the primitive.
@@ -85,7 +85,7 @@ JSValue toPrimitive(JSContext *context, JSValueConst self, int argc, JSValueCons
     QByteArray hint;
     if (argc > 0 && !js::toUtf8(context, argv[0], hint))
         return JS_EXCEPTION;
-    return hint == "string" ? textOf(context, kind, primitive) : JS_DupValue(context, primitive);
+    return hint == "string" ? boxedText(context, kind, primitive) : JS_DupValue(context, primitive);
 }
 
 } // namespace

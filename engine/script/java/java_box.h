@@ -21,4 +21,10 @@ JSValue newJavaBox(JSContext *context, JavaKind kind, JSValue primitive);
 bool javaBox(JSValueConst value, JavaKind &kind, JSValueConst &primitive);
 JSValue javaBoxPrototype(JSContext *context, JavaKind kind);
 
+/// Returns a new java.lang.String with the UTF-8 `text`. The caller owns the value.
+inline JSValue newJavaString(JSContext *context, QByteArrayView text)
+{
+    return newJavaBox(context, JavaKind::String, js::newUtf8(context, text));
+}
+
 } // namespace millrace

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What java.util.regex.Matcher needs beyond replace, split and matches (host/natives.cpp).
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/java_regex.h"
+#include "engine/text/java_regex.h"
 #include "engine/script/java/native_arguments.h"
 
 namespace millrace {

@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-constexpr uInt pieceBytes = 1 << 18;
+constexpr uInt zlibChunkBytes = 1 << 18;
 
 // zlib's way to say which header there is.
 int windowBits(QByteArrayView format)
@@ -44,11 +44,11 @@ JSValue inflateBytes(JSContext *context, JSValueConst, int argc, JSValueConst *a
     QByteArray output;
     for (int result = Z_OK; result != Z_STREAM_END;) {
         const qsizetype size = output.size();
-        output.resize(size + pieceBytes);
+        output.resize(size + zlibChunkBytes);
         stream.next_out = reinterpret_cast<Bytef *>(output.data() + size);
-        stream.avail_out = pieceBytes;
+        stream.avail_out = zlibChunkBytes;
         result = inflate(&stream, Z_NO_FLUSH);
-        output.truncate(size + pieceBytes - stream.avail_out);
+        output.truncate(size + zlibChunkBytes - stream.avail_out);
         if (result == Z_BUF_ERROR)
             return throwJava(context, "java.io.EOFException", QStringLiteral("Unexpected end of ZLIB input stream"));
         if (result != Z_OK && result != Z_STREAM_END)
@@ -81,15 +81,15 @@ JSValue deflateBytes(JSContext *context, JSValueConst, int argc, JSValueConst *a
     for (int result = Z_OK; result != Z_STREAM_END;) {
         if (stream.avail_in == 0 && done < bytes->size()) {
             stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(bytes->constData() + done));
-            stream.avail_in = uInt(std::min<qsizetype>(pieceBytes, bytes->size() - done));
+            stream.avail_in = uInt(std::min<qsizetype>(zlibChunkBytes, bytes->size() - done));
             done += stream.avail_in;
         }
         const qsizetype size = output.size();
-        output.resize(size + pieceBytes);
+        output.resize(size + zlibChunkBytes);
         stream.next_out = reinterpret_cast<Bytef *>(output.data() + size);
-        stream.avail_out = pieceBytes;
+        stream.avail_out = zlibChunkBytes;
         result = deflate(&stream, done < bytes->size() ? Z_NO_FLUSH : Z_FINISH);
-        output.truncate(size + pieceBytes - stream.avail_out);
+        output.truncate(size + zlibChunkBytes - stream.avail_out);
         if (result == Z_STREAM_ERROR)
             return wrongData(context, stream.msg);
         if (Host::of(context).shouldStop())

@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_channel
+    DEPENDS
+        millrace_base
+        millrace_text
+        millrace_model
+        millrace_events
+        millrace_channel_xml
+        millrace_datatype
+        millrace_template
+        millrace_script
+        millrace_store
+    SOURCES
+        attachment/attachment_handler.cpp
+        attachment/attachment_tokens.cpp
+        attachment/script_attachments.cpp
+        batch.cpp
+        channel.cpp
+        channel_builder.cpp
+        channel_tasks.cpp
+        content_removal.cpp
+        destination.cpp
+        destination_chain.cpp
+        destination_path.cpp
+        error_events.cpp
+        filter_transformer.cpp
+        message_path.cpp
+        metadata_columns.cpp
+        processing_scripts.cpp
+        queue/destination_queue.cpp
+        queue/queue_buffer.cpp
+        queue/source_queue.cpp
+        queue/thread_assignment.cpp
+        recovery.cpp
+        response_selector.cpp
+        script_contexts.cpp
+        script_data_types.cpp
+        script_splitter.cpp
+        spi/poll_schedule.cpp
+        spi/polling_source.cpp
+        spi/source_connector.cpp
+        spi/template_text.cpp
+        spi/template_values.cpp
+        validation/channel_check.cpp
+        validation/name_check.cpp
+        validation/problem_report.cpp
+)

@@ -1,0 +1,31 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_connectors UNITY_PER_FOLDER
+    DEPENDS
+        millrace_base
+        millrace_text
+        millrace_model
+        millrace_net
+        millrace_script
+        millrace_channel
+    PRIVATE_DEPENDS
+        PkgConfig::zlib
+    SOURCES
+        builtin_connectors.cpp
+        channel/channel_reader.cpp
+        channel/channel_writer.cpp
+        file/file_listing.cpp
+        file/file_properties.cpp
+        file/file_reader.cpp
+        file/file_writer.cpp
+        file/local_file.cpp
+        http/http_request_builder.cpp
+        http/http_sender.cpp
+        javascript/javascript_reader.cpp
+        javascript/javascript_writer.cpp
+        shared_properties.cpp
+        tcp/frame_codec.cpp
+        tcp/frame_source.cpp
+        tcp/tcp_listener.cpp
+        tcp/tcp_sender.cpp
+        tcp/tcp_settings.cpp
+)

@@ -1,0 +1,26 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_model
+    DEPENDS
+        millrace_base
+    SOURCES
+        alert.cpp
+        channel_config.cpp
+        channel_dependencies.cpp
+        channel_state.cpp
+        code_template.cpp
+        configuration_file.cpp
+        error_text.cpp
+        event.cpp
+        json_text.cpp
+        message.cpp
+        message_document.cpp
+        message_json.cpp
+        message_status.cpp
+        property_tree.cpp
+        response.cpp
+        script_elements.cpp
+        script_text.cpp
+        storage_settings.cpp
+        value.cpp
+        workspace.cpp
+)

@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_net
+    DEPENDS
+        millrace_base
+        millrace_text
+        millrace_model
+    PRIVATE_DEPENDS
+        PkgConfig::libcurl
+        PkgConfig::zlib
+    SOURCES
+        connection_pool.cpp
+        http_authentication.cpp
+        http_client.cpp
+        http_content.cpp
+        smtp.cpp
+        socket.cpp
+)

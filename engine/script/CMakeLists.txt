@@ -1,0 +1,142 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_script UNITY_PER_FOLDER
+    DEPENDS
+        millrace_base
+        millrace_text
+        millrace_model
+        millrace_net
+        QuickJs::QuickJs
+    PRIVATE_DEPENDS
+        PkgConfig::libxslt
+        PkgConfig::libcurl
+        PkgConfig::libcrypto
+        PkgConfig::zlib
+    SOURCES
+        e4x/builtin_use.cpp
+        e4x/e4x_operators.cpp
+        e4x/e4x_runtime.cpp
+        e4x/e4x_state.cpp
+        e4x/edit_list.cpp
+        e4x/lexer.cpp
+        e4x/parser.cpp
+        e4x/parser_e4x.cpp
+        e4x/parser_expressions.cpp
+        e4x/parser_literals.cpp
+        e4x/qname_object.cpp
+        e4x/rewriter.cpp
+        e4x/xml_constructors.cpp
+        e4x/xml_list.cpp
+        e4x/xml_methods.cpp
+        e4x/xml_methods_changing.cpp
+        e4x/xml_methods_namespaces.cpp
+        e4x/xml_methods_reading.cpp
+        e4x/xml_node.cpp
+        e4x/xml_object.cpp
+        e4x/xml_parser.cpp
+        e4x/xml_writer.cpp
+        element_check.cpp
+        host/access.cpp
+        host/attachment_natives.cpp
+        host/codec_natives.cpp
+        host/database_natives.cpp
+        host/host.cpp
+        host/mail_natives.cpp
+        host/map_object.cpp
+        host/message_object.cpp
+        host/natives.cpp
+        host/raw_messages.cpp
+        host/reader_object.cpp
+        host/response_object.cpp
+        host/rtf_text.cpp
+        host/runtime_code.cpp
+        host/service_natives.cpp
+        host/values.cpp
+        host/xml_natives.cpp
+        host/xml_output.cpp
+        host/xslt.cpp
+        java/crypto_natives.cpp
+        java/file_natives.cpp
+        java/http_natives.cpp
+        java/java_box.cpp
+        java/process_natives.cpp
+        java/regex_natives.cpp
+        java/run_resources.cpp
+        java/system_natives.cpp
+        java/xml_natives.cpp
+        java/zip_natives.cpp
+        java/zone_natives.cpp
+        member_path.cpp
+        name_uses.cpp
+        quickjs_pool.cpp
+        script_check.cpp
+        script_compiler.cpp
+        script_failure.cpp
+        script_heap.cpp
+        script_members.cpp
+        script_program.cpp
+        script_realm.cpp
+        script_reference.cpp
+        step_generator.cpp
+        text_reader.cpp
+)
+
+# The JavaScript runtime is embedded as text. runtime.js loads the other parts by these names.
+set(runtime_parts
+    runtime=host/runtime.js
+    javaValues=host/java_values.js
+    javaDates=host/java_dates.js
+    scriptApi=host/script_api.js
+    attachments=host/attachments.js
+    utilities=host/utilities.js
+    services=host/services.js
+    mail=host/mail.js
+    dicom=host/dicom.js
+    rowSet=host/row_set.js
+    xmlJson=host/xml_json.js)
+set(MILLRACE_RUNTIME_PARTS "")
+foreach(part ${runtime_parts})
+    string(REGEX MATCH "^(.*)=(.*)$" ignored ${part})
+    set(part_name ${CMAKE_MATCH_1})
+    set(part_file ${CMAKE_MATCH_2})
+    file(READ ${part_file} part_source)
+    string(APPEND MILLRACE_RUNTIME_PARTS "R\"~~~(${part_name}: ${part_source},\n)~~~\"\n")
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${part_file})
+endforeach()
+# The Java classes, loaded by the packages that a script touches.
+set(java_parts
+    javaClasses=java/classes.js
+    javaLang=java/lang.js
+    javaFormat=java/format.js
+    javaMath=java/math.js
+    javaUtil=java/util.js
+    javaUtilValues=java/util_values.js
+    javaUtilMore=java/util_more.js
+    javaText=java/text.js
+    javaTime=java/time.js
+    javaTimeFormat=java/time_format.js
+    javaJoda=java/joda.js
+    javaIo=java/io.js
+    javaNio=java/nio.js
+    javaZip=java/zip.js
+    javaSecurity=java/security.js
+    javaNet=java/net.js
+    javaHttp=java/http.js
+    javaXml=java/xml.js
+    javaDom=java/dom.js
+    javaCommons=java/commons.js
+    javaCommonsLang=java/commons_lang.js
+    javaSql=java/sql.js)
+set(MILLRACE_LAZY_SOURCES "")
+set(MILLRACE_LAZY_PARTS "")
+foreach(part ${java_parts})
+    string(REGEX MATCH "^(.*)=(.*)$" ignored ${part})
+    set(part_name ${CMAKE_MATCH_1})
+    set(part_file ${CMAKE_MATCH_2})
+    file(READ ${part_file} part_source)
+    string(APPEND MILLRACE_LAZY_SOURCES "inline constexpr char ${part_name}Source[] = R\"~~~(${part_source})~~~\";\n")
+    string(APPEND MILLRACE_LAZY_PARTS "    {\"${part_name}\", ${part_name}Source, sizeof ${part_name}Source - 1},\n")
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${part_file})
+endforeach()
+configure_file(host/runtime_js.h.in
+    "${PROJECT_BINARY_DIR}/generated/engine/script/host/runtime_js.h" @ONLY)
+target_include_directories(millrace_script PRIVATE "${PROJECT_BINARY_DIR}/generated")

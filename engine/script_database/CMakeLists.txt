@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_script_database
+    DEPENDS
+        millrace_db
+        millrace_script
+    SOURCES
+        sql_script_databases.cpp
+)

@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_services AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_events
+        millrace_net
+        millrace_channel_xml
+        millrace_script
+        millrace_script_database
+        millrace_store
+        millrace_channel
+        millrace_connectors
+    SOURCES
+        alert_service.cpp
+        channel_deployment.cpp
+        channel_directory.cpp
+        channel_operations.cpp
+        destination_check.cpp
+        engine.cpp
+        engine_jobs.cpp
+        engine_state.cpp
+        engine_workspace.cpp
+        event_log.cpp
+        global_scripts.cpp
+        message_export.cpp
+        message_jobs.cpp
+        pruner_service.cpp
+        reader_thread.cpp
+        script_channels.cpp
+        shared_code.cpp
+        workspace_keys.cpp
+        workspace_service.cpp
+)

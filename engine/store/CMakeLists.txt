@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_store
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_db
+    PRIVATE_DEPENDS
+        PkgConfig::zstd
+    SOURCES
+        batch_applier.cpp
+        content_codec.cpp
+        data_pruner.cpp
+        message_matcher.cpp
+        message_removal.cpp
+        message_rows.cpp
+        schema.cpp
+        sql_attachment_reader.cpp
+        sql_event_store.cpp
+        sql_message_reader.cpp
+        sql_message_search.cpp
+        sql_message_store.cpp
+        sql_queue_reader.cpp
+        statistics.cpp
+        store_writer.cpp
+        stored_rows.cpp
+        workspace_database.cpp
+        write_batch.cpp
+        writer_pool.cpp
+)

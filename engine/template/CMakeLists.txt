@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_template
+    DEPENDS
+        millrace_base
+        millrace_text
+        millrace_xml
+        millrace_model
+    SOURCES
+        template_expression_parser.cpp
+        template_methods.cpp
+        template_operators.cpp
+        template_parser.cpp
+        template_renderer.cpp
+        template_string_methods.cpp
+        template_text_tools.cpp
+        template_tools.cpp
+        template_value.cpp
+        velocity_template.cpp
+)

@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_test_tool(bench_datatypes DEPENDS millrace_datatype SOURCES bench_datatypes.cpp)
+millrace_add_test_tool(bench_large_store DEPENDS millrace_store SOURCES bench_large_store.cpp)
+millrace_add_test_tool(bench_store DEPENDS millrace_store SOURCES bench_store.cpp)
+millrace_add_test_tool(bench_transformers
+    DEPENDS millrace_script millrace_datatype
+    SOURCES bench_transformers.cpp)
+millrace_add_test_tool(bench_window
+    DEPENDS millrace_ui_shell millrace_services
+    SOURCES bench_window.cpp stall_meter.cpp)
+target_link_options(bench_window PRIVATE -rdynamic) # for function names in stack traces

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module_tests(channel_tests
+    DEPENDS
+        millrace_channel
+    SOURCES
+        crash_rig.cpp
+)
+set_tests_properties(
+    tst_destination_queue
+    PROPERTIES TIMEOUT 300)
+set_tests_properties(
+    tst_crash_rig
+    PROPERTIES TIMEOUT 900)

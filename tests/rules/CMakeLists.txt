@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module_tests(rules_tests
+    SOURCES
+        include_rules.cpp
+)
+# These tests consist mostly of ASCII literals. The precompiled header was built with the macro.
+target_compile_options(rules_tests PRIVATE -UQT_NO_CAST_FROM_ASCII)
+set_target_properties(rules_tests PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)

@@ -1,0 +1,15 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module_tests(services_tests
+    DEPENDS
+        millrace_services
+        Qt6::Network
+)
+set_tests_properties(
+    tst_message_jobs
+    tst_power_loss_engine
+    tst_pruner
+    PROPERTIES TIMEOUT 300)
+set_tests_properties(
+    tst_disk_trouble
+    tst_random_walk
+    PROPERTIES TIMEOUT 600)

@@ -1,0 +1,525 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Operations on sets of channels (dependencies, global scripts), alerts and the list of events, over a real workspace.
+// spec/engine.md sections 13, 14 and 23.
+#include "tests/support/test_main.h"
+#include "engine/services/engine.h"
+#include "tests/support/free_port.h"
+
+#include <QTcpSocket>
+#include <QTemporaryDir>
+#include <QtTest>
+
+namespace tst_operations {
+
+using namespace millrace;
+
+namespace {
+
+// What a channel of these tests is made of; its id is its name.
+struct Make
+{
+    QString name;
+    QStringList needs;
+    QByteArray step = "1;";
+    QByteArray deploy = "logger.info('up ' + channelName);";
+    QByteArray undeploy = "logger.info('down ' + channelName);";
+    QByteArray enabled = "true";
+};
+
+QByteArray escaped(QByteArray text)
+{
+    return text.replace('&', "&amp;").replace('<', "&lt;");
+}
+
+QByteArray channelXml(const Make &make)
+{
+    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+    if (!file.open(QIODevice::ReadOnly))
+        qFatal("no channel");
+    QByteArray xml = file.readAll();
+    QByteArray needs;
+    for (const QString &need : make.needs)
+        needs += "<string>" + need.toUtf8() + "</string>";
+    const int before = int(xml.size());
+    xml.replace("4a74058f-3e2d-5b31-9ff5-15ddc38540e1", make.name.toUtf8());
+    xml.replace("<name>raw_raw</name>", "<name>" + make.name.toUtf8() + "</name>");
+    xml.replace("channelMap.put('len', msg.length); msg = msg.toUpperCase();", escaped(make.step));
+    xml.replace("<deployScript>return;", "<deployScript>" + escaped(make.deploy));
+    xml.replace("<undeployScript>return;", "<undeployScript>" + escaped(make.undeploy));
+    if (const qsizetype old = xml.indexOf("<exportData>"); old >= 0)
+        xml.remove(old, xml.indexOf("</exportData>") + 13 - old);
+    xml.replace("</channel>", "<exportData><metadata><enabled>" + make.enabled + "</enabled></metadata><dependencyIds>" + needs
+                                  + "</dependencyIds></exportData></channel>");
+    if (xml.size() == before)
+        qFatal("the case channel is another");
+    return xml;
+}
+
+QByteArray globalScriptsXml(const QByteArray &deploy, const QByteArray &undeploy, const QByteArray &preprocessor = {})
+{
+    const auto entry = [](const char *key, const QByteArray &text) {
+        return "<entry><string>" + QByteArray(key) + "</string><string>" + escaped(text) + "</string></entry>";
+    };
+    return "<map>" + entry("Deploy", deploy) + entry("Undeploy", undeploy) + entry("Preprocessor", preprocessor) + "</map>";
+}
+
+// Answers every error of every channel.
+QByteArray alertXml(const QByteArray &name, const QByteArray &protocol, const QByteArray &recipient, const QByteArray &text)
+{
+    return "<alertModel version=\"4.5.2\"><id>id-" + name + "</id><name>" + name + "</name><enabled>true</enabled>"
+           "<trigger class=\"defaultTrigger\" version=\"4.5.2\"><alertChannels version=\"4.5.2\"><newChannelSource>true</newChannelSource>"
+           "<newChannelDestination>true</newChannelDestination></alertChannels><errorEventTypes><errorEventType>ANY</errorEventType></errorEventTypes>"
+           "<regex></regex></trigger><actionGroups><alertActionGroup><actions><alertAction><protocol>" + protocol + "</protocol><recipient>"
+           + recipient + "</recipient></alertAction></actions><subject></subject><template>" + text
+           + "</template></alertActionGroup></actionGroups><properties/></alertModel>";
+}
+
+} // namespace
+
+class tst_Operations : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        open();
+    }
+    void cleanup() { m_engine.reset(); }
+
+    void dependenciesComeUpFirstAndGoDownLast();
+    void redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo_data();
+    void redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo();
+    void aFailureHoldsBackWhatDependsOnIt();
+    void whatWillNotStopKeepsItsDependenciesRunning();
+    void onlyTheChannelsAskedForAreTouched();
+    void oneChannelAloneRunsTheGlobalScriptsToo();
+    void aGlobalScriptThatFailsStopsNothing();
+    void channelsThatWouldDependOnEachOtherAreRefused();
+    void undeployingAllCutsADeploymentShort();
+    void aVersionThatCannotRunLeavesTheOneThatDoes();
+    void theGlobalPreprocessorRunsInEachChannel();
+    void anAlertIsSentToAChannel();
+    void anAlertDoesNotAnswerItself();
+    void aBrokenConnectionIsAnErrorOfTheSource();
+    void whatAnAlertCannotDoIsSaid();
+    void alertsAndSettingsSurviveReopening();
+    void whatHappensIsListed();
+
+private:
+    void open(EngineOptions::Access access = EngineOptions::Access::Run)
+    {
+        m_engine.reset();
+        EngineOptions options;
+        options.dataDir = m_folder->filePath(QStringLiteral("data"));
+        options.access = access;
+        auto engine = Engine::open(options);
+        if (!engine)
+            qFatal("%s", qPrintable(engine.error().message));
+        m_engine = std::move(*engine);
+        m_logStart = lastLogged();
+    }
+    ImportOutcome import(const QByteArray &xml)
+    {
+        const auto outcome = m_engine->importXml(xml).result();
+        if (!outcome)
+            qFatal("%s", qPrintable(outcome.error().message));
+        return *outcome;
+    }
+    void make(const Make &channel) { import(channelXml(channel)); }
+    static qint64 lastLogged()
+    {
+        const auto entries = Log::after(0);
+        return entries.empty() ? 0 : entries.back().number;
+    }
+    // What scripts have logged since the last call, in order.
+    QString said()
+    {
+        QStringList lines;
+        for (const LogEntry &entry : Log::after(m_logStart)) {
+            if (entry.logger == QLatin1String("script"))
+                lines << entry.text;
+            m_logStart = entry.number;
+        }
+        return lines.join(QStringLiteral(", "));
+    }
+    ChannelSnapshot snapshot(const ChannelId &id)
+    {
+        for (const ChannelSnapshot &channel : m_engine->channels()) {
+            if (channel.id == id)
+                return channel;
+        }
+        return {};
+    }
+    Result<SendOutcome> send(const ChannelId &id, const QByteArray &content = "m")
+    {
+        RawMessage raw;
+        raw.content = content;
+        return m_engine->send(id, std::move(raw)).result();
+    }
+    std::vector<ServerEvent> events(const QString &name)
+    {
+        const auto all = m_engine->serverEvents({}).result();
+        std::vector<ServerEvent> found;
+        if (all)
+            std::copy_if(all->begin(), all->end(), std::back_inserter(found), [&name](const ServerEvent &event) { return event.name == name; });
+        return found;
+    }
+    static QStringList idsOf(const std::vector<ChannelFailure> &failures)
+    {
+        QStringList ids;
+        for (const ChannelFailure &failure : failures)
+            ids << failure.id;
+        ids.sort();
+        return ids;
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<Engine> m_engine;
+    qint64 m_logStart = 0;
+};
+
+void tst_Operations::dependenciesComeUpFirstAndGoDownLast()
+{
+    make({.name = QStringLiteral("a"), .needs = {QStringLiteral("b")}});
+    make({.name = QStringLiteral("b"), .needs = {QStringLiteral("c")}});
+    make({.name = QStringLiteral("c"), .needs = {}});
+    make({.name = QStringLiteral("off"), .needs = {}, .enabled = "false"});
+    import(globalScriptsXml("logger.info('global up');", "logger.info('global down');"));
+    QVERIFY(m_engine->deployAll().result().empty());
+    QCOMPARE(said(), QStringLiteral("global up, up c, up b, up a"));
+    QCOMPARE(snapshot(QStringLiteral("off")).state, ChannelState::Undeployed);
+    QVERIFY(m_engine->redeployAll().result().empty());
+    QCOMPARE(said(), QStringLiteral("down a, down b, down c, global down, global up, up c, up b, up a"));
+    QVERIFY(m_engine->undeployAll().result());
+    QCOMPARE(said(), QStringLiteral("down a, down b, down c, global down"));
+    QVERIFY(m_engine->undeployAll().result());
+    QCOMPARE(said(), QString()); // nothing was undeployed
+    QVERIFY(m_engine->deployAll().result().empty());
+    said();
+    m_engine.reset(); // the engine's end is an orderly one too
+    QCOMPARE(said(), QStringLiteral("down a, down b, down c, global down"));
+}
+
+void tst_Operations::redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo_data()
+{
+    QTest::addColumn<bool>("clears");
+    QTest::newRow("yes") << true;
+    QTest::newRow("no") << false;
+}
+
+void tst_Operations::redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo()
+{
+    QFETCH(bool, clears);
+    QVERIFY(m_engine->workspaceSettings().clearGlobalMapAtRedeploy); // unless said otherwise
+    QVERIFY(m_engine->saveWorkspaceSettings({.clearGlobalMapAtRedeploy = clears}).result());
+    make({.name = QStringLiteral("a"), .needs = {}, .deploy = "logger.info('had ' + globalMap.get('k')); globalMap.put('k', 1);"});
+    QVERIFY(m_engine->deployAll().result().empty());
+    said();
+    QVERIFY(m_engine->redeployAll().result().empty());
+    QCOMPARE(said(), clears ? QStringLiteral("down a, had null") : QStringLiteral("down a, had 1"));
+}
+
+void tst_Operations::aFailureHoldsBackWhatDependsOnIt()
+{
+    make({.name = QStringLiteral("top"), .needs = {QStringLiteral("middle")}});
+    make({.name = QStringLiteral("middle"), .needs = {QStringLiteral("bottom")}});
+    make({.name = QStringLiteral("bottom"), .needs = {}, .deploy = "throw 'no';"});
+    make({.name = QStringLiteral("beside"), .needs = {QStringLiteral("other")}});
+    make({.name = QStringLiteral("other"), .needs = {}});
+    const auto failures = m_engine->deployAll().result();
+    QCOMPARE(idsOf(failures), QStringList({QStringLiteral("bottom"), QStringLiteral("middle"), QStringLiteral("top")}));
+    QCOMPARE(said(), QStringLiteral("up other, up beside"));
+    QCOMPARE(snapshot(QStringLiteral("top")).state, ChannelState::Undeployed);
+    const QString problem = snapshot(QStringLiteral("top")).problem;
+    QVERIFY2(problem.contains(QStringLiteral("\"bottom\"")), qPrintable(problem));
+
+    make({.name = QStringLiteral("bottom"), .needs = {}});
+    QVERIFY(m_engine->forChannels(ChannelVerb::Deploy, {QStringLiteral("top"), QStringLiteral("middle"), QStringLiteral("bottom")}).result().empty());
+    QCOMPARE(said(), QStringLiteral("up bottom, up middle, up top"));
+    QVERIFY(snapshot(QStringLiteral("top")).problem.isEmpty());
+}
+
+void tst_Operations::whatWillNotStopKeepsItsDependenciesRunning()
+{
+    make({.name = QStringLiteral("above"), .needs = {QStringLiteral("below")}});
+    make({.name = QStringLiteral("below"), .needs = {}});
+    make({.name = QStringLiteral("other"), .needs = {}});
+    QVERIFY(m_engine->forChannels(ChannelVerb::Deploy, {QStringLiteral("below"), QStringLiteral("other")}).result().empty());
+    // "above" is not deployed: it can't be stopped.
+    const auto failures = m_engine->forChannels(ChannelVerb::Stop, {QStringLiteral("above"), QStringLiteral("below"), QStringLiteral("other")}).result();
+    QCOMPARE(idsOf(failures), QStringList({QStringLiteral("above"), QStringLiteral("below")}));
+    QCOMPARE(snapshot(QStringLiteral("below")).state, ChannelState::Started);
+    QCOMPARE(snapshot(QStringLiteral("other")).state, ChannelState::Stopped);
+    QVERIFY(m_engine->forChannels(ChannelVerb::Pause, {QStringLiteral("below")}).result().empty());
+    QVERIFY(m_engine->forChannels(ChannelVerb::Start, {QStringLiteral("below"), QStringLiteral("other")}).result().empty());
+    QCOMPARE(snapshot(QStringLiteral("below")).state, ChannelState::Started);
+    QCOMPARE(snapshot(QStringLiteral("other")).state, ChannelState::Started);
+}
+
+void tst_Operations::onlyTheChannelsAskedForAreTouched()
+{
+    make({.name = QStringLiteral("a"), .needs = {QStringLiteral("b")}});
+    make({.name = QStringLiteral("b"), .needs = {QStringLiteral("c")}});
+    make({.name = QStringLiteral("c"), .needs = {}});
+    QVERIFY(m_engine->forChannels(ChannelVerb::Deploy, {QStringLiteral("a"), QStringLiteral("c")}).result().empty());
+    QCOMPARE(said(), QStringLiteral("up c, up a"));
+    QVERIFY(m_engine->forChannels(ChannelVerb::Undeploy, {QStringLiteral("c")}).result().empty());
+    QCOMPARE(snapshot(QStringLiteral("a")).state, ChannelState::Started);
+}
+
+void tst_Operations::oneChannelAloneRunsTheGlobalScriptsToo()
+{
+    make({.name = QStringLiteral("a"), .needs = {}});
+    import(globalScriptsXml("logger.info('global up');", "logger.info('global down');"));
+    QVERIFY(m_engine->deploy(QStringLiteral("a")).result());
+    QCOMPARE(said(), QStringLiteral("global up, up a"));
+    QVERIFY(m_engine->deploy(QStringLiteral("a")).result());
+    QCOMPARE(said(), QStringLiteral("down a, global down, global up, up a"));
+    QVERIFY(m_engine->stop(QStringLiteral("a")).result());
+    QVERIFY(m_engine->start(QStringLiteral("a")).result());
+    QCOMPARE(said(), QString());
+    QVERIFY(m_engine->undeploy(QStringLiteral("a")).result());
+    QCOMPARE(said(), QStringLiteral("down a, global down"));
+    // Shipped texts are no scripts.
+    import(globalScriptsXml("// nothing\nreturn;", "/* nothing */ return;"));
+    QVERIFY(m_engine->deploy(QStringLiteral("a")).result());
+    QCOMPARE(said(), QStringLiteral("up a"));
+}
+
+void tst_Operations::aGlobalScriptThatFailsStopsNothing()
+{
+    make({.name = QStringLiteral("a"), .needs = {}});
+    QVERIFY(import(globalScriptsXml("throw 'global no';", {})).warnings.isEmpty());
+    QVERIFY(m_engine->deployAll().result().empty());
+    QTRY_COMPARE(events(QStringLiteral("Error executing deploy script")).size(), size_t(1));
+    QVERIFY(events(QStringLiteral("Error executing deploy script"))[0].attributes[QStringLiteral("error")].contains(QStringLiteral("global no")));
+
+    // One that does not compile is kept and named, and only a preprocessor keeps channels from being deployed.
+    const QStringList warnings = import(globalScriptsXml("return (;", {}, "var x = ;")).warnings;
+    QCOMPARE(warnings.size(), 2);
+    QVERIFY2(warnings[0].contains(QStringLiteral("Global deploy script, line 1")), qPrintable(warnings[0]));
+    const auto failures = m_engine->deployAll().result();
+    QCOMPARE(failures.size(), size_t(1));
+    QVERIFY2(failures[0].error.message.contains(QStringLiteral("Global preprocessor, line 1")), qPrintable(failures[0].error.message));
+}
+
+void tst_Operations::channelsThatWouldDependOnEachOtherAreRefused()
+{
+    make({.name = QStringLiteral("a"), .needs = {QStringLiteral("b")}});
+    make({.name = QStringLiteral("b"), .needs = {QStringLiteral("c")}});
+    const auto refused = m_engine->importXml(channelXml({.name = QStringLiteral("c"), .needs = {QStringLiteral("a")}})).result();
+    QVERIFY(!refused);
+    QCOMPARE(refused.error().code, ErrorCode::Invalid);
+    QVERIFY2(refused.error().message.contains(QStringLiteral("a \u2192 b \u2192 c \u2192 a")), qPrintable(refused.error().message));
+    QCOMPARE(m_engine->channels().size(), size_t(2));
+    make({.name = QStringLiteral("c"), .needs = {}});
+    QVERIFY(!m_engine->importXml(channelXml({.name = QStringLiteral("c"), .needs = {QStringLiteral("c")}})).result());
+}
+
+void tst_Operations::undeployingAllCutsADeploymentShort()
+{
+    make({.name = QStringLiteral("gate"), .needs = {}, .step = "globalMap.put('open', 'yes');"});
+    make({.name = QStringLiteral("slow"), .needs = {}, .deploy = "logger.info('slow begins'); while (globalMap.get('open') != 'yes') java.lang.Thread.sleep(5);"});
+    make({.name = QStringLiteral("late"), .needs = {QStringLiteral("slow")}});
+    const auto deploying = m_engine->deployAll();
+    QString heard;
+    QTRY_VERIFY((heard += said()).contains(QStringLiteral("slow begins")));
+    QTRY_COMPARE(snapshot(QStringLiteral("gate")).state, ChannelState::Started);
+    const auto undeploying = m_engine->undeployAll();
+    QVERIFY(send(QStringLiteral("gate"))); // opens it
+    QVERIFY(undeploying.result());
+    QVERIFY(deploying.result().empty());
+    heard += said();
+    QVERIFY2(!heard.contains(QStringLiteral("up late")), qPrintable(heard));
+    for (const ChannelSnapshot &channel : m_engine->channels())
+        QCOMPARE(channel.state, ChannelState::Undeployed);
+}
+
+void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
+{
+    const QString broken = QStringLiteral("broken"), other = QStringLiteral("other");
+    make({.name = broken, .needs = {}, .step = "globalMap.put('was', 'first');"});
+    make({.name = other, .needs = {}});
+    QVERIFY(m_engine->deployAll().result().empty());
+    make({.name = broken, .needs = {}, .step = "globalMap.put('was',"});
+    said();
+
+    const auto goesOn = [&] {
+        const ChannelSnapshot now = snapshot(broken);
+        return now.state == ChannelState::Started && now.deployedRevision != now.revision && now.problem.contains(QStringLiteral("goes on")) && send(broken).ok();
+    };
+    const Result<void> deployed = m_engine->deploy(broken).result();
+    QVERIFY(!deployed);
+    QVERIFY2(deployed.error().message.contains(QStringLiteral("the version that runs goes on")), qPrintable(deployed.error().message));
+    QVERIFY(goesOn());
+    QCOMPARE(said(), QString());
+
+    QCOMPARE(idsOf(m_engine->forChannels(ChannelVerb::Deploy, {broken, other}).result()), QStringList{broken});
+    QVERIFY(goesOn());
+    QCOMPARE(said(), QStringLiteral("down other, up other"));
+
+    QCOMPARE(idsOf(m_engine->redeployAll().result()), QStringList{broken});
+    QVERIFY(goesOn());
+    QVERIFY(m_engine->sharedMaps().front().values.contains(QStringLiteral("was"))); // it is also that of what goes on
+    QCOMPARE(said(), QStringLiteral("down other, up other"));
+    QTRY_COMPARE(events(QStringLiteral("Deploy channel")).size(), size_t(7)); // two, and refused three times beside "other"
+
+    make({.name = broken, .needs = {}});
+    QVERIFY(m_engine->redeployAll().result().empty());
+    QVERIFY(snapshot(broken).problem.isEmpty());
+}
+
+void tst_Operations::theGlobalPreprocessorRunsInEachChannel()
+{
+    make({.name = QStringLiteral("a"), .needs = {}, .step = "msg = msg + '!';"});
+    import(globalScriptsXml({}, {}, "return channelName + ':' + message;"));
+    QVERIFY(m_engine->deployAll().result().empty());
+    const auto sent = send(QStringLiteral("a"), "x");
+    QVERIFY(sent);
+    const auto message = m_engine->loadMessage(QStringLiteral("a"), sent->messageId).result();
+    QVERIFY(message);
+    QCOMPARE(message->connectorMessages[0].processedRaw->data, QByteArray("a:x"));
+    QCOMPARE(message->connectorMessages[0].encoded->data, QByteArray("a:x!"));
+}
+
+void tst_Operations::anAlertIsSentToAChannel()
+{
+    make({.name = QStringLiteral("a"), .needs = {}, .step = "nothing.there = 1;"});
+    make({.name = QStringLiteral("Alarms"), .needs = {}});
+    const auto imported = import(alertXml("down", "Channel", "Alarms",
+        "${alertName}|${alertId}|${channelName}|${channelId}|${connectorName}|${connectorType}|${errorType}|${messageId}|${errorMessage}|${serverId}|${systemTime}|${date}|${error}"));
+    QCOMPARE(imported.alerts, QStringList{QStringLiteral("down")});
+    QVERIFY(imported.warnings.isEmpty());
+    QVERIFY(m_engine->deployAll().result().empty());
+    QCOMPARE(send(QStringLiteral("a"))->status, MessageStatus::Error);
+    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(1));
+    const auto message = m_engine->loadMessage(QStringLiteral("Alarms"), 1).result();
+    QVERIFY(message);
+    const QStringList parts = QString::fromUtf8(message->connectorMessages[0].raw->data).split(QLatin1Char('|'));
+    QCOMPARE(parts.mid(0, 8), QStringList({QStringLiteral("down"), QStringLiteral("id-down"), QStringLiteral("a"), QStringLiteral("a"), QStringLiteral("Source"),
+                                           QStringLiteral("Channel Reader"), QStringLiteral("TRANSFORMER"), QStringLiteral("1")}));
+    QVERIFY2(parts[8].startsWith(QStringLiteral("ReferenceError")), qPrintable(parts[8]));
+    const ServerEvent dispatched = events(QStringLiteral("Alert Dispatched"))[0];
+    QCOMPARE(parts[9], dispatched.serverId);
+    QVERIFY(parts[10].toLongLong() > 1600000000000);
+    QVERIFY(parts[11].startsWith(QStringLiteral("20")));
+    QCOMPARE(parts[12], m_engine->loadMessage(QStringLiteral("a"), 1).result()->connectorMessages[0].processingError);
+    QCOMPARE(dispatched.outcome, EventOutcome::Success);
+    QCOMPARE(dispatched.attributes[QStringLiteral("subject")], QStringLiteral("Millrace Alert")); // decision O23
+
+    // Disabled, it is silent; a message that fails later comes after it in the list.
+    QVERIFY(m_engine->setAlertEnabled(QStringLiteral("id-down"), false).result());
+    QVERIFY(send(QStringLiteral("a")));
+    m_engine.reset(); // what has come is answered first
+    open(EngineOptions::Access::ReadOnly);
+    QCOMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(1));
+}
+
+void tst_Operations::anAlertDoesNotAnswerItself()
+{
+    make({.name = QStringLiteral("a"), .needs = {}, .step = "throw 'first';"});
+    make({.name = QStringLiteral("Alarms"), .needs = {}, .step = "throw 'again';"});
+    import(alertXml("loop", "Channel", "Alarms", "${errorMessage}"));
+    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(send(QStringLiteral("a")));
+    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(1));
+    QVERIFY(send(QStringLiteral("a"))); // had the first one been answered again, that would come before this
+    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(2));
+    QVERIFY(m_engine->loadMessage(QStringLiteral("Alarms"), 2).result());
+    QVERIFY(!m_engine->loadMessage(QStringLiteral("Alarms"), 3).result());
+}
+
+void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
+{
+    const quint16 port = testing::freePort();
+    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/adt_mllp_basic/channel.xml"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    import(file.readAll().replace("<port>16661</port>", "<port>" + QByteArray::number(port) + "</port>").replace("@OUT@", m_folder->path().toUtf8()));
+    import(alertXml("cut", "Channel", "Alarms", "${errorMessage}"));
+    make({.name = QStringLiteral("Alarms"), .needs = {}});
+    QVERIFY(m_engine->deployAll().result().empty());
+    QTcpSocket socket;
+    socket.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
+    QVERIFY(socket.waitForConnected());
+    socket.write("\x0bMSH|");
+    QVERIFY(socket.waitForBytesWritten());
+    socket.close();
+    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(1));
+    QCOMPARE(events(QStringLiteral("Alert Dispatched"))[0].attributes[QStringLiteral("errorType")], QStringLiteral("SOURCE_CONNECTOR"));
+    QVERIFY(m_engine->loadMessage(QStringLiteral("Alarms"), 1).result()->connectorMessages[0].raw->data.contains("in the middle of a frame"));
+}
+
+void tst_Operations::whatAnAlertCannotDoIsSaid()
+{
+    make({.name = QStringLiteral("a"), .needs = {}, .step = "alerts.sendAlert('look');"});
+    const QStringList warnings = import(alertXml("mail", "Email", "x@y.test", "t")).warnings;
+    QCOMPARE(warnings.size(), 1);
+    QVERIFY2(warnings[0].contains(QStringLiteral("no mail yet")), qPrintable(warnings[0]));
+    import(alertXml("nowhere", "Channel", "gone", "t"));
+    QVERIFY(m_engine->deployAll().result().empty());
+    QVERIFY(send(QStringLiteral("a")));
+    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(2));
+    for (const ServerEvent &event : events(QStringLiteral("Alert Dispatched"))) {
+        QCOMPARE(event.outcome, EventOutcome::Failure);
+        QCOMPARE(event.attributes[QStringLiteral("errorType")], QStringLiteral("USER_DEFINED_TRANSFORMER"));
+        QVERIFY(!event.attributes[QStringLiteral("error")].isEmpty());
+    }
+}
+
+void tst_Operations::alertsAndSettingsSurviveReopening()
+{
+    import(alertXml("b", "Channel", "x", "t"));
+    import(alertXml("a", "Channel", "x", "t"));
+    const auto taken = m_engine->importXml(QByteArray(alertXml("a", "Channel", "x", "t")).replace("<id>id-a", "<id>another")).result();
+    QVERIFY(!taken);
+    QVERIFY2(taken.error().message.contains(QStringLiteral("already an alert named \"a\"")), qPrintable(taken.error().message));
+    QVERIFY(m_engine->setAlertEnabled(QStringLiteral("id-b"), false).result());
+    QVERIFY(!m_engine->removeAlert(QStringLiteral("none")).result());
+    QVERIFY(m_engine->saveWorkspaceSettings({.deployAtStart = false, .clearGlobalMapAtRedeploy = false}).result());
+    import(globalScriptsXml("logger.info('x');", {}));
+    const QByteArray file = *m_engine->exportAlert(QStringLiteral("id-b"));
+    open();
+    QCOMPARE(m_engine->alerts().size(), size_t(2));
+    QCOMPARE(m_engine->alerts()[0].name, QStringLiteral("a"));
+    QVERIFY(m_engine->alerts()[0].enabled);
+    QVERIFY(!m_engine->alerts()[1].enabled);
+    QCOMPARE(*m_engine->exportAlert(QStringLiteral("id-b")), file);
+    QVERIFY(!m_engine->workspaceSettings().deployAtStart);
+    QVERIFY(!m_engine->workspaceSettings().clearGlobalMapAtRedeploy);
+    QCOMPARE(m_engine->globalScripts().deploy, QStringLiteral("logger.info('x');"));
+    QVERIFY(m_engine->removeAlert(QStringLiteral("id-b")).result());
+    open();
+    QCOMPARE(m_engine->alerts().size(), size_t(1));
+}
+
+void tst_Operations::whatHappensIsListed()
+{
+    make({.name = QStringLiteral("a"), .needs = {}, .undeploy = "throw 'stays';"});
+    make({.name = QStringLiteral("bad"), .needs = {}, .deploy = "throw 'no';"});
+    QCOMPARE(m_engine->deployAll().result().size(), size_t(1));
+    open(EngineOptions::Access::ReadOnly);
+    QStringList all;
+    const auto listed = m_engine->serverEvents({}).result();
+    QVERIFY(listed);
+    for (const ServerEvent &event : *listed)
+        all << event.name + QLatin1Char(' ') + event.attributes[QStringLiteral("channel")] + QLatin1Char(' ') + eventOutcomeName(event.outcome);
+    QCOMPARE(all.first(), QStringLiteral("Server startup  SUCCESS"));
+    QCOMPARE(all.last(), QStringLiteral("Server shutdown  SUCCESS"));
+    QVERIFY(all.contains(QStringLiteral("Import  SUCCESS")));
+    QVERIFY(all.contains(QStringLiteral("Deploy channel a SUCCESS")));
+    QVERIFY(all.contains(QStringLiteral("Deploy channel bad FAILURE")));
+    QVERIFY(all.contains(QStringLiteral("Error executing deploy script bad FAILURE")));
+    QVERIFY(all.contains(QStringLiteral("Error executing undeploy script a FAILURE")));
+    QVERIFY(all.contains(QStringLiteral("Undeploy channel a SUCCESS")));
+    EventQuery errors;
+    errors.level = EventLevel::Error;
+    QCOMPARE(m_engine->serverEvents(errors).result()->size(), size_t(3));
+}
+
+MILLRACE_TEST(tst_Operations)
+
+} // namespace tst_operations
+
+#include "tst_operations.moc"

@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# This library links no module, and each source stays an object file of its own. A test executable
+# therefore needs only the modules behind the helpers that it calls.
+millrace_add_module(millrace_test_support
+    DEPENDS
+        Qt6::Sql
+        Qt6::Test
+        PkgConfig::libpq
+        PkgConfig::sqlite3
+    SOURCES
+        http_peer.cpp
+        mllp_peer.cpp
+        pipeline_harness.cpp
+        postgres_server.cpp
+        power_loss_vfs.cpp
+        store_filler.cpp
+        test_main.cpp
+)
+set_target_properties(millrace_test_support PROPERTIES UNITY_BUILD OFF)

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_test_tool(fill_store DEPENDS millrace_store SOURCES fill_store.cpp)
+
+# The load client never frees its memory, and a leak report would replace its exit code.
+add_executable(mllp_load mllp_load.c)
+target_compile_options(mllp_load PRIVATE -w)
+target_link_libraries(mllp_load PRIVATE Threads::Threads)
+target_link_options(mllp_load PRIVATE -fno-sanitize=all)

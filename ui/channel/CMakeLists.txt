@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_channel AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_services
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_document
+        millrace_ui_commands
+        millrace_ui_forms
+        millrace_ui_problems
+        millrace_ui_scripts
+    SOURCES
+        attachment_settings.cpp
+        channel_header.cpp
+        channel_page.cpp
+        chip_row.cpp
+        connector_pane.cpp
+        connector_text.cpp
+        data_types_dialog.cpp
+        destination_table.cpp
+        destination_table_model.cpp
+        destinations_view.cpp
+        flow_strip.cpp
+        storage_meter.cpp
+        storage_slider.cpp
+        storage_table_model.cpp
+        storage_view.cpp
+        summary_view.cpp
+)

@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_code AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_services
+        millrace_ui_theme
+        millrace_ui_widgets
+        QScintilla::QScintilla
+    SOURCES
+        call_tip.cpp
+        channel_names.cpp
+        code_area.cpp
+        completion_popup.cpp
+        find_bar.cpp
+        problem_strip.cpp
+        script_completion.cpp
+        script_editor.cpp
+        script_scanner.cpp
+        script_styler.cpp
+        text_search.cpp
+)

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_commands AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_document
+    SOURCES
+        channel_commands.cpp
+        channel_maker.cpp
+        channel_template.cpp
+)

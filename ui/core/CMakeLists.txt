@@ -1,0 +1,18 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_core AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_services
+        millrace_ui_theme
+        millrace_ui_widgets
+    SOURCES
+        activity.cpp
+        channel_list.cpp
+        command_registry.cpp
+        message_text.cpp
+        page.h
+        place.cpp
+        value_text.cpp
+        write_file.cpp
+)

@@ -1,0 +1,15 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_dashboard AUTOMOC
+    DEPENDS
+        millrace_model
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_commands
+    SOURCES
+        clear_statistics_dialog.cpp
+        connector_words.cpp
+        dashboard_model.cpp
+        dashboard_page.cpp
+        dashboard_view.cpp
+)

@@ -1,0 +1,15 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_document AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_services
+        Qt6::Widgets
+    SOURCES
+        channel_document.cpp
+        channel_documents.cpp
+        channel_edits.cpp
+        step_edits.cpp
+        step_kinds.cpp
+        tree_change.cpp
+)

@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_scripts AUTOMOC
+    DEPENDS
+        millrace_model
+        millrace_services
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_document
+        millrace_ui_code
+    SOURCES
+        channel_scripts_view.cpp
+        code_libraries.cpp
+        code_library_form.cpp
+        code_template_form.cpp
+        code_template_tree.cpp
+        code_templates_page.cpp
+        global_scripts_page.cpp
+        pane_header.cpp
+        script_set.cpp
+)

@@ -1,0 +1,15 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_settings AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_services
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_forms
+    SOURCES
+        configuration_model.cpp
+        configuration_page.cpp
+        settings_page.cpp
+)

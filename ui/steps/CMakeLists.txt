@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_steps AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_services
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_hl7
+        millrace_ui_core
+        millrace_ui_document
+        millrace_ui_commands
+        millrace_ui_code
+        millrace_ui_problems
+        millrace_ui_messages_viewer
+    SOURCES
+        field_drag.cpp
+        sample_pane.cpp
+        sample_tree.cpp
+        step_delegate.cpp
+        step_fields.cpp
+        step_form.cpp
+        step_inputs.cpp
+        step_list_model.cpp
+        step_list_pane.cpp
+        step_pane.cpp
+        step_text.cpp
+        steps_page.cpp
+)

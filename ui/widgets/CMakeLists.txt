@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_widgets AUTOMOC
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_ui_theme
+    SOURCES
+        cell_delegates.cpp
+        change_words.cpp
+        elided_label.cpp
+        error_line.cpp
+        filter_edit.cpp
+        focus_target.cpp
+        header_state.cpp
+        ink_label.cpp
+        key_cap.cpp
+        link_button.cpp
+        message_bar.cpp
+        segmented_switch.cpp
+        strong_selection.cpp
+        tag_chips.cpp
+        text.cpp
+)
