@@ -4,11 +4,11 @@
 <context>
     <name>ChangeWords</name>
     <message>
-        <source>Code was changed since it was deployed: %1 and %2 more.</source>
+        <source>Code changed since deployment: %1 and %2 more.</source>
         <translation>Code wurde seit der Bereitstellung geändert: %1 und %2 weitere.</translation>
     </message>
     <message>
-        <source>Code was changed since it was deployed: %1.</source>
+        <source>Code changed since deployment: %1.</source>
         <translation>Code wurde seit der Bereitstellung geändert: %1.</translation>
     </message>
     <message>
@@ -36,8 +36,8 @@
         <translation>MLLP in Datei</translation>
     </message>
     <message>
-        <source>MLLP → nowhere</source>
-        <translation>MLLP → nirgendwohin</translation>
+        <source>MLLP only</source>
+        <translation>Nur MLLP</translation>
     </message>
     <message>
         <source>MLLP in</source>
@@ -163,14 +163,14 @@
         <translation>Nachrichten mit „%1“ in %2 ausschließen</translation>
     </message>
     <message>
-        <source>It can&apos;t be copied as %1.</source>
+        <source>The content can&apos;t be copied as %1.</source>
         <translation>Das lässt sich nicht als %1 kopieren.</translation>
     </message>
 </context>
 <context>
     <name>DockTable</name>
     <message>
-        <source>No line matches: all %1 are hidden.</source>
+        <source>No rows match the filter (%1 hidden).</source>
         <translation>Keine Zeile passt: Alle %1 sind ausgeblendet.</translation>
     </message>
 </context>
@@ -205,7 +205,7 @@
         <translation>ein Datum oder „Datum Uhrzeit“</translation>
     </message>
     <message>
-        <source>still under way</source>
+        <source>still processing</source>
         <translation>noch in Arbeit</translation>
     </message>
 </context>
@@ -231,24 +231,24 @@
         <translation>Zeitplan</translation>
     </message>
     <message>
-        <source>Reading</source>
-        <translation>Lesen</translation>
+        <source>Serialization</source>
+        <translation>Serialisierung</translation>
     </message>
     <message>
-        <source>Writing</source>
-        <translation>Schreiben</translation>
+        <source>Deserialization</source>
+        <translation>Deserialisierung</translation>
     </message>
     <message>
-        <source>Batches</source>
-        <translation>Batches</translation>
+        <source>Batch</source>
+        <translation>Batch</translation>
     </message>
     <message>
-        <source>Acknowledgements that are sent</source>
-        <translation>Gesendete Quittungen</translation>
+        <source>Response generation</source>
+        <translation>Antworterzeugung</translation>
     </message>
     <message>
-        <source>Responses that are taken</source>
-        <translation>Angenommene Antworten</translation>
+        <source>Response validation</source>
+        <translation>Antwortprüfung</translation>
     </message>
     <message>
         <source>Content</source>
@@ -296,31 +296,31 @@
 <context>
     <name>MessageFilter</name>
     <message>
-        <source>status: wants letters or words, as in status:E,Q or status:error</source>
+        <source>status: expects letters or names, as in status:E,Q or status:error</source>
         <translation>status: erwartet Buchstaben oder Wörter, etwa status:E,Q oder status:error</translation>
     </message>
     <message>
-        <source>“%1” is no status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending</source>
+        <source>“%1” is not a status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending</source>
         <translation>„%1“ ist kein Status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending</translation>
     </message>
     <message>
-        <source>“%1” is no connector of this channel: %2</source>
+        <source>“%1” is not a connector of this channel: %2</source>
         <translation>„%1“ ist kein Konnektor dieses Kanals: %2</translation>
     </message>
     <message>
-        <source>today, yesterday, 2026-11-30, &quot;2026-11-30 10:15&quot;, 10:15, or 30m, 2h, 7d for a time ago</source>
+        <source>today, yesterday, 2026-11-30, &quot;2026-11-30 10:15&quot;, 10:15, or an age such as 30m, 2h, 7d</source>
         <translation>today, yesterday, 2026-11-30, &quot;2026-11-30 10:15&quot;, 10:15 oder 30m, 2h, 7d für eine Zeit davor</translation>
     </message>
     <message>
-        <source>a connector has one of these</source>
+        <source>status of any connector</source>
         <translation>ein Konnektor hat einen davon</translation>
     </message>
     <message>
-        <source>look at this one only</source>
+        <source>search only this connector</source>
         <translation>nur diesen ansehen</translation>
     </message>
     <message>
-        <source>received from then on</source>
+        <source>received at or after</source>
         <translation>seitdem empfangen</translation>
     </message>
     <message>
@@ -332,19 +332,19 @@
         <translation>an diesem Tag empfangen</translation>
     </message>
     <message>
-        <source>number or range: 100..200</source>
+        <source>ID or range: 100..200</source>
         <translation>Nummer oder Bereich: 100..200</translation>
     </message>
     <message>
-        <source>made anew from that message</source>
+        <source>reprocessed from this ID</source>
         <translation>aus dieser Nachricht neu erzeugt</translation>
     </message>
     <message>
-        <source>imported; its number there</source>
+        <source>ID before import</source>
         <translation>importiert; ihre Nummer dort</translation>
     </message>
     <message>
-        <source>to send: 3 or 2..5</source>
+        <source>send attempts: 3 or 2..5</source>
         <translation>Sendeversuche: 3 oder 2..5</translation>
     </message>
     <message>
@@ -360,39 +360,39 @@
         <translation>in jedem Inhalt; text~ erwartet ein Muster</translation>
     </message>
     <message>
-        <source>in what was received</source>
+        <source>in raw content</source>
         <translation>im Empfangenen</translation>
     </message>
     <message>
-        <source>in what the preprocessor made</source>
+        <source>in processed raw content</source>
         <translation>in dem, was der Preprocessor ergab</translation>
     </message>
     <message>
-        <source>in what a transformer made</source>
+        <source>in transformed content</source>
         <translation>in dem, was ein Transformer ergab</translation>
     </message>
     <message>
-        <source>in the outbound form</source>
+        <source>in encoded content</source>
         <translation>in der ausgehenden Form</translation>
     </message>
     <message>
-        <source>in what was sent, and where to</source>
+        <source>in sent content and settings</source>
         <translation>im Gesendeten und wohin es ging</translation>
     </message>
     <message>
-        <source>in the answer</source>
+        <source>in the response</source>
         <translation>in der Antwort</translation>
     </message>
     <message>
-        <source>in the transformed answer</source>
+        <source>in the transformed response</source>
         <translation>in der transformierten Antwort</translation>
     </message>
     <message>
-        <source>in the processed answer</source>
+        <source>in the processed response</source>
         <translation>in der verarbeiteten Antwort</translation>
     </message>
     <message>
-        <source>in the error&apos;s text</source>
+        <source>in the error text</source>
         <translation>im Fehlertext</translation>
     </message>
     <message>
@@ -416,7 +416,7 @@
         <translation>in der Response Map</translation>
     </message>
     <message>
-        <source>“-” turns status:, has:, processed:, columns and texts round, not %1:</source>
+        <source>“-” negates status:, has:, processed:, columns and text, but not %1:</source>
         <translation>„-“ kehrt status:, has:, processed:, Spalten und Texte um, nicht %1:</translation>
     </message>
     <message>
@@ -428,11 +428,11 @@
         <translation>%1 verlangt einen Doppelpunkt, also %1:</translation>
     </message>
     <message>
-        <source>%1: wants a time: %2</source>
+        <source>%1: expects a time: %2</source>
         <translation>%1: erwartet eine Zeit: %2</translation>
     </message>
     <message>
-        <source>%1: wants a number or a range, as in %1:5 or %1:5..20</source>
+        <source>%1: expects a number or a range, as in %1:5 or %1:5..20</source>
         <translation>%1: erwartet eine Zahl oder einen Bereich, etwa %1:5 oder %1:5..20</translation>
     </message>
     <message>
@@ -440,43 +440,43 @@
         <translation>%1: Der Bereich endet, bevor er beginnt</translation>
     </message>
     <message>
-        <source>has: wants error or attachment</source>
+        <source>has: expects error or attachment</source>
         <translation>has: erwartet error oder attachment</translation>
     </message>
     <message>
-        <source>processed: wants yes or no</source>
+        <source>processed: expects yes or no</source>
         <translation>processed: erwartet yes oder no</translation>
     </message>
     <message>
-        <source>%1: wants what to look for, as in %1:&quot;PV1|1&quot;</source>
+        <source>%1: expects search text, as in %1:&quot;PV1|1&quot;</source>
         <translation>%1: erwartet, wonach zu suchen ist, etwa %1:&quot;PV1|1&quot;</translation>
     </message>
     <message>
-        <source>“%1” is no regular expression: %2; put \ before a sign that is meant as it is</source>
+        <source>“%1” is not a valid regular expression: %2; escape literal characters with \</source>
         <translation>„%1“ ist kein regulärer Ausdruck: %2; vor ein Zeichen, das für sich selbst steht, gehört \</translation>
     </message>
     <message>
-        <source>%1 is to be compared with something, as in %1&gt;5</source>
+        <source>%1 needs a value to compare with, as in %1&gt;5</source>
         <translation>%1 ist mit etwas zu vergleichen, etwa %1&gt;5</translation>
     </message>
     <message>
-        <source>%1 is no text: compare it with =, !=, &lt;, &lt;=, &gt; or &gt;=</source>
+        <source>%1 is not a text column: compare it with =, !=, &lt;, &lt;=, &gt; or &gt;=</source>
         <translation>%1 ist kein Text: Vergleiche gehen mit =, !=, &lt;, &lt;=, &gt; oder &gt;=</translation>
     </message>
     <message>
-        <source>%1 is a number: “%2” is none</source>
+        <source>%1 expects a number, not “%2”</source>
         <translation>%1 ist eine Zahl, „%2“ ist keine</translation>
     </message>
     <message>
-        <source>%1 is true or false</source>
+        <source>%1 expects true or false</source>
         <translation>%1 ist true oder false</translation>
     </message>
     <message>
-        <source>%1 is a time: %2</source>
+        <source>%1 expects a time: %2</source>
         <translation>%1 ist eine Zeit: %2</translation>
     </message>
     <message>
-        <source>There is no word “%1”. Words are status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw:, sent: and their like</source>
+        <source>Unknown keyword “%1”. Keywords include status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw: and sent:</source>
         <translation>Das Wort „%1“ gibt es nicht. Möglich sind status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw:, sent: und ähnliche</translation>
     </message>
     <message>
@@ -484,19 +484,19 @@
         <translation>; Spalten sind %1</translation>
     </message>
     <message>
-        <source>; put quotes round what is to be found in content</source>
+        <source>; use quotes to search the content</source>
         <translation>; was im Inhalt zu suchen ist, gehört in Anführungszeichen</translation>
     </message>
     <message>
-        <source>There is no “or”: a comma gives a choice, as in status:E,Q; in quotes it is looked for</source>
-        <translation>Ein „or“ gibt es nicht: Ein Komma gibt die Wahl, wie in status:E,Q; in Anführungszeichen wird danach gesucht</translation>
+        <source>“or” is not supported: list statuses with commas, as in status:E,Q; quote the word to search for it</source>
+        <translation>„or“ wird nicht unterstützt: Status mit Kommas aufzählen, wie in status:E,Q; in Anführungszeichen wird das Wort gesucht</translation>
     </message>
     <message>
-        <source>“and” is not needed, for all has to be true; in quotes it is looked for</source>
+        <source>“and” is not needed because all terms must match; quote the word to search for it</source>
         <translation>„and“ braucht es nicht, denn alles muss zutreffen; in Anführungszeichen wird danach gesucht</translation>
     </message>
     <message>
-        <source>“-” turns a term round, as in -status:F; in quotes “not” is looked for</source>
+        <source>Use “-” to negate a term, as in -status:F; quote “not” to search for it</source>
         <translation>„-“ kehrt einen Begriff um, wie in -status:F; in Anführungszeichen wird nach „not“ gesucht</translation>
     </message>
 </context>
@@ -583,7 +583,7 @@
         <translation>in der Warteschlange</translation>
     </message>
     <message>
-        <source>answered, the response step is still to run</source>
+        <source>response transformer pending</source>
         <translation>beantwortet, der Antwortschritt steht noch aus</translation>
     </message>
     <message>
@@ -599,7 +599,7 @@
         <translation>gefiltert</translation>
     </message>
     <message>
-        <source>Filtered by the source&apos;s filter</source>
+        <source>Rejected by the source filter</source>
         <translation>Vom Filter der Quelle gefiltert</translation>
     </message>
     <message>
@@ -610,12 +610,12 @@
 <context>
     <name>PaneLayout</name>
     <message>
-        <source>Source story</source>
-        <translation>Weg der Quelle</translation>
+        <source>Source stages</source>
+        <translation>Stufen der Quelle</translation>
     </message>
     <message>
-        <source>Destination story</source>
-        <translation>Weg des Ziels</translation>
+        <source>Destination stages</source>
+        <translation>Stufen des Ziels</translation>
     </message>
     <message>
         <source>Before and after</source>
@@ -626,7 +626,7 @@
         <translation>Alles</translation>
     </message>
     <message>
-        <source>My own</source>
+        <source>Custom</source>
         <translation>Eigene</translation>
     </message>
 </context>
@@ -637,11 +637,11 @@
         <translation>Das PDF ist beschädigt und kann nicht angezeigt werden. Gespeichert lässt es sich anderswo öffnen.</translation>
     </message>
     <message>
-        <source>The PDF asks for a password. Save it to open it elsewhere.</source>
+        <source>The PDF requires a password. Save it to open it elsewhere.</source>
         <translation>Das PDF verlangt ein Kennwort. Gespeichert lässt es sich anderswo öffnen.</translation>
     </message>
     <message>
-        <source>The PDF is damaged: it has no page that could be shown. Save it to open it elsewhere.</source>
+        <source>The PDF is damaged and has no readable pages. Save it to open it elsewhere.</source>
         <translation>Das PDF ist beschädigt: Es hat keine Seite, die sich anzeigen ließe. Gespeichert lässt es sich anderswo öffnen.</translation>
     </message>
     <message>
@@ -660,7 +660,7 @@
         <translation>Zulässig ist %1–%2%3.</translation>
     </message>
     <message>
-        <source>A port is missing. %1</source>
+        <source>A port is required. %1</source>
         <translation>Der Port fehlt. %1</translation>
     </message>
     <message>
@@ -680,7 +680,7 @@
         <translation> oder </translation>
     </message>
     <message>
-        <source>There is no expression yet. Add one, such as 0 0/5 * * * ? for every five minutes.</source>
+        <source>Add a cron expression, such as 0 0/5 * * * ? for every five minutes.</source>
         <translation>Es gibt noch keinen Ausdruck. Zum Beispiel bedeutet 0 0/5 * * * ? alle fünf Minuten.</translation>
     </message>
     <message>
@@ -688,7 +688,7 @@
         <translation>„%1“: %2.</translation>
     </message>
     <message>
-        <source>All days are left out. Leave at least one in.</source>
+        <source>All days are excluded. Keep at least one day active.</source>
         <translation>Alle Tage sind ausgelassen. Mindestens einer muss bleiben.</translation>
     </message>
     <message>
@@ -704,11 +704,11 @@
         <translation>Millisekunden</translation>
     </message>
     <message>
-        <source>a name or address</source>
+        <source>a host name or address</source>
         <translation>ein Name oder eine Adresse</translation>
     </message>
     <message>
-        <source>a folder&apos;s path</source>
+        <source>a directory path</source>
         <translation>ein Ordnerpfad</translation>
     </message>
     <message>
@@ -716,7 +716,7 @@
         <translation>ein, aus</translation>
     </message>
     <message>
-        <source>a character set&apos;s name</source>
+        <source>a character set name</source>
         <translation>der Name eines Zeichensatzes</translation>
     </message>
     <message>
@@ -767,27 +767,27 @@
 <context>
     <name>PropertySpec</name>
     <message>
-        <source>A component with subcomponents gets an element for each. Off: the subcomponent separator stays in the text.</source>
+        <source>Creates an element for each subcomponent. If off, the subcomponent separator stays in the text.</source>
         <translation>Eine Komponente mit Subkomponenten erhält für jede ein Element. Aus: Das Subkomponenten-Trennzeichen bleibt im Text.</translation>
     </message>
     <message>
-        <source>A connection on which nothing comes for so many milliseconds is closed. 0 waits for ever.</source>
+        <source>Closes a connection that receives no data for this many milliseconds. 0 means no timeout.</source>
         <translation>Eine Verbindung, auf der so viele Millisekunden nichts kommt, wird geschlossen. 0 wartet unbegrenzt.</translation>
     </message>
     <message>
-        <source>A day of the month</source>
-        <translation>Ein Tag des Monats</translation>
+        <source>Monthly</source>
+        <translation>Monatlich</translation>
     </message>
     <message>
-        <source>A file that has this name is replaced. Empty: the name it has.</source>
+        <source>An existing file with this name is replaced. Leave empty to keep the original name.</source>
         <translation>Eine Datei dieses Namens wird ersetzt. Leer: der bisherige Name.</translation>
     </message>
     <message>
-        <source>A file that was changed a moment ago may still be written to. It is read later.</source>
+        <source>Skips recently modified files, which may still be incomplete, until a later poll.</source>
         <translation>In eine eben geänderte Datei wird vielleicht noch geschrieben. Sie wird später gelesen.</translation>
     </message>
     <message>
-        <source>A kept connection that the peer has closed is never used again here, whether this is on or off.</source>
+        <source>Millrace never reuses a connection that the remote host has closed, regardless of this setting.</source>
         <translation>Eine offen gehaltene Verbindung, die die Gegenstelle geschlossen hat, wird hier nie wieder verwendet, ob dies an ist oder aus.</translation>
     </message>
     <message>
@@ -795,11 +795,11 @@
         <translation>Eine Map-Variable</translation>
     </message>
     <message>
-        <source>A map variable has the headers: a map of names to a value or a list of values.</source>
+        <source>Reads the headers from a map variable that maps each name to a value or a list of values.</source>
         <translation>Eine Map-Variable enthält die Header: eine Map von Namen zu einem Wert oder einer Liste von Werten.</translation>
     </message>
     <message>
-        <source>A map variable has the parameters: a map of names to a value or a list of values.</source>
+        <source>Reads the parameters from a map variable that maps each name to a value or a list of values.</source>
         <translation>Eine Map-Variable enthält die Parameter: eine Map von Namen zu einem Wert oder einer Liste von Werten.</translation>
     </message>
     <message>
@@ -815,27 +815,27 @@
         <translation>Eine Nachricht endet, wo ein Datensatz mit diesem Text beginnt.</translation>
     </message>
     <message>
-        <source>A message that begins with an ISA segment says its delimiters itself.</source>
+        <source>Reads the delimiters from the ISA segment if the message begins with one.</source>
         <translation>Eine Nachricht, die mit einem ISA-Segment beginnt, nennt ihre Trennzeichen selbst.</translation>
     </message>
     <message>
-        <source>A message that fails goes behind the others instead of holding them up.</source>
+        <source>Moves a failed message to the end of the queue so that it does not block the others.</source>
         <translation>Eine fehlgeschlagene Nachricht geht hinter die anderen, statt sie aufzuhalten.</translation>
     </message>
     <message>
-        <source>A new connection</source>
+        <source>New connection</source>
         <translation>Eine neue Verbindung</translation>
     </message>
     <message>
-        <source>Acknowledge after the source transformer</source>
+        <source>Auto-generate (after source transformer)</source>
         <translation>Quittung nach dem Quell-Transformer</translation>
     </message>
     <message>
-        <source>Acknowledge before processing</source>
+        <source>Auto-generate (before processing)</source>
         <translation>Quittung vor der Verarbeitung</translation>
     </message>
     <message>
-        <source>Acknowledge when all destinations are done</source>
+        <source>Auto-generate (destinations completed)</source>
         <translation>Quittung, wenn alle Ziele fertig</translation>
     </message>
     <message>
@@ -843,11 +843,11 @@
         <translation>Aktive Tage</translation>
     </message>
     <message>
-        <source>Added to the URL, or the form where the content type is application/x-www-form-urlencoded.</source>
+        <source>Appended to the URL, or sent as the body if the content type is application/x-www-form-urlencoded.</source>
         <translation>Wird an die URL gehängt oder, beim Inhaltstyp application/x-www-form-urlencoded, an das Formular.</translation>
     </message>
     <message>
-        <source>Adds to a file that is there. Off replaces it.</source>
+        <source>Appends to an existing file. If off, the file is overwritten.</source>
         <translation>Hängt an eine vorhandene Datei an. Aus: ersetzt sie.</translation>
     </message>
     <message>
@@ -859,7 +859,7 @@
         <translation>Ganztägig</translation>
     </message>
     <message>
-        <source>An idle connection is closed after so many milliseconds; 0 keeps it.</source>
+        <source>Closes an idle connection after this many milliseconds. 0 keeps it open.</source>
         <translation>Eine ungenutzte Verbindung wird nach so vielen Millisekunden geschlossen; 0 hält sie offen.</translation>
     </message>
     <message>
@@ -867,11 +867,11 @@
         <translation>Anonym</translation>
     </message>
     <message>
-        <source>Answer a batch with its first response</source>
+        <source>Use first response of a batch</source>
         <translation>Batch mit der ersten Antwort beantworten</translation>
     </message>
     <message>
-        <source>Any size</source>
+        <source>Ignore maximum size</source>
         <translation>Jede Größe</translation>
     </message>
     <message>
@@ -879,31 +879,27 @@
         <translation>Anhängen</translation>
     </message>
     <message>
-        <source>As after processing</source>
+        <source>After processing action</source>
         <translation>Wie nach der Verarbeitung</translation>
     </message>
     <message>
-        <source>Asks the server for a sign of life before a connection is used again.</source>
+        <source>Tests a connection before reusing it.</source>
         <translation>Fragt den Server nach einem Lebenszeichen, bevor eine Verbindung wieder verwendet wird.</translation>
-    </message>
-    <message>
-        <source>At an interval</source>
-        <translation>In einem Intervall</translation>
     </message>
     <message>
         <source>Attachment tokens in the outgoing message are replaced by the attachments&apos; content.</source>
         <translation>Anhang-Token in der ausgehenden Nachricht werden durch den Inhalt der Anhänge ersetzt.</translation>
     </message>
     <message>
-        <source>Attempts before queueing</source>
-        <translation>Versuche vor dem Einreihen</translation>
+        <source>Retry count</source>
+        <translation>Wiederholungen</translation>
     </message>
     <message>
-        <source>Authenticate</source>
+        <source>Use authentication</source>
         <translation>Anmelden</translation>
     </message>
     <message>
-        <source>Authentication</source>
+        <source>Authentication type</source>
         <translation>Anmeldeverfahren</translation>
     </message>
     <message>
@@ -911,11 +907,11 @@
         <translation>Basic</translation>
     </message>
     <message>
-        <source>Basic sends the password as it is; Digest does not send it.</source>
+        <source>Basic sends the password unencrypted. Digest sends only a hash.</source>
         <translation>Basic sendet das Passwort, wie es ist; Digest sendet es nicht.</translation>
     </message>
     <message>
-        <source>Basic: the first request has the password already. Digest has to be asked in any case.</source>
+        <source>Sends Basic credentials with the first request. Digest always waits for a challenge.</source>
         <translation>Basic: Schon die erste Anfrage enthält das Passwort. Digest muss in jedem Fall gefragt werden.</translation>
     </message>
     <message>
@@ -927,7 +923,7 @@
         <translation>Batch-Skript</translation>
     </message>
     <message>
-        <source>Binary content types</source>
+        <source>Binary MIME types</source>
         <translation>Binäre Inhaltstypen</translation>
     </message>
     <message>
@@ -939,19 +935,19 @@
         <translation>Puffergröße</translation>
     </message>
     <message>
-        <source>Build the message anew for each attempt</source>
-        <translation>Nachricht für jeden Versuch neu aufbauen</translation>
+        <source>Regenerate template</source>
+        <translation>Vorlage neu erzeugen</translation>
     </message>
     <message>
-        <source>By cron expressions</source>
+        <source>Cron</source>
         <translation>Nach Cron-Ausdrücken</translation>
     </message>
     <message>
-        <source>By name</source>
-        <translation>Nach Namen</translation>
+        <source>Name</source>
+        <translation>Name</translation>
     </message>
     <message>
-        <source>Bytes after each message, in hexadecimal. Empty: the message ends with the connection, or when the peer falls silent for the receive timeout.</source>
+        <source>Bytes after each message, in hexadecimal. If empty, a message ends when the connection closes or the receive timeout expires.</source>
         <translation>Bytes nach jeder Nachricht, hexadezimal. Leer: Die Nachricht endet mit der Verbindung oder wenn die Gegenstelle für die Dauer des Empfangs-Timeouts schweigt.</translation>
     </message>
     <message>
@@ -959,15 +955,15 @@
         <translation>Bytes vor jeder Nachricht, hexadezimal. Darf leer sein.</translation>
     </message>
     <message>
-        <source>Bytes; larger files are not read.</source>
+        <source>Maximum size in bytes. Larger files are skipped.</source>
         <translation>Bytes; größere Dateien werden nicht gelesen.</translation>
     </message>
     <message>
-        <source>Bytes; smaller files are not read.</source>
+        <source>Minimum size in bytes. Smaller files are skipped.</source>
         <translation>Bytes; kleinere Dateien werden nicht gelesen.</translation>
     </message>
     <message>
-        <source>Carriage returns of an inbound message are read over, wherever they stand.</source>
+        <source>Ignores all carriage returns in an inbound message.</source>
         <translation>Carriage Returns einer eingehenden Nachricht werden überlesen, wo auch immer sie stehen.</translation>
     </message>
     <message>
@@ -975,28 +971,28 @@
         <translation>Kanal</translation>
     </message>
     <message>
-        <source>Character set</source>
+        <source>Encoding</source>
         <translation>Zeichensatz</translation>
     </message>
     <message>
-        <source>Check message control id</source>
+        <source>Validate message control ID</source>
         <translation>Message Control Id prüfen</translation>
     </message>
     <message>
-        <source>Check the connection</source>
+        <source>Validate connection</source>
         <translation>Verbindung prüfen</translation>
     </message>
     <message>
-        <source>Check the peer first</source>
+        <source>Check remote host</source>
         <translation>Erst die Gegenstelle prüfen</translation>
     </message>
     <message>
-        <source>Choose the local address</source>
-        <translation>Lokale Adresse wählen</translation>
+        <source>Override local binding</source>
+        <translation>Lokale Adresse festlegen</translation>
     </message>
     <message>
-        <source>Close idle connections after</source>
-        <translation>Ungenutzte Verbindungen schließen nach</translation>
+        <source>Send timeout</source>
+        <translation>Sende-Timeout</translation>
     </message>
     <message>
         <source>Column delimiter</source>
@@ -1011,12 +1007,8 @@
         <translation>Spaltenbreiten</translation>
     </message>
     <message>
-        <source>Connect (client)</source>
+        <source>Client</source>
         <translation>Verbinden (Client)</translation>
-    </message>
-    <message>
-        <source>Connect from the local address</source>
-        <translation>Von der lokalen Adresse verbinden</translation>
     </message>
     <message>
         <source>Content</source>
@@ -1035,7 +1027,7 @@
         <translation>Cron-Ausdrücke</translation>
     </message>
     <message>
-        <source>Cuts what arrives into several messages, as the inbound data type says.</source>
+        <source>Splits the input into messages according to the batch settings of the inbound data type.</source>
         <translation>Teilt, was ankommt, in mehrere Nachrichten, wie der eingehende Datentyp es sagt.</translation>
     </message>
     <message>
@@ -1051,19 +1043,19 @@
         <translation>Tag des Monats</translation>
     </message>
     <message>
-        <source>Days left out</source>
+        <source>Inactive days</source>
         <translation>Ausgelassene Tage</translation>
     </message>
     <message>
-        <source>Days of the week</source>
-        <translation>Wochentage</translation>
+        <source>Weekly</source>
+        <translation>Wöchentlich</translation>
     </message>
     <message>
-        <source>Days of the week on which there is no poll.</source>
+        <source>Days of the week on which polling is skipped.</source>
         <translation>Wochentage, an denen nicht abgefragt wird.</translation>
     </message>
     <message>
-        <source>Delete it</source>
+        <source>Delete</source>
         <translation>Löschen</translation>
     </message>
     <message>
@@ -1075,7 +1067,7 @@
         <translation>Digest</translation>
     </message>
     <message>
-        <source>Do not wait for a response</source>
+        <source>Ignore response</source>
         <translation>Nicht auf eine Antwort warten</translation>
     </message>
     <message>
@@ -1099,15 +1091,15 @@
         <translation>Jeder Knoten, den diese Abfrage findet, wird eine Nachricht.</translation>
     </message>
     <message>
-        <source>Each of these characters ends a segment. Escapes such as \n and 0x1E are understood.</source>
+        <source>Each of these characters ends a segment. Escapes such as \n and 0x1E are supported.</source>
         <translation>Jedes dieser Zeichen beendet ein Segment. Escapes wie \n und 0x1E werden verstanden.</translation>
     </message>
     <message>
-        <source>Each part becomes an element of its own.</source>
+        <source>Creates a separate element for each part.</source>
         <translation>Jeder Teil wird ein eigenes Element.</translation>
     </message>
     <message>
-        <source>Each repetition of a field becomes an element of its own. Off: the repetition separator stays in the text.</source>
+        <source>Creates an element for each repetition of a field. If off, the repetition separator stays in the text.</source>
         <translation>Jede Wiederholung eines Felds wird ein eigenes Element. Aus: Das Wiederholungs-Trennzeichen bleibt im Text.</translation>
     </message>
     <message>
@@ -1119,7 +1111,7 @@
         <translation>Elementname</translation>
     </message>
     <message>
-        <source>Encrypted</source>
+        <source>Secure mode</source>
         <translation>Verschlüsselt</translation>
     </message>
     <message>
@@ -1147,11 +1139,11 @@
         <translation>Dateiname</translation>
     </message>
     <message>
-        <source>File names</source>
+        <source>Filename filter pattern</source>
         <translation>Dateinamen</translation>
     </message>
     <message>
-        <source>Files are bytes, not text, and are kept as base64.</source>
+        <source>Reads files as binary data and stores them as Base64.</source>
         <translation>Dateien sind Bytes, kein Text, und werden als Base64 gespeichert.</translation>
     </message>
     <message>
@@ -1159,35 +1151,35 @@
         <translation>Dateien, deren Name mit einem Punkt beginnt, werden nicht gelesen.</translation>
     </message>
     <message>
-        <source>Filter and transform for each attempt</source>
+        <source>Include filter/transformer</source>
         <translation>Für jeden Versuch filtern und transformieren</translation>
     </message>
     <message>
-        <source>Folder</source>
+        <source>Directory</source>
         <translation>Ordner</translation>
     </message>
     <message>
-        <source>Folders inside too</source>
+        <source>Include all subdirectories</source>
         <translation>Auch Unterordner</translation>
     </message>
     <message>
-        <source>Form of the time in MSH-7 and MSH-10 of an acknowledgement, in Java&apos;s letters.</source>
+        <source>Java date pattern for the timestamp in MSH-7 and MSH-10 of an acknowledgment.</source>
         <translation>Form der Zeit in MSH-7 und MSH-10 einer Quittung, in den Buchstaben von Java.</translation>
     </message>
     <message>
-        <source>Frame</source>
-        <translation>Rahmen</translation>
+        <source>Transmission mode</source>
+        <translation>Übertragungsmodus</translation>
     </message>
     <message>
-        <source>From hour</source>
+        <source>Start hour</source>
         <translation>Ab Stunde</translation>
     </message>
     <message>
-        <source>From minute</source>
+        <source>Start minute</source>
         <translation>Ab Minute</translation>
     </message>
     <message>
-        <source>Further connections are closed at once.</source>
+        <source>Connections beyond this limit are closed immediately.</source>
         <translation>Weitere Verbindungen werden sofort geschlossen.</translation>
     </message>
     <message>
@@ -1199,7 +1191,7 @@
         <translation>GET und DELETE senden keinen Inhalt.</translation>
     </message>
     <message>
-        <source>Greatest size</source>
+        <source>Maximum file size</source>
         <translation>Größte Größe</translation>
     </message>
     <message>
@@ -1211,7 +1203,7 @@
         <translation>Gruppierende Spalte</translation>
     </message>
     <message>
-        <source>Has a meaning for the strict parser only.</source>
+        <source>Applies only to the strict parser.</source>
         <translation>Hat nur für den strengen Parser eine Bedeutung.</translation>
     </message>
     <message>
@@ -1223,7 +1215,7 @@
         <translation>Header</translation>
     </message>
     <message>
-        <source>Headers from a variable</source>
+        <source>Use map for headers</source>
         <translation>Header aus einer Variable</translation>
     </message>
     <message>
@@ -1231,51 +1223,51 @@
         <translation>Stunde</translation>
     </message>
     <message>
-        <source>How a batch is taken apart: a message begins at each MSH segment, or a script decides.</source>
+        <source>How a batch is split: at each MSH segment, or by a script.</source>
         <translation>Wie ein Batch zerlegt wird: Eine Nachricht beginnt mit jedem MSH-Segment, oder ein Skript entscheidet.</translation>
     </message>
     <message>
-        <source>How many bytes are read from a connection at once.</source>
+        <source>The maximum number of bytes read from a connection at a time.</source>
         <translation>Wie viele Bytes auf einmal von einer Verbindung gelesen werden.</translation>
     </message>
     <message>
-        <source>How many messages may be in the channel at the same time. Above 1 they may overtake each other.</source>
+        <source>The number of messages processed concurrently. Above 1, message order is not guaranteed.</source>
         <translation>Wie viele Nachrichten gleichzeitig im Kanal sein dürfen. Bei mehr als 1 können sie einander überholen.</translation>
     </message>
     <message>
-        <source>How many peers may connect to a sender that listens.</source>
+        <source>The maximum number of client connections in server mode.</source>
         <translation>Wie viele Gegenstellen sich mit einem Sender verbinden dürfen, der lauscht.</translation>
     </message>
     <message>
-        <source>How many queued messages are held in memory; 0 takes the engine&apos;s default.</source>
+        <source>The number of queued messages held in memory. 0 uses the default.</source>
         <translation>Wie viele wartende Nachrichten im Speicher gehalten werden; 0 nimmt den Standard der Engine.</translation>
     </message>
     <message>
-        <source>How many queued messages are sent at the same time.</source>
+        <source>The number of queued messages sent concurrently.</source>
         <translation>Wie viele wartende Nachrichten gleichzeitig gesendet werden.</translation>
     </message>
     <message>
-        <source>How messages are told apart in the stream of bytes.</source>
+        <source>How messages are delimited in the byte stream.</source>
         <translation>Woran Nachrichten im Strom der Bytes unterschieden werden.</translation>
     </message>
     <message>
-        <source>How often a failed send is repeated at once, before the message is queued or ends as an error.</source>
+        <source>The number of times a failed send is retried before the message is queued or marked as an error.</source>
         <translation>Wie oft ein fehlgeschlagenes Senden sofort wiederholt wird, bevor die Nachricht wartet oder als Fehler endet.</translation>
     </message>
     <message>
-        <source>How text is written outside. DEFAULT_ENCODING is UTF-8.</source>
+        <source>The character set of the external data. DEFAULT_ENCODING is UTF-8.</source>
         <translation>Wie Text außerhalb geschrieben wird. DEFAULT_ENCODING ist UTF-8.</translation>
     </message>
     <message>
-        <source>How text is written, and read where the response does not say. NONE leaves it out of the content type.</source>
+        <source>The character set of the request, and of a response that declares none. NONE omits it from the content type.</source>
         <translation>Wie Text geschrieben wird und gelesen, wenn die Antwort es nicht sagt. NONE lässt es im Inhaltstyp weg.</translation>
     </message>
     <message>
-        <source>If it cannot be read</source>
+        <source>Error reading action</source>
         <translation>Wenn sie sich nicht lesen lässt</translation>
     </message>
     <message>
-        <source>If the response is an error</source>
+        <source>Error in response action</source>
         <translation>Wenn die Antwort ein Fehler ist</translation>
     </message>
     <message>
@@ -1303,23 +1295,19 @@
         <translation>JavaScript</translation>
     </message>
     <message>
-        <source>Keep order by</source>
+        <source>Thread assignment variable</source>
         <translation>Reihenfolge erhalten nach</translation>
     </message>
     <message>
-        <source>Keep the connection open</source>
+        <source>Keep connection open</source>
         <translation>Verbindung offen halten</translation>
     </message>
     <message>
-        <source>Least size</source>
+        <source>Minimum file size</source>
         <translation>Kleinste Größe</translation>
     </message>
     <message>
-        <source>Leave it</source>
-        <translation>Liegen lassen</translation>
-    </message>
-    <message>
-        <source>Leave out hidden files</source>
+        <source>Ignore . files</source>
         <translation>Versteckte Dateien auslassen</translation>
     </message>
     <message>
@@ -1327,11 +1315,11 @@
         <translation>Ebene</translation>
     </message>
     <message>
-        <source>Listen (server)</source>
+        <source>Server</source>
         <translation>Lauschen (Server)</translation>
     </message>
     <message>
-        <source>Listens for senders, or connects to one sender and reads from it.</source>
+        <source>A server listens for connections. A client connects to a remote host and reads from it.</source>
         <translation>Lauscht auf Sender oder verbindet sich mit einem Sender und liest von ihm.</translation>
     </message>
     <message>
@@ -1347,7 +1335,7 @@
         <translation>Meldet sich ohne Konto am Server an.</translation>
     </message>
     <message>
-        <source>Longest idle time</source>
+        <source>Max idle time</source>
         <translation>Längste Leerlaufzeit</translation>
     </message>
     <message>
@@ -1371,7 +1359,7 @@
         <translation>MSA-1 für eine Nachricht, die verarbeitet wurde.</translation>
     </message>
     <message>
-        <source>MSA-2 of the reply must be the control id of the message that was sent.</source>
+        <source>MSA-2 of the response must match the control ID of the sent message.</source>
         <translation>MSA-2 der Antwort muss die Control Id der gesendeten Nachricht sein.</translation>
     </message>
     <message>
@@ -1383,7 +1371,7 @@
         <translation>MSA-3 für eine Nachricht, die gefiltert wurde.</translation>
     </message>
     <message>
-        <source>MSA-3 for a message that was processed; nothing is written where it is empty.</source>
+        <source>MSA-3 for a message that was processed. Omitted if empty.</source>
         <translation>MSA-3 für eine Nachricht, die verarbeitet wurde; ist es leer, wird nichts geschrieben.</translation>
     </message>
     <message>
@@ -1399,19 +1387,19 @@
         <translation>Map-Variable</translation>
     </message>
     <message>
-        <source>Map variables of this message that the channel finds in its source map.</source>
+        <source>Map variables to copy into the source map of the target channel.</source>
         <translation>Map-Variablen dieser Nachricht, die der Kanal in seiner Source Map findet.</translation>
     </message>
     <message>
-        <source>Messages are bytes, not text, and are kept as base64.</source>
+        <source>Receives messages as binary data and stores them as Base64.</source>
         <translation>Nachrichten sind Bytes, kein Text, und werden als Base64 gespeichert.</translation>
     </message>
     <message>
-        <source>Messages at once</source>
-        <translation>Nachrichten gleichzeitig</translation>
+        <source>Max processing threads</source>
+        <translation>Verarbeitungs-Threads</translation>
     </message>
     <message>
-        <source>Messages that are not sent at once wait in a queue and are tried until they are through.</source>
+        <source>Queues messages that are not sent immediately and retries them until they are sent.</source>
         <translation>Nachrichten, die nicht gleich gesendet werden, warten in einer Warteschlange und werden versucht, bis es gelingt.</translation>
     </message>
     <message>
@@ -1427,23 +1415,23 @@
         <translation>Millisekunden, die eine Verbindung ohne Nachricht offen bleibt; 0 schließt sie nie.</translation>
     </message>
     <message>
-        <source>Milliseconds that a file must have been left alone.</source>
+        <source>The minimum time since the file was last modified, in milliseconds.</source>
         <translation>Millisekunden, die eine Datei unverändert gewesen sein muss.</translation>
     </message>
     <message>
-        <source>Milliseconds to wait before a failed message is tried again.</source>
+        <source>Milliseconds to wait before retrying a failed message.</source>
         <translation>Millisekunden bis zum nächsten Versuch einer fehlgeschlagenen Nachricht.</translation>
     </message>
     <message>
-        <source>Milliseconds to wait before it connects again.</source>
+        <source>Milliseconds to wait before reconnecting.</source>
         <translation>Millisekunden bis zum nächsten Verbinden.</translation>
     </message>
     <message>
-        <source>Milliseconds to wait for a connection, and through each silence of the server. 0 waits for ever.</source>
+        <source>The connect and read timeout in milliseconds. 0 means no timeout.</source>
         <translation>Millisekunden, die auf eine Verbindung gewartet wird und in jeder Pause des Servers. 0 wartet unbegrenzt.</translation>
     </message>
     <message>
-        <source>Milliseconds to wait for the peer: to connect, to take the message, to answer. 0 waits for ever.</source>
+        <source>The timeout in milliseconds for connecting, sending and receiving the response. 0 means no timeout.</source>
         <translation>Millisekunden, die auf die Gegenstelle gewartet wird: beim Verbinden, beim Abnehmen der Nachricht, beim Antworten. 0 wartet unbegrenzt.</translation>
     </message>
     <message>
@@ -1455,11 +1443,11 @@
         <translation>Minute</translation>
     </message>
     <message>
-        <source>Missing folders are made.</source>
+        <source>Missing directories are created.</source>
         <translation>Fehlende Ordner werden angelegt.</translation>
     </message>
     <message>
-        <source>Missing folders are made. Empty: the folder it is in.</source>
+        <source>Missing directories are created. Leave empty to use the file&apos;s current directory.</source>
         <translation>Fehlende Ordner werden angelegt. Leer: der Ordner, in dem sie liegt.</translation>
     </message>
     <message>
@@ -1467,19 +1455,19 @@
         <translation>Modus</translation>
     </message>
     <message>
-        <source>Most connections</source>
+        <source>Max connections</source>
         <translation>Höchstzahl der Verbindungen</translation>
     </message>
     <message>
-        <source>Move errors to</source>
+        <source>Error move-to directory</source>
         <translation>Fehlerhafte verschieben nach</translation>
     </message>
     <message>
-        <source>Move it</source>
+        <source>Move</source>
         <translation>Verschieben</translation>
     </message>
     <message>
-        <source>Move to</source>
+        <source>Move-to directory</source>
         <translation>Verschieben nach</translation>
     </message>
     <message>
@@ -1487,15 +1475,15 @@
         <translation>Multipart</translation>
     </message>
     <message>
-        <source>Never touch a file that is there</source>
+        <source>Error if file exists</source>
         <translation>Vorhandene Dateien nie anrühren</translation>
     </message>
     <message>
-        <source>New name</source>
+        <source>Move-to file name</source>
         <translation>Neuer Name</translation>
     </message>
     <message>
-        <source>New name of errors</source>
+        <source>Error move-to file name</source>
         <translation>Neuer Name fehlerhafter</translation>
     </message>
     <message>
@@ -1503,7 +1491,7 @@
         <translation>Keine</translation>
     </message>
     <message>
-        <source>Not supported: a channel that needs it is refused when it is deployed.</source>
+        <source>Not supported. A channel that requires this setting can&apos;t be deployed.</source>
         <translation>Nicht unterstützt: Ein Kanal, der es braucht, wird beim Bereitstellen abgelehnt.</translation>
     </message>
     <message>
@@ -1511,71 +1499,71 @@
         <translation>Nummerierte Zeilen</translation>
     </message>
     <message>
-        <source>Obey MSH-15</source>
+        <source>MSH-15 ACK accept</source>
         <translation>MSH-15 befolgen</translation>
     </message>
     <message>
-        <source>Of the daily poll, in local time.</source>
+        <source>The hour of the daily poll, in local time.</source>
         <translation>Der täglichen Abfrage, in Ortszeit.</translation>
     </message>
     <message>
-        <source>Of the daily poll.</source>
+        <source>The minute of the daily poll.</source>
         <translation>Der täglichen Abfrage.</translation>
     </message>
     <message>
-        <source>Off answers with the last message&apos;s response.</source>
+        <source>If off, the response to the last message is returned.</source>
         <translation>Aus: antwortet mit der Antwort der letzten Nachricht.</translation>
     </message>
     <message>
-        <source>Off closes it after one message.</source>
+        <source>If off, the connection is closed after one message.</source>
         <translation>Aus: schließt sie nach einer Nachricht.</translation>
     </message>
     <message>
-        <source>Off lets the operating system choose the address and port it connects from.</source>
+        <source>If off, the operating system chooses the local address and port.</source>
         <translation>Aus: Das Betriebssystem wählt Adresse und Port, von denen aus es sich verbindet.</translation>
     </message>
     <message>
-        <source>Off logs in for each file.</source>
+        <source>If off, a new connection is opened for each file.</source>
         <translation>Aus: meldet sich für jede Datei an.</translation>
     </message>
     <message>
-        <source>Off makes a connection for each message.</source>
+        <source>If off, a new connection is opened for each message.</source>
         <translation>Aus: öffnet für jede Nachricht eine Verbindung.</translation>
     </message>
     <message>
-        <source>Off makes it an error. On may send a message twice, if the peer had taken it and only the response was lost.</source>
+        <source>If off, a response timeout is an error. If on, a message may be sent twice when only its response was lost.</source>
         <translation>Aus: Es ist ein Fehler. An: Eine Nachricht kann zweimal gesendet werden, wenn die Gegenstelle sie abgenommen hat und nur die Antwort verloren ging.</translation>
     </message>
     <message>
-        <source>Off turns the source queue on: the message is stored, answered and processed later.</source>
-        <translation>Aus schaltet die Quellwarteschlange ein: Die Nachricht wird gespeichert, beantwortet und später verarbeitet.</translation>
+        <source>Responds after processing. Clear this to turn the source queue on: messages are then stored, acknowledged and processed later.</source>
+        <translation>Antwortet nach der Verarbeitung. Ohne Haken ist die Warteschlange der Quelle an: Nachrichten werden gespeichert, quittiert und später verarbeitet.</translation>
     </message>
     <message>
-        <source>Off: a list with commas of how the types begin.</source>
+        <source>If off, the MIME types are a comma-separated list of prefixes.</source>
         <translation>Aus: eine Liste mit Kommas, womit die Typen beginnen.</translation>
     </message>
     <message>
-        <source>Off: a queued message is sent exactly as it was built when it was queued.</source>
+        <source>If off, a queued message keeps the content and settings it had when it was queued.</source>
         <translation>Aus: Eine wartende Nachricht wird genau so gesendet, wie sie beim Einreihen aufgebaut wurde.</translation>
     </message>
     <message>
-        <source>Off: only files up to the greatest size are read.</source>
+        <source>If off, files above the maximum size are skipped.</source>
         <translation>Aus: Nur Dateien bis zur größten Größe werden gelesen.</translation>
     </message>
     <message>
-        <source>Off: only in the active hours. They may run over midnight, and then belong to the day on which they begin.</source>
+        <source>If off, polls only during the active hours. A range that crosses midnight belongs to the day on which it starts.</source>
         <translation>Aus: nur in den aktiven Stunden. Sie dürfen über Mitternacht reichen und gehören dann zu dem Tag, an dem sie beginnen.</translation>
     </message>
     <message>
-        <source>Oldest first</source>
-        <translation>Älteste zuerst</translation>
+        <source>Date</source>
+        <translation>Datum</translation>
     </message>
     <message>
-        <source>On other days there is no poll.</source>
+        <source>Polling is skipped on other days.</source>
         <translation>An anderen Tagen wird nicht abgefragt.</translation>
     </message>
     <message>
-        <source>On: only what fails is queued. Off: everything goes through the queue.</source>
+        <source>If on, only failed messages are queued. If off, all messages are queued.</source>
         <translation>An: Nur was fehlschlägt, kommt in die Warteschlange. Aus: Alles geht durch die Warteschlange.</translation>
     </message>
     <message>
@@ -1583,24 +1571,24 @@
         <translation>Einmal am Tag</translation>
     </message>
     <message>
-        <source>One number of characters for each column, for records of fixed width. Empty: columns are delimited.</source>
+        <source>The width of each column in characters, for fixed-width records. Leave empty for delimited columns.</source>
         <translation>Je Spalte eine Anzahl Zeichen, für Datensätze fester Breite. Leer: Spalten haben Trenner.</translation>
     </message>
     <message>
-        <source>Only files of this machine so far.</source>
+        <source>Only local files are supported.</source>
         <translation>Bisher nur Dateien dieses Rechners.</translation>
     </message>
     <message>
-        <source>Order</source>
+        <source>Sort files by</source>
         <translation>Reihenfolge</translation>
     </message>
     <message>
-        <source>Original control id</source>
+        <source>Original control ID</source>
         <translation>Ursprüngliche Control Id</translation>
     </message>
     <message>
-        <source>Own start and end bytes</source>
-        <translation>Eigene Start- und Endbytes</translation>
+        <source>Basic TCP</source>
+        <translation>Basic TCP</translation>
     </message>
     <message>
         <source>PATCH</source>
@@ -1631,15 +1619,15 @@
         <translation>Passwort</translation>
     </message>
     <message>
-        <source>Poll on start</source>
+        <source>Poll once on start</source>
         <translation>Beim Start abfragen</translation>
     </message>
     <message>
-        <source>Polls</source>
+        <source>Schedule type</source>
         <translation>Abfrage</translation>
     </message>
     <message>
-        <source>Polls as soon as the channel starts, and from then on by the schedule.</source>
+        <source>Polls as soon as the channel starts, then follows the schedule.</source>
         <translation>Fragt ab, sobald der Kanal startet, und von da an nach Zeitplan.</translation>
     </message>
     <message>
@@ -1651,7 +1639,7 @@
         <translation>Proxy-Port</translation>
     </message>
     <message>
-        <source>Put attachments back</source>
+        <source>Reattach attachments</source>
         <translation>Anhänge wieder einsetzen</translation>
     </message>
     <message>
@@ -1659,11 +1647,11 @@
         <translation>Query-Parameter</translation>
     </message>
     <message>
-        <source>Query parameters from a variable</source>
+        <source>Use map for query parameters</source>
         <translation>Query-Parameter aus einer Variable</translation>
     </message>
     <message>
-        <source>Queue buffer</source>
+        <source>Queue buffer size</source>
         <translation>Warteschlangenpuffer</translation>
     </message>
     <message>
@@ -1675,7 +1663,7 @@
         <translation>Warteschlangen-Threads</translation>
     </message>
     <message>
-        <source>Queue when no response comes</source>
+        <source>Queue on response timeout</source>
         <translation>Ohne Antwort einreihen</translation>
     </message>
     <message>
@@ -1687,7 +1675,7 @@
         <translation>Anführungszeichen</translation>
     </message>
     <message>
-        <source>Reads the folders in the folder as well, and those in them.</source>
+        <source>Also reads files in subdirectories, recursively.</source>
         <translation>Liest auch die Ordner in diesem Ordner und die darin.</translation>
     </message>
     <message>
@@ -1727,7 +1715,7 @@
         <translation>Entfernter Port</translation>
     </message>
     <message>
-        <source>Removes namespace declarations from an inbound message. Prefixes stay.</source>
+        <source>Removes namespace declarations from an inbound message. Prefixes are kept.</source>
         <translation>Entfernt Namensraum-Deklarationen aus einer eingehenden Nachricht. Präfixe bleiben.</translation>
     </message>
     <message>
@@ -1743,8 +1731,8 @@
         <translation>Antworten mit einem dieser Codes, durch Kommas getrennt, bedeuten, dass die Nachricht gesendet ist.</translation>
     </message>
     <message>
-        <source>Respond after processing</source>
-        <translation>Nach der Verarbeitung antworten</translation>
+        <source>Source queue off</source>
+        <translation>Warteschlange der Quelle aus</translation>
     </message>
     <message>
         <source>Respond on</source>
@@ -1771,11 +1759,11 @@
         <translation>Antwort-Timeout</translation>
     </message>
     <message>
-        <source>Responses of these types become base64.</source>
+        <source>Responses of these types are encoded as Base64.</source>
         <translation>Antworten dieser Typen werden zu Base64.</translation>
     </message>
     <message>
-        <source>Returns the messages of a poll: a text, a RawMessage, or a list of them; nothing for none.</source>
+        <source>Returns a string, a RawMessage, or a list of them. Return nothing if there are no messages.</source>
         <translation>Gibt die Nachrichten einer Abfrage zurück: einen Text, eine RawMessage oder eine Liste davon; nichts für keine.</translation>
     </message>
     <message>
@@ -1783,11 +1771,11 @@
         <translation>Gibt die nächste Nachricht des Batches zurück, am Ende nichts.</translation>
     </message>
     <message>
-        <source>Rotate the queue</source>
+        <source>Rotate queue</source>
         <translation>Warteschlange rotieren</translation>
     </message>
     <message>
-        <source>Runs the destination&apos;s filter and transformer in the queue, each time it tries.</source>
+        <source>Runs the destination&apos;s filter and transformer in the queue before each attempt.</source>
         <translation>Führt Filter und Transformer des Ziels in der Warteschlange aus, bei jedem Versuch.</translation>
     </message>
     <message>
@@ -1795,11 +1783,11 @@
         <translation>Dieselbe Verbindung</translation>
     </message>
     <message>
-        <source>Same connection; a new one for messages that were recovered</source>
+        <source>New connection on message recovery</source>
         <translation>Dieselbe Verbindung; eine neue für wiederhergestellte Nachrichten</translation>
     </message>
     <message>
-        <source>Says who it is where the server asks.</source>
+        <source>Sends credentials when the server requests them.</source>
         <translation>Weist sich aus, wenn der Server fragt.</translation>
     </message>
     <message>
@@ -1807,7 +1795,7 @@
         <translation>Skript</translation>
     </message>
     <message>
-        <source>Seconds, minutes, hours, day of month, month, day of week and, if wanted, year.</source>
+        <source>Seconds, minutes, hours, day of month, month, day of week and an optional year.</source>
         <translation>Sekunden, Minuten, Stunden, Tag des Monats, Monat, Wochentag und, falls gewünscht, Jahr.</translation>
     </message>
     <message>
@@ -1819,27 +1807,23 @@
         <translation>Werden mit der Anfrage gesendet. Content-Encoding: gzip komprimiert den Inhalt.</translation>
     </message>
     <message>
-        <source>Smallest first</source>
-        <translation>Kleinste zuerst</translation>
+        <source>Size</source>
+        <translation>Größe</translation>
     </message>
     <message>
-        <source>So many records at the beginning of a batch belong to no message.</source>
+        <source>The number of records to skip at the beginning of a batch.</source>
         <translation>So viele Datensätze am Anfang eines Batches gehören zu keiner Nachricht.</translation>
     </message>
     <message>
-        <source>Source map variables</source>
+        <source>Message metadata</source>
         <translation>Source-Map-Variablen</translation>
-    </message>
-    <message>
-        <source>Source queue buffer</source>
-        <translation>Puffer der Quellwarteschlange</translation>
     </message>
     <message>
         <source>Split batch by</source>
         <translation>Batch teilen nach</translation>
     </message>
     <message>
-        <source>Split batches</source>
+        <source>Process batch</source>
         <translation>Batches teilen</translation>
     </message>
     <message>
@@ -1867,11 +1851,11 @@
         <translation>ACK-Text bei Erfolg</translation>
     </message>
     <message>
-        <source>Take multipart responses apart</source>
+        <source>Parse multipart</source>
         <translation>Multipart-Antworten zerlegen</translation>
     </message>
     <message>
-        <source>Takes the file names as a regular expression.</source>
+        <source>Treats the filename filter pattern as a regular expression.</source>
         <translation>Nimmt die Dateinamen als regulären Ausdruck.</translation>
     </message>
     <message>
@@ -1879,7 +1863,7 @@
         <translation>Vorlage</translation>
     </message>
     <message>
-        <source>The XML has the status line and the headers of the response.</source>
+        <source>Includes the status line and headers of the response in the XML.</source>
         <translation>Das XML enthält die Statuszeile und die Header der Antwort.</translation>
     </message>
     <message>
@@ -1891,15 +1875,15 @@
         <translation>Das Passwort des Kontos.</translation>
     </message>
     <message>
-        <source>The address it connects from.</source>
+        <source>The local address to connect from.</source>
         <translation>Die Adresse, von der aus es sich verbindet.</translation>
     </message>
     <message>
-        <source>The character set is added where it has none.</source>
+        <source>The character set is appended unless one is specified.</source>
         <translation>Der Zeichensatz wird ergänzt, wo keiner steht.</translation>
     </message>
     <message>
-        <source>The content is base64; its bytes are sent.</source>
+        <source>Decodes the content from Base64 before sending it.</source>
         <translation>Der Inhalt ist Base64; gesendet werden seine Bytes.</translation>
     </message>
     <message>
@@ -1907,59 +1891,59 @@
         <translation>Der Inhalt wird als Datei in einem Rumpf vom Typ multipart/form-data gesendet.</translation>
     </message>
     <message>
-        <source>The delimiter is the end of the message before it. Off: it belongs to no message.</source>
+        <source>Includes the delimiter at the end of the preceding message. If off, it is discarded.</source>
         <translation>Der Trenner ist das Ende der Nachricht davor. Aus: Er gehört zu keiner Nachricht.</translation>
     </message>
     <message>
-        <source>The elements of the columns in their order; columns without a name are column1, column2 and so on.</source>
+        <source>Element names for the columns, in order. Unnamed columns are column1, column2 and so on.</source>
         <translation>Die Elemente der Spalten der Reihe nach; Spalten ohne Namen heißen column1, column2 und so weiter.</translation>
     </message>
     <message>
-        <source>The elements of the records are row1, row2 and so on.</source>
+        <source>Names the record elements row1, row2 and so on.</source>
         <translation>Die Elemente der Datensätze heißen row1, row2 und so weiter.</translation>
     </message>
     <message>
-        <source>The file gets its name when it is complete, so nobody reads half of it. Replaces, never appends.</source>
+        <source>Writes to a temporary file and renames it when complete. Always overwrites; never appends.</source>
         <translation>Die Datei erhält ihren Namen, wenn sie vollständig ist, so liest niemand eine halbe. Ersetzt, hängt nie an.</translation>
     </message>
     <message>
-        <source>The id of the channel that gets the message; none drops it.</source>
+        <source>The ID of the target channel. If none is selected, the message is discarded.</source>
         <translation>Die Id des Kanals, der die Nachricht erhält; none verwirft sie.</translation>
     </message>
     <message>
-        <source>The machine that gets the messages.</source>
+        <source>The host to send messages to.</source>
         <translation>Der Rechner, der die Nachrichten erhält.</translation>
     </message>
     <message>
-        <source>The machine that takes the responses.</source>
+        <source>The host to send responses to.</source>
         <translation>Der Rechner, der die Antworten annimmt.</translation>
     </message>
     <message>
-        <source>The machine to connect to and read from.</source>
+        <source>The host to connect to and read from.</source>
         <translation>Der Rechner, mit dem es sich verbindet und von dem es liest.</translation>
     </message>
     <message>
-        <source>The message counts as sent when the peer&apos;s machine has taken it.</source>
+        <source>Marks the message as sent once the remote host has received it, without waiting for a response.</source>
         <translation>Die Nachricht gilt als gesendet, wenn der Rechner der Gegenstelle sie abgenommen hat.</translation>
     </message>
     <message>
-        <source>The name at the server.</source>
+        <source>The username for authentication.</source>
         <translation>Der Name beim Server.</translation>
     </message>
     <message>
-        <source>The only day of the month on which there are polls. Months without it are left out.</source>
+        <source>The day of the month on which to poll. Months without this day are skipped.</source>
         <translation>Der einzige Tag des Monats, an dem abgefragt wird. Monate ohne ihn entfallen.</translation>
     </message>
     <message>
-        <source>The password at the server.</source>
+        <source>The password for authentication.</source>
         <translation>Das Passwort beim Server.</translation>
     </message>
     <message>
-        <source>The port it connects from; 0 takes any that is free.</source>
+        <source>The local port to connect from. 0 selects a free port.</source>
         <translation>Der Port, von dem aus es sich verbindet; 0 nimmt irgendeinen freien.</translation>
     </message>
     <message>
-        <source>The port it listens on.</source>
+        <source>The port on that host.</source>
         <translation>Der Port, auf dem er lauscht.</translation>
     </message>
     <message>
@@ -1975,15 +1959,15 @@
         <translation>Der Port, mit dem es sich verbindet.</translation>
     </message>
     <message>
-        <source>The proxy&apos;s machine.</source>
+        <source>The host name or address of the proxy server.</source>
         <translation>Der Rechner des Proxys.</translation>
     </message>
     <message>
-        <source>The request goes to a proxy, which passes it on.</source>
+        <source>Sends the request through a proxy server.</source>
         <translation>Die Anfrage geht an einen Proxy, der sie weiterleitet.</translation>
     </message>
     <message>
-        <source>The request&apos;s body.</source>
+        <source>The request body.</source>
         <translation>Der Rumpf der Anfrage.</translation>
     </message>
     <message>
@@ -1995,7 +1979,7 @@
         <translation>Der eingehende Datentyp des Antwort-Transformers entscheidet, ob die Gegenstelle die Nachricht angenommen hat.</translation>
     </message>
     <message>
-        <source>The send fails if there is a file of that name already.</source>
+        <source>Sending fails if the file already exists.</source>
         <translation>Das Senden schlägt fehl, wenn es schon eine Datei dieses Namens gibt.</translation>
     </message>
     <message>
@@ -2003,43 +1987,39 @@
         <translation>Der Sender verbindet sich mit der Gegenstelle.</translation>
     </message>
     <message>
-        <source>The sender&apos;s accept acknowledgement type decides whether there is a reply: AL always, NE never, ER for errors and rejections only, SU for successes only.</source>
+        <source>MSH-15 of the message determines when an acknowledgment is sent: AL always, NE never, ER on error or rejection, SU on success.</source>
         <translation>Die Quittungsart des Absenders entscheidet, ob geantwortet wird: AL immer, NE nie, ER nur bei Fehlern und Ablehnungen, SU nur bei Erfolg.</translation>
     </message>
     <message>
-        <source>The server names the port for the data.</source>
+        <source>The server chooses the port for the data connection.</source>
         <translation>Der Server nennt den Port für die Daten.</translation>
     </message>
     <message>
-        <source>The template is base64; its bytes are sent.</source>
+        <source>Decodes the template from Base64 before sending it.</source>
         <translation>Die Vorlage ist Base64; gesendet werden ihre Bytes.</translation>
     </message>
     <message>
-        <source>The template is base64; its bytes are written.</source>
+        <source>Decodes the template from Base64 before writing it.</source>
         <translation>Die Vorlage ist Base64; geschrieben werden ihre Bytes.</translation>
     </message>
     <message>
-        <source>The variable&apos;s name.</source>
+        <source>The name of the map variable.</source>
         <translation>Der Name der Variable.</translation>
     </message>
     <message>
-        <source>They are a regular expression</source>
-        <translation>Sie sind ein regulärer Ausdruck</translation>
-    </message>
-    <message>
-        <source>This machine</source>
+        <source>Local file</source>
         <translation>Dieser Rechner</translation>
     </message>
     <message>
-        <source>Time between attempts</source>
+        <source>Retry interval</source>
         <translation>Zeit zwischen Versuchen</translation>
     </message>
     <message>
-        <source>Time between connections</source>
+        <source>Reconnect interval</source>
         <translation>Zeit zwischen Verbindungen</translation>
     </message>
     <message>
-        <source>Time since the last change</source>
+        <source>File age</source>
         <translation>Zeit seit der letzten Änderung</translation>
     </message>
     <message>
@@ -2047,19 +2027,19 @@
         <translation>Timeout</translation>
     </message>
     <message>
-        <source>To hour</source>
+        <source>End hour</source>
         <translation>Bis Stunde</translation>
     </message>
     <message>
-        <source>To minute</source>
+        <source>End minute</source>
         <translation>Bis Minute</translation>
     </message>
     <message>
-        <source>Try once before queueing</source>
+        <source>Queue only on failure</source>
         <translation>Vor dem Einreihen einmal versuchen</translation>
     </message>
     <message>
-        <source>Two quotes within a quoted value mean one. Off: the quote escape token comes before a quote.</source>
+        <source>Two consecutive quotes in a quoted value represent one quote. If off, the quote escape token is used.</source>
         <translation>Zwei Anführungszeichen in einem Wert in Anführungszeichen bedeuten eines. Aus: Vor einem Anführungszeichen steht das Escape.</translation>
     </message>
     <message>
@@ -2067,7 +2047,7 @@
         <translation>URL</translation>
     </message>
     <message>
-        <source>Use a proxy</source>
+        <source>Use proxy server</source>
         <translation>Proxy verwenden</translation>
     </message>
     <message>
@@ -2079,7 +2059,7 @@
         <translation>Streng validieren</translation>
     </message>
     <message>
-        <source>User name</source>
+        <source>Username</source>
         <translation>Benutzername</translation>
     </message>
     <message>
@@ -2087,7 +2067,7 @@
         <translation>Verwendet die verschlüsselte Form des Protokolls.</translation>
     </message>
     <message>
-        <source>Usually holds a variable, such as ${message.messageId}.hl7.</source>
+        <source>Usually contains a variable, such as ${message.messageId}.hl7.</source>
         <translation>Enthält meist eine Variable, etwa ${message.messageId}.hl7.</translation>
     </message>
     <message>
@@ -2095,107 +2075,107 @@
         <translation>Im strengen Parser validieren</translation>
     </message>
     <message>
-        <source>Validate the response</source>
+        <source>Validate response</source>
         <translation>Antwort validieren</translation>
     </message>
     <message>
-        <source>Variable with headers</source>
+        <source>Headers variable</source>
         <translation>Variable mit Headern</translation>
     </message>
     <message>
-        <source>Variable with parameters</source>
+        <source>Parameters variable</source>
         <translation>Variable mit Parametern</translation>
     </message>
     <message>
-        <source>Wait until it is complete</source>
+        <source>Check file age</source>
         <translation>Warten, bis sie vollständig ist</translation>
     </message>
     <message>
-        <source>What becomes of a file that cannot be read or made into a message.</source>
+        <source>The action for a file that cannot be read or converted to a message.</source>
         <translation>Was mit einer Datei geschieht, die sich nicht lesen oder zu keiner Nachricht machen lässt.</translation>
     </message>
     <message>
-        <source>What becomes of a file that was processed. One that is left is read again at the next poll.</source>
+        <source>The action for a processed file. A file that is left in place is read again at the next poll.</source>
         <translation>Was mit einer verarbeiteten Datei geschieht. Bleibt sie liegen, liest die nächste Abfrage sie wieder.</translation>
     </message>
     <message>
-        <source>What becomes of a file whose message is answered with an error.</source>
+        <source>The action for a file whose message gets an error response.</source>
         <translation>Was mit einer Datei geschieht, deren Nachricht mit einem Fehler beantwortet wird.</translation>
     </message>
     <message>
-        <source>What comes before a quote within a quoted value.</source>
+        <source>The characters that escape a quote within a quoted value.</source>
         <translation>Was vor einem Anführungszeichen in einem Wert in Anführungszeichen steht.</translation>
     </message>
     <message>
-        <source>What ends a record. Escapes such as \n and 0x1E are understood.</source>
+        <source>The characters that end a record. Escapes such as \n and 0x1E are supported.</source>
         <translation>Was einen Datensatz beendet. Escapes wie \n und 0x1E werden verstanden.</translation>
     </message>
     <message>
-        <source>What ends a segment of an inbound message. Escapes such as \r, \n and 0x0D are understood.</source>
+        <source>The characters that end a segment of an inbound message. Escapes such as \r, \n and 0x0D are supported.</source>
         <translation>Was ein Segment einer eingehenden Nachricht beendet. Escapes wie \r, \n und 0x0D werden verstanden.</translation>
     </message>
     <message>
-        <source>What ends each segment of a generated acknowledgement.</source>
+        <source>The characters that end each segment of a generated acknowledgment.</source>
         <translation>Was jedes Segment einer erzeugten Quittung beendet.</translation>
     </message>
     <message>
-        <source>What goes back to the sender: one of the fixed choices, a destination (d1, d2 …), or any key of the response map.</source>
+        <source>The response returned to the sender: a predefined choice, a destination (d1, d2 …), or any response map key.</source>
         <translation>Was an den Absender zurückgeht: eine der festen Möglichkeiten, ein Ziel (d1, d2 …) oder ein beliebiger Schlüssel der Response Map.</translation>
     </message>
     <message>
-        <source>What is sent, between the frame&apos;s start and end bytes.</source>
+        <source>The content to send between the start and end bytes.</source>
         <translation>Was gesendet wird, zwischen Start- und Endbytes des Rahmens.</translation>
     </message>
     <message>
-        <source>What is written after each segment of an outbound message.</source>
+        <source>The characters written after each segment of an outbound message.</source>
         <translation>Was nach jedem Segment einer ausgehenden Nachricht geschrieben wird.</translation>
     </message>
     <message>
-        <source>What is written.</source>
+        <source>The content to write.</source>
         <translation>Was geschrieben wird.</translation>
     </message>
     <message>
-        <source>What of a batch makes a message of its own.</source>
+        <source>How a batch is split into messages.</source>
         <translation>Was von einem Batch eine eigene Nachricht wird.</translation>
     </message>
     <message>
-        <source>What separates columns. Escapes such as \t and 0x1F are understood.</source>
+        <source>The characters that separate columns. Escapes such as \t and 0x1F are supported.</source>
         <translation>Was Spalten trennt. Escapes wie \t und 0x1F werden verstanden.</translation>
     </message>
     <message>
-        <source>What separates elements. Escapes such as \n and 0x1E are understood.</source>
+        <source>The characters that separate elements. Escapes such as \n and 0x1E are supported.</source>
         <translation>Was Elemente trennt. Escapes wie \n und 0x1E werden verstanden.</translation>
     </message>
     <message>
-        <source>What separates the parts of an element. Escapes such as \n and 0x1E are understood.</source>
+        <source>The characters that separate subelements. Escapes such as \n and 0x1E are supported.</source>
         <translation>Was die Teile eines Elements trennt. Escapes wie \n und 0x1E werden verstanden.</translation>
     </message>
     <message>
-        <source>What stands around a value that holds a delimiter.</source>
+        <source>The characters that enclose a value containing a delimiter.</source>
         <translation>Was um einen Wert steht, der einen Trenner enthält.</translation>
     </message>
     <message>
-        <source>What stands before a field.</source>
+        <source>The characters that precede a field.</source>
         <translation>Was vor einem Feld steht.</translation>
     </message>
     <message>
-        <source>What stands before a segment.</source>
+        <source>The characters that precede a segment.</source>
         <translation>Was vor einem Segment steht.</translation>
     </message>
     <message>
-        <source>What stands before a transaction.</source>
+        <source>The characters that precede a transaction.</source>
         <translation>Was vor einer Transaktion steht.</translation>
     </message>
     <message>
-        <source>What the channel gets.</source>
+        <source>The content to send to the target channel.</source>
         <translation>Was der Kanal erhält.</translation>
     </message>
     <message>
-        <source>What the postprocessor returns</source>
-        <translation>Was der Postprocessor zurückgibt</translation>
+        <source>Postprocessor</source>
+        <translation>Postprocessor</translation>
     </message>
     <message>
-        <source>When it looks for messages. One poll ends before the next begins.</source>
+        <source>When to poll for messages. Polls never overlap.</source>
         <translation>Wann nach Nachrichten gesehen wird. Eine Abfrage endet, bevor die nächste beginnt.</translation>
     </message>
     <message>
@@ -2211,23 +2191,19 @@
         <translation>Wann die aktiven Stunden enden.</translation>
     </message>
     <message>
-        <source>Where from</source>
-        <translation>Woher</translation>
-    </message>
-    <message>
-        <source>Where it listens. 0.0.0.0 takes connections on all addresses, 127.0.0.1 only from this machine.</source>
+        <source>The address to listen on. 0.0.0.0 accepts connections on all interfaces, 127.0.0.1 only from this computer.</source>
         <translation>Wo er lauscht. 0.0.0.0 nimmt Verbindungen auf allen Adressen an, 127.0.0.1 nur von diesem Rechner.</translation>
     </message>
     <message>
-        <source>Where the control id that the reply must name is taken from.</source>
+        <source>The source of the control ID that the response must match.</source>
         <translation>Woher die Control Id kommt, die die Antwort nennen muss.</translation>
     </message>
     <message>
-        <source>Where the files are.</source>
+        <source>The directory to read files from.</source>
         <translation>Wo die Dateien liegen.</translation>
     </message>
     <message>
-        <source>Where the request goes, http:// or https://.</source>
+        <source>The request URL, starting with http:// or https://.</source>
         <translation>Wohin die Anfrage geht, http:// oder https://.</translation>
     </message>
     <message>
@@ -2235,27 +2211,23 @@
         <translation>Worüber die Antwort gesendet wird.</translation>
     </message>
     <message>
-        <source>Where to</source>
-        <translation>Wohin</translation>
-    </message>
-    <message>
-        <source>Which files are read: names with * and ?, separated by commas, or a regular expression for whole names.</source>
+        <source>The files to read: comma-separated patterns with * and ?, or a regular expression that matches the whole name.</source>
         <translation>Welche Dateien gelesen werden: Namen mit * und ?, durch Kommas getrennt, oder ein regulärer Ausdruck für ganze Namen.</translation>
     </message>
     <message>
-        <source>Which files of a poll come first.</source>
-        <translation>Welche Dateien einer Abfrage zuerst kommen.</translation>
+        <source>The order in which files are processed, ascending.</source>
+        <translation>Die Reihenfolge, in der Dateien verarbeitet werden, aufsteigend.</translation>
     </message>
     <message>
-        <source>With status and headers</source>
+        <source>Include metadata</source>
         <translation>Mit Status und Headern</translation>
     </message>
     <message>
-        <source>Without being asked</source>
+        <source>Preemptive</source>
         <translation>Ohne Aufforderung</translation>
     </message>
     <message>
-        <source>Write to a temporary file first</source>
+        <source>Create temp file</source>
         <translation>Erst in eine temporäre Datei schreiben</translation>
     </message>
     <message>
@@ -2263,7 +2235,7 @@
         <translation>XPath-Abfrage</translation>
     </message>
     <message>
-        <source>This must not be empty.</source>
+        <source>A value is required.</source>
         <translation>Darf nicht leer sein.</translation>
     </message>
 </context>
@@ -2278,7 +2250,7 @@
         <translation>Nicht gespeichert.</translation>
     </message>
     <message>
-        <source>Save it decoded…</source>
+        <source>Save decoded…</source>
         <translation>Dekodiert speichern…</translation>
     </message>
     <message>
@@ -2286,7 +2258,7 @@
         <translation>Eingebettetes Dokument speichern unter</translation>
     </message>
     <message>
-        <source>Show it as text</source>
+        <source>Show as text</source>
         <translation>Als Text anzeigen</translation>
     </message>
     <message>
@@ -2316,7 +2288,7 @@
 <context>
     <name>StageContent</name>
     <message>
-        <source>keeps nothing of a message</source>
+        <source>stores no messages</source>
         <translation>speichert nichts von einer Nachricht</translation>
     </message>
     <message>
@@ -2344,19 +2316,19 @@
         <translation>Nicht gespeichert: Der Modus %1 %2. Erst %3 würde es speichern.</translation>
     </message>
     <message>
-        <source>Not made: it failed before. %1</source>
+        <source>Not available because of an earlier error. %1</source>
         <translation>Nicht entstanden: Vorher kam es zu einem Fehler. %1</translation>
     </message>
     <message>
-        <source>Not made: the filter of %1 turned the message away.</source>
+        <source>Not available: the filter of %1 rejected the message.</source>
         <translation>Nicht entstanden: Der Filter von %1 hat die Nachricht abgewiesen.</translation>
     </message>
     <message>
-        <source>Not made yet: the message waits to be processed.</source>
+        <source>Not available yet: the message is waiting to be processed.</source>
         <translation>Noch nicht entstanden: Die Nachricht wartet auf die Verarbeitung.</translation>
     </message>
     <message>
-        <source>The preprocessor left the message as it came: Processed is the same as Raw.</source>
+        <source>The preprocessor did not change the message: Processed is the same as Raw.</source>
         <translation>Der Preprocessor hat die Nachricht gelassen, wie sie kam: Vorverarbeitet ist gleich Rohdaten.</translation>
     </message>
     <message>
@@ -2372,27 +2344,27 @@
         <translation>Noch nicht gesendet: Die Nachricht ist in der Warteschlange.</translation>
     </message>
     <message>
-        <source>Not made: the response failed. %1</source>
+        <source>Not available: response processing failed. %1</source>
         <translation>Nicht entstanden: Die Antwort ist fehlgeschlagen. %1</translation>
     </message>
     <message>
-        <source>No answer: %1</source>
+        <source>No response: %1</source>
         <translation>Keine Antwort: %1</translation>
     </message>
     <message>
-        <source>Nothing was answered to the sender.</source>
+        <source>No response was returned to the sender.</source>
         <translation>Dem Absender wurde nichts geantwortet.</translation>
     </message>
     <message>
-        <source>No answer was stored.</source>
+        <source>No response was stored.</source>
         <translation>Es wurde keine Antwort gespeichert.</translation>
     </message>
     <message>
-        <source>Not made yet: the response transformer is still to run.</source>
+        <source>Not available yet: the response transformer has not run.</source>
         <translation>Noch nicht entstanden: Der Antwort-Transformer steht noch aus.</translation>
     </message>
     <message>
-        <source>%1 has no response transformer steps: the Response was used as it came.</source>
+        <source>%1 has no response transformer steps: the response was used unchanged.</source>
         <translation>%1 hat keine Schritte im Antwort-Transformer: Die Antwort wurde verwendet, wie sie kam.</translation>
     </message>
     <message>
@@ -2400,7 +2372,7 @@
         <translation>Zu dieser Nachricht gibt es keinen solchen Inhalt.</translation>
     </message>
     <message>
-        <source>Not made yet.</source>
+        <source>Not available yet.</source>
         <translation>Noch nicht entstanden.</translation>
     </message>
     <message>
@@ -2416,7 +2388,7 @@
         <translation>%1 hat diese Nachricht nicht erhalten.</translation>
     </message>
     <message>
-        <source>Removed when the message was complete: the channel has “remove content on completion” on.</source>
+        <source>Removed after processing because “remove content on completion” is enabled.</source>
         <translation>Entfernt, als die Nachricht abgeschlossen war: Im Kanal ist „Inhalte nach Abschluss entfernen“ eingeschaltet.</translation>
     </message>
 </context>
@@ -2522,19 +2494,19 @@
 <context>
     <name>StepEdits</name>
     <message>
-        <source>It is empty.</source>
+        <source>The content is empty.</source>
         <translation>Es ist leer.</translation>
     </message>
     <message>
-        <source>There are no steps and no rules in it.</source>
+        <source>No steps or rules were found.</source>
         <translation>Es enthält weder Schritte noch Regeln.</translation>
     </message>
     <message>
-        <source>These are steps of a transformer; a filter takes rules.</source>
+        <source>Transformer steps can&apos;t be added to a filter.</source>
         <translation>Das sind Schritte eines Transformers; ein Filter nimmt Regeln.</translation>
     </message>
     <message>
-        <source>These are rules of a filter; a transformer takes steps.</source>
+        <source>Filter rules can&apos;t be added to a transformer.</source>
         <translation>Das sind Regeln eines Filters; ein Transformer nimmt Schritte.</translation>
     </message>
 </context>
@@ -2545,11 +2517,11 @@
         <translation>Feld</translation>
     </message>
     <message>
-        <source>JavaScript that has the value to look at; drag it here from the sample.</source>
+        <source>A JavaScript expression for the value to test. You can drag a field here from the sample.</source>
         <translation>JavaScript mit dem Wert, der geprüft wird; lässt sich aus dem Beispiel hierher ziehen.</translation>
     </message>
     <message>
-        <source>The field is missing: write or drag in what is to be looked at.</source>
+        <source>The field is missing: enter an expression or drag in a field.</source>
         <translation>Das Feld fehlt: eingeben oder hineinziehen, was geprüft wird.</translation>
     </message>
     <message>
@@ -2557,7 +2529,7 @@
         <translation>Bedingung</translation>
     </message>
     <message>
-        <source>Exists and Does not exist count characters, so they ask for a text: end the field with .toString().</source>
+        <source>Exists and Does not exist test the length of a string, so end the field with .toString().</source>
         <translation>„Existiert“ und „Existiert nicht“ zählen Zeichen, verlangen also einen Text: Das Feld muss mit .toString() enden.</translation>
     </message>
     <message>
@@ -2589,7 +2561,7 @@
         <translation>Werte</translation>
     </message>
     <message>
-        <source>JavaScript each: a text stands in quotes, &apos;A01&apos;. One of them is enough; for the negations none may fit.</source>
+        <source>JavaScript expressions; quote strings, as in &apos;A01&apos;. Any one must match, or none for a negated condition.</source>
         <translation>Jeweils JavaScript: Text steht in Anführungszeichen, &apos;A01&apos;. Einer genügt; bei den Verneinungen darf keiner zutreffen.</translation>
     </message>
     <message>
@@ -2597,7 +2569,7 @@
         <translation>Zuordnung</translation>
     </message>
     <message>
-        <source>JavaScript that has the value; drag it here from the sample.</source>
+        <source>A JavaScript expression for the value. You can drag a field here from the sample.</source>
         <translation>JavaScript mit dem Wert; lässt sich aus dem Beispiel hierher ziehen.</translation>
     </message>
     <message>
@@ -2605,7 +2577,7 @@
         <translation>Standardwert</translation>
     </message>
     <message>
-        <source>JavaScript; taken where the mapping is empty. A text stands in quotes.</source>
+        <source>A JavaScript expression used when the mapping is empty. Strings need quotes.</source>
         <translation>JavaScript; gilt, wenn die Zuordnung leer ist. Text steht in Anführungszeichen.</translation>
     </message>
     <message>
@@ -2613,7 +2585,7 @@
         <translation>Ersetzungen</translation>
     </message>
     <message>
-        <source>Done one after the other on a text, with Java&apos;s regular expressions; both are JavaScript, a text stands in quotes.</source>
+        <source>Java regular expression replacements, applied in order. Both columns are JavaScript, so strings need quotes.</source>
         <translation>Werden nacheinander auf den Text angewandt, mit regulären Ausdrücken von Java; beides ist JavaScript, Text steht in Anführungszeichen.</translation>
     </message>
     <message>
@@ -2621,11 +2593,11 @@
         <translation>Variable</translation>
     </message>
     <message>
-        <source>The name it is read by: $(&apos;name&apos;) in scripts, ${name} in templates.</source>
+        <source>Read the variable with $(&apos;name&apos;) in scripts or ${name} in templates.</source>
         <translation>Unter diesem Namen wird sie gelesen: $(&apos;name&apos;) in Skripten, ${name} in Vorlagen.</translation>
     </message>
     <message>
-        <source>The variable is missing: give it a name.</source>
+        <source>The variable is missing: enter a name.</source>
         <translation>Die Variable fehlt: Sie braucht einen Namen.</translation>
     </message>
     <message>
@@ -2633,7 +2605,7 @@
         <translation>Hinzufügen zu</translation>
     </message>
     <message>
-        <source>How long the variable lives, and who can see it.</source>
+        <source>The map determines the scope and lifetime of the variable.</source>
         <translation>Wie lange die Variable lebt und wer sie sieht.</translation>
     </message>
     <message>
@@ -2661,19 +2633,19 @@
         <translation>Nachrichtensegment</translation>
     </message>
     <message>
-        <source>What is set: a field of tmp, or of msg where there is no outbound template.</source>
+        <source>The field to set: in tmp, or in msg if there is no outbound template.</source>
         <translation>Was gesetzt wird: ein Feld von tmp oder, ohne ausgehende Vorlage, von msg.</translation>
     </message>
     <message>
-        <source>The message segment is missing: write or drag in what is to be set.</source>
+        <source>The message segment is missing: enter or drag in the field to set.</source>
         <translation>Das Nachrichtensegment fehlt: eingeben oder hineinziehen, was gesetzt wird.</translation>
     </message>
     <message>
-        <source>What to do</source>
+        <source>Behavior</source>
         <translation>Was geschieht</translation>
     </message>
     <message>
-        <source>With the destinations that the message would go to.</source>
+        <source>Which destinations to remove from the destination set.</source>
         <translation>Mit den Zielen, an die die Nachricht ginge.</translation>
     </message>
     <message>
@@ -2693,7 +2665,7 @@
         <translation>Ziele</translation>
     </message>
     <message>
-        <source>Exists is also right for elements of the message.</source>
+        <source>Exists also works on message elements.</source>
         <translation>„Existiert“ passt auch für Elemente der Nachricht.</translation>
     </message>
     <message>
@@ -2701,11 +2673,11 @@
         <translation>Iterieren über</translation>
     </message>
     <message>
-        <source>What has several of a kind, as msg[&apos;OBX&apos;]; drag it here from the sample.</source>
+        <source>A repeating element, such as msg[&apos;OBX&apos;]. You can drag it here from the sample.</source>
         <translation>Was mehrfach vorkommt, etwa msg[&apos;OBX&apos;]; lässt sich aus dem Beispiel hierher ziehen.</translation>
     </message>
     <message>
-        <source>Nothing to iterate on: write or drag in what there are several of.</source>
+        <source>Nothing to iterate on: enter or drag in a repeating element.</source>
         <translation>Nichts zum Iterieren: eingeben oder hineinziehen, was mehrfach vorkommt.</translation>
     </message>
     <message>
@@ -2713,11 +2685,11 @@
         <translation>Indexvariable</translation>
     </message>
     <message>
-        <source>Counts the rounds from 0.</source>
+        <source>Counts iterations from 0.</source>
         <translation>Zählt die Durchläufe ab 0.</translation>
     </message>
     <message>
-        <source>The index variable is missing: it needs a name, as i.</source>
+        <source>The index variable is missing: enter a name, such as i.</source>
         <translation>Die Indexvariable fehlt: Sie braucht einen Namen, etwa i.</translation>
     </message>
     <message>
@@ -2725,7 +2697,7 @@
         <translation>Ersetzungen beim Hineinziehen</translation>
     </message>
     <message>
-        <source>What is dragged into this Iterator and begins like one of these gets the index variable behind it.</source>
+        <source>When a field dragged into this Iterator starts with one of these prefixes, the index variable is inserted after it.</source>
         <translation>Was in diesen Iterator gezogen wird und so beginnt, erhält die Indexvariable dahinter.</translation>
     </message>
     <message>
@@ -2733,15 +2705,15 @@
         <translation>Annehmen</translation>
     </message>
     <message>
-        <source>If one of the rounds accepts</source>
+        <source>If any iteration accepts</source>
         <translation>Wenn ein Durchlauf annimmt</translation>
     </message>
     <message>
-        <source>Only if all rounds accept</source>
+        <source>If all iterations accept</source>
         <translation>Nur wenn alle Durchläufe annehmen</translation>
     </message>
     <message>
-        <source>Stop as soon as the result is certain</source>
+        <source>Break early</source>
         <translation>Aufhören, sobald das Ergebnis feststeht</translation>
     </message>
     <message>
@@ -2749,7 +2721,7 @@
         <translation>Quelle</translation>
     </message>
     <message>
-        <source>JavaScript that has the XML as a text, as msg.toXMLString().</source>
+        <source>A JavaScript expression for the XML string, such as msg.toXMLString().</source>
         <translation>JavaScript mit dem XML als Text, etwa msg.toXMLString().</translation>
     </message>
     <message>
@@ -2761,11 +2733,11 @@
         <translation>Ergebnisvariable</translation>
     </message>
     <message>
-        <source>The channel map keeps the result by this name.</source>
+        <source>The channel map key under which the result is stored.</source>
         <translation>Unter diesem Namen steht das Ergebnis in der Channel Map.</translation>
     </message>
     <message>
-        <source>The result variable is missing: give it a name.</source>
+        <source>The result variable is missing: enter a name.</source>
         <translation>Die Ergebnisvariable fehlt: Sie braucht einen Namen.</translation>
     </message>
     <message>
@@ -2773,7 +2745,7 @@
         <translation>Vorlage</translation>
     </message>
     <message>
-        <source>JavaScript that has the stylesheet as a text.</source>
+        <source>A JavaScript expression for the stylesheet text.</source>
         <translation>JavaScript mit dem Stylesheet als Text.</translation>
     </message>
     <message>
@@ -2785,12 +2757,12 @@
         <translation>Transformer Factory</translation>
     </message>
     <message>
-        <source>Kept for the reference engine; here there is one XSLT processor.</source>
-        <translation>Bleibt für die Referenz-Engine erhalten; hier gibt es nur einen XSLT-Prozessor.</translation>
+        <source>Preserved for OIE. Millrace always uses its built-in XSLT processor.</source>
+        <translation>Bleibt für OIE erhalten. Millrace verwendet immer den eingebauten XSLT-Prozessor.</translation>
     </message>
     <message>
-        <source>The engine&apos;s</source>
-        <translation>Die der Engine</translation>
+        <source>Default</source>
+        <translation>Standard</translation>
     </message>
     <message>
         <source>Custom</source>
@@ -2805,7 +2777,7 @@
         <translation>Zeile %1: </translation>
     </message>
     <message>
-        <source>This is no JavaScript value: %1%2.</source>
+        <source>Invalid JavaScript expression: %1%2.</source>
         <translation>Das ist kein JavaScript-Wert: %1%2.</translation>
     </message>
     <message>
@@ -2829,7 +2801,7 @@
         <translation>Die Skriptdatei fehlt.</translation>
     </message>
     <message>
-        <source>This is no name of a variable: letters, digits, _ and $ are allowed, no digit in front.</source>
+        <source>Invalid variable name. Use letters, digits, _ and $, and do not start with a digit.</source>
         <translation>Das ist kein Variablenname: zulässig sind Buchstaben, Ziffern, _ und $, keine Ziffer am Anfang.</translation>
     </message>
 </context>
@@ -2868,7 +2840,7 @@
         <translation>Iterator</translation>
     </message>
     <message>
-        <source>Unknown kind</source>
+        <source>Unknown type</source>
         <translation>Unbekannte Art</translation>
     </message>
 </context>
@@ -2951,7 +2923,7 @@
         <translation>noch kein Nachrichtensegment</translation>
     </message>
     <message>
-        <source>empties %1</source>
+        <source>clears %1</source>
         <translation>leert %1</translation>
     </message>
     <message>
@@ -3028,47 +3000,47 @@
         <translation>Von diesem Kanal gesetzt</translation>
     </message>
     <message>
-        <source>What the transformer made</source>
+        <source>Encoded data</source>
         <translation>Was der Transformer ergab</translation>
     </message>
     <message>
-        <source>The same, before it was encoded</source>
+        <source>Transformed data</source>
         <translation>Dasselbe vor dem Kodieren</translation>
     </message>
     <message>
-        <source>What came in, at this connector</source>
+        <source>Raw data of this connector</source>
         <translation>Was an diesem Konnektor ankam</translation>
     </message>
     <message>
-        <source>The message&apos;s number</source>
+        <source>Message ID</source>
         <translation>Die Nummer der Nachricht</translation>
     </message>
     <message>
-        <source>The file that was read</source>
+        <source>Original file name</source>
         <translation>Die gelesene Datei</translation>
     </message>
     <message>
-        <source>This channel&apos;s name</source>
+        <source>Channel name</source>
         <translation>Der Name dieses Kanals</translation>
     </message>
     <message>
-        <source>This channel&apos;s id</source>
+        <source>Channel ID</source>
         <translation>Die Id dieses Kanals</translation>
     </message>
     <message>
-        <source>The time now, in that form</source>
+        <source>Formatted current time</source>
         <translation>Die aktuelle Zeit in dieser Form</translation>
     </message>
     <message>
-        <source>The time now, in milliseconds</source>
+        <source>Current time in milliseconds</source>
         <translation>Die aktuelle Zeit in Millisekunden</translation>
     </message>
     <message>
-        <source>A new id each time</source>
+        <source>Unique ID</source>
         <translation>Jedes Mal eine neue Id</translation>
     </message>
     <message>
-        <source>A new number each time</source>
+        <source>Incrementing counter</source>
         <translation>Jedes Mal eine neue Nummer</translation>
     </message>
 </context>
@@ -3128,35 +3100,35 @@
         <translation>Keine</translation>
     </message>
     <message>
-        <source>The entire message</source>
+        <source>Entire message</source>
         <translation>Die ganze Nachricht</translation>
     </message>
     <message>
-        <source>What patterns match</source>
-        <translation>Was Muster finden</translation>
+        <source>Regex</source>
+        <translation>Regex</translation>
     </message>
     <message>
-        <source>The pixel data of DICOM</source>
-        <translation>Die Pixeldaten von DICOM</translation>
+        <source>DICOM</source>
+        <translation>DICOM</translation>
     </message>
     <message>
-        <source>What a script takes out</source>
-        <translation>Was ein Skript herausnimmt</translation>
+        <source>JavaScript</source>
+        <translation>JavaScript</translation>
     </message>
     <message>
         <source>MIME type</source>
         <translation>MIME-Typ</translation>
     </message>
     <message>
-        <source>What the attachment is, such as application/pdf.</source>
+        <source>The type of the attachment, such as application/pdf.</source>
         <translation>Was der Anhang ist, etwa application/pdf.</translation>
     </message>
     <message>
-        <source>Patterns: what the first group matches is taken out</source>
+        <source>Patterns (the first group is extracted)</source>
         <translation>Muster: Was die erste Gruppe findet, wird herausgenommen</translation>
     </message>
     <message>
-        <source>A regular expression and the MIME type of what its first group matches.</source>
+        <source>A regular expression and the MIME type of the content captured by its first group.</source>
         <translation>Ein regulärer Ausdruck und der MIME-Typ dessen, was seine erste Gruppe findet.</translation>
     </message>
     <message>
@@ -3164,7 +3136,7 @@
         <translation>Skript</translation>
     </message>
     <message>
-        <source>Calls addAttachment() for what it takes out, and returns the message that is left.</source>
+        <source>Calls addAttachment() for each attachment and returns the remaining message.</source>
         <translation>Ruft addAttachment() für das auf, was es herausnimmt, und gibt den Rest der Nachricht zurück.</translation>
     </message>
     <message>
@@ -3199,15 +3171,15 @@
         <translation>Größe</translation>
     </message>
     <message>
-        <source>Id</source>
+        <source>ID</source>
         <translation>Id</translation>
     </message>
     <message>
-        <source>Content of the attachment</source>
+        <source>Attachment content</source>
         <translation>Inhalt des Anhangs</translation>
     </message>
     <message>
-        <source>Picture</source>
+        <source>Image</source>
         <translation>Bild</translation>
     </message>
     <message>
@@ -3215,7 +3187,7 @@
         <translation>Die Nachricht hat keine Anhänge.</translation>
     </message>
     <message>
-        <source>Choose one to see it.</source>
+        <source>Select an attachment.</source>
         <translation>Zum Ansehen einen auswählen.</translation>
     </message>
     <message>
@@ -3223,7 +3195,7 @@
         <translation>Wird gelesen…</translation>
     </message>
     <message>
-        <source>It could not be read: %1</source>
+        <source>Could not read the attachment: %1</source>
         <translation>Lesen nicht möglich: %1</translation>
     </message>
     <message>
@@ -3231,7 +3203,7 @@
         <translation>%1, %2 mal %3 Pixel</translation>
     </message>
     <message>
-        <source>%1, %2: no text and no picture. Save it to open it elsewhere.</source>
+        <source>%1, %2: no preview available. Save it to open it elsewhere.</source>
         <translation>%1, %2: weder Text noch Bild. Gespeichert lässt es sich anderswo öffnen.</translation>
     </message>
     <message>
@@ -3243,7 +3215,7 @@
         <translation>Anhang speichern unter</translation>
     </message>
     <message>
-        <source>Nothing can be masked in it, so it is not shown: switch the mask off to see it.</source>
+        <source>This content can&apos;t be masked. Turn off Mask to view it.</source>
         <translation>Darin lässt sich nichts maskieren, daher wird es nicht gezeigt: Maskieren ausschalten, um es zu sehen.</translation>
     </message>
 </context>
@@ -3273,7 +3245,7 @@
         <translation>&amp;Zurückziehen</translation>
     </message>
     <message>
-        <source>Take the channel out of service</source>
+        <source>Stop and undeploy the channel</source>
         <translation>Den Kanal außer Betrieb nehmen</translation>
     </message>
     <message>
@@ -3289,7 +3261,7 @@
         <translation>&amp;Pausieren</translation>
     </message>
     <message>
-        <source>Stop receiving; queues go on</source>
+        <source>Stop receiving; queues keep sending</source>
         <translation>Empfang unterbrechen; Warteschlangen laufen weiter</translation>
     </message>
     <message>
@@ -3297,7 +3269,7 @@
         <translation>&amp;Anhalten</translation>
     </message>
     <message>
-        <source>Finish what is under way, then stop</source>
+        <source>Finish current messages, then stop</source>
         <translation>Laufendes abschließen, dann anhalten</translation>
     </message>
     <message>
@@ -3305,7 +3277,7 @@
         <translation>S&amp;ofort anhalten</translation>
     </message>
     <message>
-        <source>Stop at once; messages under way stay unfinished</source>
+        <source>Stop immediately, leaving current messages unfinished</source>
         <translation>Auf der Stelle anhalten; laufende Nachrichten bleiben unvollendet</translation>
     </message>
     <message>
@@ -3313,7 +3285,7 @@
         <translation>&amp;Nachricht senden…</translation>
     </message>
     <message>
-        <source>Hand a message to the channel</source>
+        <source>Send a message to the channel</source>
         <translation>Dem Kanal eine Nachricht übergeben</translation>
     </message>
     <message>
@@ -3321,7 +3293,7 @@
         <translation>Nach&amp;richten</translation>
     </message>
     <message>
-        <source>Read the channel&apos;s messages</source>
+        <source>View the channel&apos;s messages</source>
         <translation>Die Nachrichten des Kanals lesen</translation>
     </message>
     <message>
@@ -3329,7 +3301,7 @@
         <translation>&amp;Exportieren…</translation>
     </message>
     <message>
-        <source>Write the channel&apos;s file</source>
+        <source>Export the channel to a file</source>
         <translation>Die Datei des Kanals schreiben</translation>
     </message>
     <message>
@@ -3341,7 +3313,7 @@
         <translation>Den Kanal und seine Nachrichten entfernen</translation>
     </message>
     <message>
-        <source>%1 would not deploy.</source>
+        <source>%1 could not be deployed.</source>
         <translation>%1 ließ sich nicht bereitstellen.</translation>
     </message>
     <message>
@@ -3349,7 +3321,7 @@
         <translation>%1 ließ sich nicht zurückziehen.</translation>
     </message>
     <message>
-        <source>%1 would not start.</source>
+        <source>%1 could not be started.</source>
         <translation>%1 ließ sich nicht starten.</translation>
     </message>
     <message>
@@ -3357,7 +3329,7 @@
         <translation>%1 ließ sich nicht pausieren.</translation>
     </message>
     <message>
-        <source>%1 would not stop.</source>
+        <source>%1 could not be stopped.</source>
         <translation>%1 ließ sich nicht anhalten.</translation>
     </message>
     <message>
@@ -3381,7 +3353,7 @@
         <translation>Statistik zurücksetzen…</translation>
     </message>
     <message>
-        <source>Set counters back to zero</source>
+        <source>Reset the counters to zero</source>
         <translation>Zähler auf null setzen</translation>
     </message>
     <message>
@@ -3389,7 +3361,7 @@
         <translation>Ak&amp;tivieren</translation>
     </message>
     <message>
-        <source>Deploy the channel with the others</source>
+        <source>Allow the channel to be deployed</source>
         <translation>Den Kanal mit den anderen bereitstellen</translation>
     </message>
     <message>
@@ -3397,18 +3369,18 @@
         <translation>&amp;Deaktivieren</translation>
     </message>
     <message>
-        <source>Leave the channel out when all are deployed</source>
+        <source>Exclude the channel from deployment</source>
         <translation>Den Kanal auslassen, wenn alle bereitgestellt werden</translation>
     </message>
     <message>
-        <source>1 channel did not.</source>
-        <translation>1 Kanal nicht.</translation>
+        <source>The action failed for 1 channel.</source>
+        <translation>Die Aktion ist bei 1 Kanal fehlgeschlagen.</translation>
     </message>
     <message numerus="yes">
-        <source>%n channels did not.</source>
+        <source>The action failed for %n channels.</source>
         <translation>
-            <numerusform>%n Kanal nicht.</numerusform>
-            <numerusform>%n Kanäle nicht.</numerusform>
+            <numerusform>Die Aktion ist bei %n Kanal fehlgeschlagen.</numerusform>
+            <numerusform>Die Aktion ist bei %n Kanälen fehlgeschlagen.</numerusform>
         </translation>
     </message>
     <message>
@@ -3420,26 +3392,26 @@
         <translation>%1 ließ sich nicht deaktivieren.</translation>
     </message>
     <message>
-        <source>1 message waits in the queues of %1.</source>
+        <source>1 message is queued in %1.</source>
         <translation>1 Nachricht wartet in den Warteschlangen von %1.</translation>
     </message>
     <message numerus="yes">
-        <source>%n messages wait in the queues of %1.</source>
+        <source>%n messages are queued in %1.</source>
         <translation>
             <numerusform>%n Nachricht wartet in den Warteschlangen von %1.</numerusform>
             <numerusform>%n Nachrichten warten in den Warteschlangen von %1.</numerusform>
         </translation>
     </message>
     <message>
-        <source>They are kept, and sent as the newly deployed channel says.</source>
-        <translation>Sie bleiben erhalten und werden so gesendet, wie es der neu bereitgestellte Kanal vorgibt.</translation>
+        <source>Messages already prepared for sending keep their old address and content unless “Regenerate template” is on.</source>
+        <translation>Bereits zum Senden vorbereitete Nachrichten behalten Adresse und Inhalt, außer „Vorlage neu erzeugen“ ist an.</translation>
     </message>
     <message>
-        <source>A connector of %1 would not start.</source>
+        <source>A connector of %1 could not be started.</source>
         <translation>Ein Konnektor von %1 ließ sich nicht starten.</translation>
     </message>
     <message>
-        <source>A connector of %1 would not stop.</source>
+        <source>A connector of %1 could not be stopped.</source>
         <translation>Ein Konnektor von %1 ließ sich nicht anhalten.</translation>
     </message>
     <message>
@@ -3451,7 +3423,7 @@
         <translation>Die Statistik von %1 wurde nicht zurückgesetzt.</translation>
     </message>
     <message>
-        <source>Put the channel into service; unsaved edits are saved first</source>
+        <source>Save any changes and deploy the channel</source>
         <translation>Den Kanal in Betrieb nehmen; nicht gespeicherte Änderungen werden zuerst gespeichert</translation>
     </message>
     <message numerus="yes">
@@ -3462,7 +3434,7 @@
         </translation>
     </message>
     <message>
-        <source>%1 was not deployed, for it could not be saved.</source>
+        <source>%1 was not deployed because it could not be saved.</source>
         <translation>%1 wurde nicht bereitgestellt: Speichern war nicht möglich.</translation>
     </message>
     <message>
@@ -3474,7 +3446,7 @@
         <translation>Bearbe&amp;iten</translation>
     </message>
     <message>
-        <source>Open the channel&apos;s editor</source>
+        <source>Open the channel editor</source>
         <translation>Den Editor des Kanals öffnen</translation>
     </message>
     <message>
@@ -3482,7 +3454,7 @@
         <translation>U&amp;mbenennen</translation>
     </message>
     <message>
-        <source>Open the channel&apos;s editor at its name</source>
+        <source>Rename the channel in the editor</source>
         <translation>Den Editor des Kanals bei seinem Namen öffnen</translation>
     </message>
     <message>
@@ -3490,7 +3462,7 @@
         <translation>K&amp;lonen</translation>
     </message>
     <message>
-        <source>Make a copy of the channel, and open it</source>
+        <source>Create and open a copy of the channel</source>
         <translation>Den Kanal kopieren und die Kopie öffnen</translation>
     </message>
 </context>
@@ -3505,7 +3477,7 @@
         <translation>Er lauscht auf %1.</translation>
     </message>
     <message>
-        <source>Read its messages</source>
+        <source>View messages</source>
         <translation>Nachrichten lesen</translation>
     </message>
     <message>
@@ -3565,11 +3537,11 @@
         <translation>%1 wurde nicht exportiert.</translation>
     </message>
     <message>
-        <source>Its file in this workspace is deleted.</source>
+        <source>The channel will be deleted from this workspace.</source>
         <translation>Die Datei des Kanals in diesem Arbeitsbereich wird gelöscht.</translation>
     </message>
     <message>
-        <source>Its file in this workspace and its messages (%1 received) are deleted; this can&apos;t be undone.</source>
+        <source>The channel and its messages (%1 received) will be deleted; this can&apos;t be undone.</source>
         <translation>Die Datei des Kanals in diesem Arbeitsbereich und seine Nachrichten (%1 empfangen) werden gelöscht; das lässt sich nicht rückgängig machen.</translation>
     </message>
     <message>
@@ -3577,7 +3549,7 @@
         <translation>%1 entfernen?</translation>
     </message>
     <message>
-        <source>Export it first</source>
+        <source>Export first</source>
         <translation>Vorher exportieren</translation>
     </message>
     <message>
@@ -3585,7 +3557,7 @@
         <translation>Kanal und Nachrichten entfernen</translation>
     </message>
     <message>
-        <source>Keep it</source>
+        <source>Keep channel</source>
         <translation>Behalten</translation>
     </message>
     <message>
@@ -3593,7 +3565,7 @@
         <translation>die gespeicherte Nachricht</translation>
     </message>
     <message numerus="yes">
-        <source>Imported %n parts of a workspace.</source>
+        <source>Imported %n workspace items.</source>
         <translation>
             <numerusform>%n Teil eines Arbeitsbereichs importiert.</numerusform>
             <numerusform>%n Teile eines Arbeitsbereichs importiert.</numerusform>
@@ -3618,7 +3590,7 @@
         <translation>Alle Nachrichten von %1 entfernen?</translation>
     </message>
     <message>
-        <source>%1 received so far; queued ones go too. A running channel is stopped and started again. This can&apos;t be undone.</source>
+        <source>%1 received so far. Queued messages are also removed, and a running channel is restarted. This can&apos;t be undone.</source>
         <translation>Bisher %1 empfangen; auch wartende werden entfernt. Ein laufender Kanal wird angehalten und wieder gestartet. Das lässt sich nicht rückgängig machen.</translation>
     </message>
     <message>
@@ -3630,15 +3602,15 @@
         <translation>Nachrichten entfernen, Statistik zurücksetzen</translation>
     </message>
     <message>
-        <source>Keep them</source>
+        <source>Keep messages</source>
         <translation>Behalten</translation>
     </message>
     <message>
-        <source>%1 is in this workspace already.</source>
+        <source>%1 already exists in this workspace.</source>
         <translation>%1 ist schon in diesem Arbeitsbereich.</translation>
     </message>
     <message numerus="yes">
-        <source>%n channels are in this workspace already.</source>
+        <source>%n channels already exist in this workspace.</source>
         <translation>
             <numerusform>%n Kanal ist schon in diesem Arbeitsbereich.</numerusform>
             <numerusform>%n Kanäle sind schon in diesem Arbeitsbereich.</numerusform>
@@ -3649,7 +3621,7 @@
         <translation>, …</translation>
     </message>
     <message>
-        <source>Replacing throws away unsaved edits of %1.</source>
+        <source>Replacing discards unsaved edits of %1.</source>
         <translation>Ersetzen verwirft nicht gespeicherte Änderungen an %1.</translation>
     </message>
     <message>
@@ -3675,7 +3647,7 @@
 <context>
     <name>millrace::ui::ChannelDocuments</name>
     <message>
-        <source>Unsaved edits can&apos;t be kept in %1: %2.</source>
+        <source>Unsaved edits can&apos;t be backed up in %1: %2.</source>
         <translation>Nicht gespeicherte Änderungen lassen sich in %1 nicht sichern: %2.</translation>
     </message>
     <message>
@@ -3709,7 +3681,7 @@
         <translation>Revision %1 läuft</translation>
     </message>
     <message>
-        <source>Hand a message to the channel</source>
+        <source>Send a message to the channel</source>
         <translation>Dem Kanal eine Nachricht übergeben</translation>
     </message>
     <message>
@@ -3717,7 +3689,7 @@
         <translation>Der Kanal ist nicht gestartet</translation>
     </message>
     <message>
-        <source>Save the channel and put it into service</source>
+        <source>Save and deploy the channel</source>
         <translation>Den Kanal speichern und in Betrieb nehmen</translation>
     </message>
     <message>
@@ -3744,23 +3716,23 @@
 <context>
     <name>millrace::ui::ChannelMaker</name>
     <message>
-        <source>The channel was not made.</source>
+        <source>The channel was not created.</source>
         <translation>Der Kanal wurde nicht angelegt.</translation>
     </message>
     <message>
-        <source>The folder %1 can&apos;t be made.</source>
+        <source>The folder %1 can&apos;t be created.</source>
         <translation>Der Ordner %1 lässt sich nicht anlegen.</translation>
     </message>
     <message>
-        <source>The channel could not be made.</source>
+        <source>The channel could not be created.</source>
         <translation>Der Kanal ließ sich nicht anlegen.</translation>
     </message>
     <message>
-        <source>The channel is made, but would not deploy.</source>
+        <source>The channel was created but could not be deployed.</source>
         <translation>Der Kanal ist angelegt, ließ sich aber nicht bereitstellen.</translation>
     </message>
     <message>
-        <source>The channel runs, but a sample message was not taken.</source>
+        <source>The channel is running, but a sample message was rejected.</source>
         <translation>Der Kanal läuft, hat aber eine Beispielnachricht nicht angenommen.</translation>
     </message>
     <message>
@@ -3783,7 +3755,7 @@
         <translation>Der Kanal ließ sich nicht speichern.</translation>
     </message>
     <message>
-        <source>Parts of the channel</source>
+        <source>Channel sections</source>
         <translation>Teile des Kanals</translation>
     </message>
     <message>
@@ -3803,7 +3775,7 @@
         <translation>Wird bereitgestellt…</translation>
     </message>
     <message>
-        <source>The channel is saved, but would not deploy.</source>
+        <source>The channel was saved but could not be deployed.</source>
         <translation>Der Kanal ist gespeichert, ließ sich aber nicht bereitstellen.</translation>
     </message>
     <message>
@@ -3811,15 +3783,15 @@
         <translation>Der Kanal wurde anderswo geändert.</translation>
     </message>
     <message>
-        <source>Saving puts this in its place.</source>
+        <source>Saving overwrites those changes.</source>
         <translation>Speichern ersetzt ihn durch diesen.</translation>
     </message>
     <message>
-        <source>Take the other</source>
-        <translation>Den anderen übernehmen</translation>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
     </message>
     <message>
-        <source>The script can&apos;t be kept.</source>
+        <source>The script can&apos;t be saved.</source>
         <translation>Das Skript lässt sich nicht übernehmen.</translation>
     </message>
     <message>
@@ -3835,7 +3807,7 @@
         <translation>Ziel %1</translation>
     </message>
     <message>
-        <source>It can be saved, but not deployed. %1: %2</source>
+        <source>The channel can be saved, but not deployed. %1: %2</source>
         <translation>Speichern ist möglich, Bereitstellen nicht. %1: %2</translation>
     </message>
     <message>
@@ -3854,7 +3826,7 @@
         <translation>Preprocessor</translation>
     </message>
     <message>
-        <source>Runs on each message as it came; what it returns goes on instead.</source>
+        <source>Runs on each raw message. The return value replaces the message.</source>
         <translation>Läuft für jede Nachricht, wie sie kam; stattdessen geht weiter, was es zurückgibt.</translation>
     </message>
     <message>
@@ -3862,7 +3834,7 @@
         <translation>Postprocessor</translation>
     </message>
     <message>
-        <source>Runs when all destinations are done; what it returns can be the answer.</source>
+        <source>Runs after all destinations. The return value can be used as the response.</source>
         <translation>Läuft, wenn alle Ziele fertig sind; was es zurückgibt, kann die Antwort sein.</translation>
     </message>
     <message>
@@ -3901,14 +3873,14 @@
         <translation>Neu…</translation>
     </message>
     <message>
-        <source>New word</source>
-        <translation>Neues Wort</translation>
+        <source>New entry</source>
+        <translation>Neuer Eintrag</translation>
     </message>
 </context>
 <context>
     <name>millrace::ui::ClearStatisticsDialog</name>
     <message>
-        <source>Lifetime counters too</source>
+        <source>Include lifetime statistics</source>
         <translation>Auch die Gesamtzähler</translation>
     </message>
     <message>
@@ -3916,7 +3888,7 @@
         <translation>Statistik zurücksetzen</translation>
     </message>
     <message>
-        <source>Set these counters of %1 back to zero. The messages stay.</source>
+        <source>Reset these counters of %1 to zero. Messages are not removed.</source>
         <translation>Diese Zähler von %1 auf null setzen. Die Nachrichten bleiben.</translation>
     </message>
     <message>
@@ -4021,11 +3993,11 @@
         <translation>Bibliothek umbenennen</translation>
     </message>
     <message>
-        <source>Describe a library</source>
+        <source>Edit library description</source>
         <translation>Bibliothek beschreiben</translation>
     </message>
     <message>
-        <source>On for channels made later</source>
+        <source>Include new channels</source>
         <translation>An für später angelegte Kanäle</translation>
     </message>
     <message>
@@ -4037,11 +4009,11 @@
         <translation>Kanäle filtern</translation>
     </message>
     <message>
-        <source>Channels that have this library</source>
+        <source>Channels that use this library</source>
         <translation>Kanäle mit dieser Bibliothek</translation>
     </message>
     <message>
-        <source>Change new channels</source>
+        <source>Change “Include new channels”</source>
         <translation>Neue Kanäle ändern</translation>
     </message>
     <message>
@@ -4053,7 +4025,7 @@
         <translation>Kanäle</translation>
     </message>
     <message>
-        <source>On for %1 of %2 channels</source>
+        <source>Enabled for %1 of %2 channels</source>
         <translation>An für %1 von %2 Kanälen</translation>
     </message>
     <message>
@@ -4061,7 +4033,7 @@
         <translation>Eine Bibliothek braucht einen Namen.</translation>
     </message>
     <message>
-        <source>There is another library named &quot;%1&quot;.</source>
+        <source>A library named &quot;%1&quot; already exists.</source>
         <translation>Es gibt schon eine Bibliothek namens „%1“.</translation>
     </message>
 </context>
@@ -4072,7 +4044,7 @@
         <translation>Funktionen, die Skripte aufrufen.</translation>
     </message>
     <message>
-        <source>Runs before each script of its places.</source>
+        <source>Runs before each script in its contexts.</source>
         <translation>Läuft vor jedem Skript an seinen Stellen.</translation>
     </message>
     <message>
@@ -4080,7 +4052,7 @@
         <translation>Text, der in Skripte gezogen wird.</translation>
     </message>
     <message>
-        <source>Code of the template</source>
+        <source>Template code</source>
         <translation>Code der Vorlage</translation>
     </message>
     <message>
@@ -4116,20 +4088,20 @@
         <translation>Typ ändern</translation>
     </message>
     <message>
-        <source>For the scripts of</source>
-        <translation>Für die Skripte von</translation>
+        <source>Context</source>
+        <translation>Kontext</translation>
     </message>
     <message>
         <source>A code template needs a name.</source>
         <translation>Eine Codevorlage braucht einen Namen.</translation>
     </message>
     <message>
-        <source>There is another code template named &quot;%1&quot; in this library.</source>
+        <source>A code template named &quot;%1&quot; already exists in this library.</source>
         <translation>In dieser Bibliothek gibt es schon eine Codevorlage namens „%1“.</translation>
     </message>
     <message>
-        <source>Change the places</source>
-        <translation>Stellen ändern</translation>
+        <source>Change the context</source>
+        <translation>Kontext ändern</translation>
     </message>
     <message>
         <source>Global scripts</source>
@@ -4235,7 +4207,7 @@
         <translation>Bibliotheken und Codevorlagen</translation>
     </message>
     <message>
-        <source>There are no code templates. Functions that are written here can be called by the scripts of all channels.</source>
+        <source>There are no code templates. Use them to share functions between channels.</source>
         <translation>Es gibt keine Codevorlagen. Funktionen, die hier stehen, können die Skripte aller Kanäle aufrufen.</translation>
     </message>
     <message>
@@ -4243,12 +4215,12 @@
         <translation>Die Codevorlagen wurden anderswo geändert.</translation>
     </message>
     <message>
-        <source>Saving puts these in their place.</source>
+        <source>Saving overwrites those changes.</source>
         <translation>Speichern ersetzt sie durch diese.</translation>
     </message>
     <message>
-        <source>Take the others</source>
-        <translation>Die anderen übernehmen</translation>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
     </message>
     <message>
         <source>Line %1, column %2</source>
@@ -4295,11 +4267,11 @@
         <translation>Codevorlagen und Bibliotheken (*.xml);;Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>The code template is there already.</source>
+        <source>The code template already exists.</source>
         <translation>Die Codevorlage ist schon da.</translation>
     </message>
     <message>
-        <source>Code templates are there already.</source>
+        <source>Some code templates already exist.</source>
         <translation>Codevorlagen sind schon da.</translation>
     </message>
     <message>
@@ -4333,7 +4305,7 @@
         <translation>(kein Schlüssel)</translation>
     </message>
     <message>
-        <source>There is another value with this key; keys must differ.</source>
+        <source>This key already exists. Keys must be unique.</source>
         <translation>Es gibt schon einen Wert mit diesem Schlüssel; Schlüssel müssen sich unterscheiden.</translation>
     </message>
     <message>
@@ -4380,11 +4352,11 @@
         <translation>Konfigurations-Map ändern</translation>
     </message>
     <message>
-        <source>Scripts of all channels read these by $cfg(&apos;key&apos;).</source>
+        <source>Scripts in any channel can read these values with $cfg(&apos;key&apos;).</source>
         <translation>Die Skripte aller Kanäle lesen diese mit $cfg(&apos;key&apos;).</translation>
     </message>
     <message>
-        <source>There are no values: what differs from machine to machine belongs here, such as hosts and folders.</source>
+        <source>There are no values. Use this map for settings that vary by environment, such as hosts and folders.</source>
         <translation>Es gibt keine Werte: Hierher gehört, was von Rechner zu Rechner verschieden ist, etwa Hosts und Ordner.</translation>
     </message>
     <message>
@@ -4455,15 +4427,15 @@
         <translation>Konnektor</translation>
     </message>
     <message>
-        <source>What</source>
-        <translation>Was</translation>
+        <source>Info</source>
+        <translation>Info</translation>
     </message>
     <message>
         <source>Connections</source>
         <translation>Verbindungen</translation>
     </message>
     <message>
-        <source>No connection has come or gone since the start.</source>
+        <source>No connection events since startup.</source>
         <translation>Seit dem Start ist keine Verbindung entstanden oder geendet.</translation>
     </message>
     <message>
@@ -4478,11 +4450,11 @@
         <translation>Konnektortyp</translation>
     </message>
     <message>
-        <source>This version does not have the connector type %1. Its settings are kept as they are in the channel&apos;s file; to deploy the channel, choose another type.</source>
-        <translation>Diese Version hat den Konnektortyp %1 nicht. Seine Einstellungen bleiben in der Datei des Kanals, wie sie sind; zum Bereitstellen ist ein anderer Typ zu wählen.</translation>
+        <source>The connector type %1 is not supported, so the channel can&apos;t be deployed. Its settings are preserved unless you choose another type.</source>
+        <translation>Der Konnektortyp %1 wird nicht unterstützt, daher lässt sich der Kanal nicht bereitstellen. Die Einstellungen bleiben erhalten, solange kein anderer Typ gewählt wird.</translation>
     </message>
     <message>
-        <source>What comes in</source>
+        <source>Inbound messages</source>
         <translation>Was hereinkommt</translation>
     </message>
     <message>
@@ -4490,7 +4462,7 @@
         <translation>Datentyp</translation>
     </message>
     <message>
-        <source>What the messages are. It decides what scripts see of them and how batches are split. All settings of data types are on the Summary.</source>
+        <source>The message format. It determines how scripts see messages and how batches are split. Its properties are on the Summary tab.</source>
         <translation>Was die Nachrichten sind. Davon hängt ab, was Skripte von ihnen sehen und wie Batches geteilt werden. Alle Einstellungen der Datentypen stehen in der Übersicht.</translation>
     </message>
     <message>
@@ -4552,7 +4524,7 @@
         <translation>Bereich %1 (Strg+%1)</translation>
     </message>
     <message>
-        <source>%1: choose another content</source>
+        <source>%1: choose other content</source>
         <translation>%1: anderen Inhalt wählen</translation>
     </message>
     <message>
@@ -4575,7 +4547,7 @@
         <translation>Inhalt speichern unter…</translation>
     </message>
     <message>
-        <source>The answer has no text.</source>
+        <source>The response is empty.</source>
         <translation>Die Antwort hat keinen Text.</translation>
     </message>
     <message>
@@ -4607,23 +4579,23 @@
         <translation>Inhalt speichern unter</translation>
     </message>
     <message>
-        <source>Change what is kept</source>
+        <source>Change storage settings</source>
         <translation>Ändern, was gespeichert wird</translation>
     </message>
     <message>
-        <source>An empty text was sent.</source>
+        <source>The sent content is empty.</source>
         <translation>Gesendet wurde ein leerer Text.</translation>
     </message>
     <message>
-        <source>It is empty.</source>
+        <source>The content is empty.</source>
         <translation>Der Inhalt ist leer.</translation>
     </message>
     <message>
-        <source>%1, 1 hit in the rest</source>
+        <source>%1, 1 more hit not shown</source>
         <translation>%1, 1 Treffer im Rest</translation>
     </message>
     <message numerus="yes">
-        <source>%1, %n hits in the rest</source>
+        <source>%1, %n more hits not shown</source>
         <translation>
             <numerusform>%1, %n Treffer im Rest</numerusform>
             <numerusform>%1, %n Treffer im Rest</numerusform>
@@ -4648,7 +4620,7 @@
         <translation>Deaktiviert</translation>
     </message>
     <message>
-        <source>No message since the start</source>
+        <source>No messages since startup</source>
         <translation>Keine Nachricht seit dem Start</translation>
     </message>
     <message>
@@ -4723,19 +4695,19 @@
 <context>
     <name>millrace::ui::DashboardPage</name>
     <message>
-        <source>Since start</source>
-        <translation>Seit Start</translation>
+        <source>Current</source>
+        <translation>Aktuell</translation>
     </message>
     <message>
-        <source>Counters since the channel was deployed</source>
-        <translation>Zähler seit dem Bereitstellen des Kanals</translation>
+        <source>Statistics since they were last cleared</source>
+        <translation>Statistik seit dem letzten Zurücksetzen</translation>
     </message>
     <message>
         <source>Lifetime</source>
         <translation>Gesamt</translation>
     </message>
     <message>
-        <source>Counters since the channel was made</source>
+        <source>Statistics since the channel was created</source>
         <translation>Zähler seit dem Anlegen des Kanals</translation>
     </message>
     <message>
@@ -4751,7 +4723,7 @@
         <translation>%1 läuft nicht.</translation>
     </message>
     <message>
-        <source>Deploy again</source>
+        <source>Redeploy</source>
         <translation>Erneut bereitstellen</translation>
     </message>
     <message>
@@ -4779,7 +4751,7 @@
         <translation>Weitere Befehle</translation>
     </message>
     <message>
-        <source>More for the selected channels</source>
+        <source>More commands for the selected channels</source>
         <translation>Mehr für die ausgewählten Kanäle</translation>
     </message>
     <message>
@@ -4813,7 +4785,7 @@
         <translation>Datentypen von %1</translation>
     </message>
     <message>
-        <source>Where</source>
+        <source>Location</source>
         <translation>Wo</translation>
     </message>
     <message>
@@ -4837,14 +4809,14 @@
         <translation>Datentyp</translation>
     </message>
     <message>
-        <source>Another type starts with its default settings.</source>
+        <source>Changing the type resets its properties to the defaults.</source>
         <translation>Ein anderer Typ beginnt mit seinen Standardeinstellungen.</translation>
     </message>
 </context>
 <context>
     <name>millrace::ui::DestinationButton</name>
     <message>
-        <source>The destination whose stages follow</source>
+        <source>The destination whose stages are shown</source>
         <translation>Das Ziel, dessen Stufen folgen</translation>
     </message>
     <message>
@@ -4874,7 +4846,7 @@
         <translation>An</translation>
     </message>
     <message>
-        <source>Id</source>
+        <source>ID</source>
         <translation>Id</translation>
     </message>
     <message>
@@ -4910,7 +4882,7 @@
         <translation>Kette %1</translation>
     </message>
     <message>
-        <source>Chain %1, waits for the one before</source>
+        <source>Chain %1, waits for previous destination</source>
         <translation>Kette %1, wartet auf das vorige</translation>
     </message>
     <message>
@@ -4922,7 +4894,7 @@
         <translation>aus</translation>
     </message>
     <message>
-        <source>Open it</source>
+        <source>Open</source>
         <translation>Öffnen</translation>
     </message>
     <message>
@@ -4938,11 +4910,11 @@
         <translation>Ziel deaktivieren</translation>
     </message>
     <message>
-        <source>Wait for the destination before</source>
+        <source>Wait for previous destination</source>
         <translation>Auf das vorige Ziel warten</translation>
     </message>
     <message>
-        <source>Begin a chain</source>
+        <source>Start a new chain</source>
         <translation>Kette beginnen</translation>
     </message>
 </context>
@@ -4960,7 +4932,7 @@
         <translation>Ziel hinzufügen</translation>
     </message>
     <message>
-        <source>This channel has no destinations yet: it takes messages in and stores them, but hands them to nobody.</source>
+        <source>This channel has no destinations yet. It receives and stores messages but does not send them.</source>
         <translation>Dieser Kanal hat noch keine Ziele: Er nimmt Nachrichten an und speichert sie, gibt sie aber an niemanden weiter.</translation>
     </message>
     <message>
@@ -4988,7 +4960,7 @@
         <translation>Nach unten</translation>
     </message>
     <message>
-        <source>Chains run side by side. Inside a chain each waits for the one before.</source>
+        <source>Chains run in parallel. Destinations within a chain run in order.</source>
         <translation>Ketten laufen nebeneinander. In einer Kette wartet jedes Ziel auf das vorige.</translation>
     </message>
     <message>
@@ -5061,15 +5033,15 @@
         <translation>Zulässig</translation>
     </message>
     <message>
-        <source>In OIE</source>
-        <translation>In OIE</translation>
+        <source>XML name</source>
+        <translation>XML-Name</translation>
     </message>
     <message>
         <source>Variables for templates</source>
         <translation>Variablen für Vorlagen</translation>
     </message>
     <message>
-        <source>Drag one into a field, or double-click to put it where the caret is</source>
+        <source>Drag a variable into a field, or double-click to insert it at the cursor</source>
         <translation>In ein Feld ziehen oder doppelklicken, um sie an der Schreibmarke einzufügen</translation>
     </message>
 </context>
@@ -5087,11 +5059,11 @@
         <translation>Nachrichten filtern</translation>
     </message>
     <message>
-        <source>status:error  after:today  raw:…  or text to be found in any content; Down shows all words</source>
+        <source>status:error  after:today  raw:…  or any text; press Down for keywords</source>
         <translation>status:error  after:today  raw:…  oder Text, der in einem Inhalt zu finden ist; Pfeil nach unten zeigt alle Wörter</translation>
     </message>
     <message>
-        <source>What may come next</source>
+        <source>Suggestions</source>
         <translation>Was folgen kann</translation>
     </message>
     <message>
@@ -5099,7 +5071,7 @@
         <translation>Gültig</translation>
     </message>
     <message>
-        <source>Not valid</source>
+        <source>Invalid</source>
         <translation>Ungültig</translation>
     </message>
 </context>
@@ -5197,7 +5169,7 @@
 <context>
     <name>millrace::ui::FlowStrip</name>
     <message>
-        <source>The channel&apos;s flow</source>
+        <source>Channel flow</source>
         <translation>Der Fluss des Kanals</translation>
     </message>
     <message>
@@ -5248,7 +5220,7 @@
         <translation>Preprocessor</translation>
     </message>
     <message>
-        <source>Runs on each message of every channel, before the channel&apos;s own.</source>
+        <source>Runs on each message of every channel, before the channel&apos;s preprocessor.</source>
         <translation>Läuft für jede Nachricht jedes Kanals, vor dem Preprocessor des Kanals.</translation>
     </message>
     <message>
@@ -5256,7 +5228,7 @@
         <translation>Postprocessor</translation>
     </message>
     <message>
-        <source>Runs behind the channel&apos;s own; what it returns is the answer.</source>
+        <source>Runs after the channel&apos;s postprocessor. The return value is the response.</source>
         <translation>Läuft nach dem Postprocessor des Kanals; was es zurückgibt, ist die Antwort.</translation>
     </message>
     <message>
@@ -5272,7 +5244,7 @@
         <translation>Undeploy</translation>
     </message>
     <message>
-        <source>Runs once, after channels were undeployed.</source>
+        <source>Runs once, after channels are undeployed.</source>
         <translation>Läuft einmal, nachdem Kanäle zurückgezogen wurden.</translation>
     </message>
     <message>
@@ -5284,7 +5256,7 @@
         <translation>Gespeichert.</translation>
     </message>
     <message>
-        <source>Channels have them from their next deployment on.</source>
+        <source>Changes apply when a channel is next deployed.</source>
         <translation>Kanäle erhalten sie mit ihrer nächsten Bereitstellung.</translation>
     </message>
     <message>
@@ -5296,12 +5268,12 @@
         <translation>Die globalen Skripte wurden anderswo geändert.</translation>
     </message>
     <message>
-        <source>Saving puts these in their place.</source>
+        <source>Saving overwrites those changes.</source>
         <translation>Speichern ersetzt sie durch diese.</translation>
     </message>
     <message>
-        <source>Take the others</source>
-        <translation>Die anderen übernehmen</translation>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
     </message>
 </context>
 <context>
@@ -5326,7 +5298,7 @@
         <translation>Globale Skripte</translation>
     </message>
     <message>
-        <source>%1: code templates without a library are imported on the page Code templates, into the library that is chosen there.</source>
+        <source>%1: to import code templates without a library, open the Code templates page and select a library.</source>
         <translation>%1: Codevorlagen ohne Bibliothek werden auf der Seite Codevorlagen importiert, in die dort gewählte Bibliothek.</translation>
     </message>
 </context>
@@ -5381,7 +5353,7 @@
         <translation>Alle, auf die %1 passt (%2)</translation>
     </message>
     <message>
-        <source>Which</source>
+        <source>Scope</source>
         <translation>Welche</translation>
     </message>
     <message>
@@ -5389,11 +5361,11 @@
         <translation>Als</translation>
     </message>
     <message>
-        <source>New messages, linked to these</source>
+        <source>New messages, linked to the originals</source>
         <translation>Neue Nachrichten, mit diesen verknüpft</translation>
     </message>
     <message>
-        <source>In their place</source>
+        <source>Overwrite existing messages</source>
         <translation>An ihrer Stelle</translation>
     </message>
     <message>
@@ -5405,7 +5377,7 @@
         <translation>Ziele</translation>
     </message>
     <message>
-        <source>Set the current counters to zero too</source>
+        <source>Also clear current statistics</source>
         <translation>Auch die aktuellen Zähler auf null setzen</translation>
     </message>
     <message>
@@ -5413,15 +5385,15 @@
         <translation>Durchsuchen…</translation>
     </message>
     <message>
-        <source>What</source>
-        <translation>Was</translation>
+        <source>Format</source>
+        <translation>Format</translation>
     </message>
     <message>
-        <source>Whole messages, for importing them again</source>
+        <source>Complete messages (can be imported)</source>
         <translation>Ganze Nachrichten, zum erneuten Importieren</translation>
     </message>
     <message>
-        <source>One content, a file a message</source>
+        <source>One content type, one file per message</source>
         <translation>Ein Inhalt, je Nachricht eine Datei</translation>
     </message>
     <message>
@@ -5429,15 +5401,15 @@
         <translation>Inhalt</translation>
     </message>
     <message>
-        <source>Name of each file</source>
+        <source>File name pattern</source>
         <translation>Name jeder Datei</translation>
     </message>
     <message>
-        <source>May name ${messageId}, ${connector}, ${channelId} and ${channelName}</source>
+        <source>May contain ${messageId}, ${connector}, ${channelId} and ${channelName}</source>
         <translation>Kann ${messageId}, ${connector}, ${channelId} und ${channelName} enthalten</translation>
     </message>
     <message>
-        <source>in files called</source>
+        <source>File pattern</source>
         <translation>in Dateien namens</translation>
     </message>
     <message>
@@ -5449,7 +5421,7 @@
         <translation>Von</translation>
     </message>
     <message>
-        <source>Files that an export made</source>
+        <source>Exported message files</source>
         <translation>Dateien aus einem Export</translation>
     </message>
     <message>
@@ -5465,19 +5437,19 @@
         <translation>%1 neu verarbeiten</translation>
     </message>
     <message>
-        <source>No destination is chosen: tick at least one.</source>
+        <source>Select at least one destination.</source>
         <translation>Es ist kein Ziel ausgewählt: Mindestens eines ankreuzen.</translation>
     </message>
     <message>
-        <source>Each raw content runs through the channel again under its own number; what came of it before is replaced, and can&apos;t be had back.</source>
+        <source>Each message is reprocessed under its existing ID. Its previous results are permanently replaced.</source>
         <translation>Die Rohdaten laufen unter derselben Nummer erneut durch den Kanal; was bisher daraus wurde, wird unwiederbringlich ersetzt.</translation>
     </message>
     <message>
-        <source>Each raw content runs through the channel again as a new message that knows its original; the originals stay as they are.</source>
+        <source>Each message is reprocessed as a new message linked to the original. The originals are not changed.</source>
         <translation>Die Rohdaten laufen als neue Nachricht mit Verweis auf das Original erneut durch den Kanal; die Originale bleiben.</translation>
     </message>
     <message>
-        <source>It goes to %1.</source>
+        <source>Sends to %1.</source>
         <translation>Weiter geht es an %1.</translation>
     </message>
     <message>
@@ -5489,19 +5461,19 @@
         <translation>%1 löschen</translation>
     </message>
     <message>
-        <source>Everything that is stored of the channel&apos;s messages goes for good. The channel is stopped for it and started again.</source>
+        <source>All stored messages of the channel are permanently deleted. The channel is stopped and restarted.</source>
         <translation>Alles, was von den Nachrichten des Kanals gespeichert ist, wird endgültig gelöscht. Der Kanal wird dafür angehalten und wieder gestartet.</translation>
     </message>
     <message>
-        <source>Everything that is stored of the channel&apos;s messages goes for good.</source>
+        <source>All stored messages of the channel are permanently deleted.</source>
         <translation>Alles, was von den Nachrichten des Kanals gespeichert ist, wird endgültig gelöscht.</translation>
     </message>
     <message>
-        <source>They go for good, with contents, attachments and columns; counters stay. What is still under way is left.</source>
+        <source>The messages are permanently deleted with their content, attachments and metadata. Statistics and unfinished messages are kept.</source>
         <translation>Sie werden endgültig gelöscht, mit Inhalten, Anhängen und Spalten; Zähler bleiben. Was noch in Arbeit ist, bleibt.</translation>
     </message>
     <message>
-        <source>They go for good, with contents, attachments and columns; counters stay.</source>
+        <source>The messages are permanently deleted with their content, attachments and metadata. Statistics are kept.</source>
         <translation>Sie werden endgültig gelöscht, mit Inhalten, Anhängen und Spalten; Zähler bleiben.</translation>
     </message>
     <message>
@@ -5509,11 +5481,11 @@
         <translation>%1 exportieren</translation>
     </message>
     <message>
-        <source>Say which folder the files go to.</source>
+        <source>Choose a folder to export to.</source>
         <translation>Angeben, in welchen Ordner die Dateien kommen.</translation>
     </message>
     <message>
-        <source>Say which file they go to.</source>
+        <source>Choose a file to export to.</source>
         <translation>Angeben, in welche Datei sie kommen.</translation>
     </message>
     <message>
@@ -5521,15 +5493,15 @@
         <translation>%1 ist eine Datei: Ein Ordner wird gebraucht.</translation>
     </message>
     <message>
-        <source>The bytes as they are stored, a file a message, in the order of their numbers. Files of the same name are replaced.</source>
+        <source>Writes the stored bytes, one file per message, in ID order. Existing files with the same name are replaced.</source>
         <translation>Die Bytes, wie sie gespeichert sind, je Nachricht eine Datei, in der Reihenfolge ihrer Nummern. Dateien gleichen Namens werden ersetzt.</translation>
     </message>
     <message>
-        <source>The file is there already and will be replaced.</source>
+        <source>The file already exists and will be replaced.</source>
         <translation>Die Datei gibt es schon, sie wird ersetzt.</translation>
     </message>
     <message>
-        <source>One file with everything of each message, attachments too, in the order of their numbers.</source>
+        <source>Writes complete messages, including attachments, to one file in ID order.</source>
         <translation>Eine Datei mit allem zu jeder Nachricht, auch den Anhängen, in der Reihenfolge ihrer Nummern.</translation>
     </message>
     <message>
@@ -5537,7 +5509,7 @@
         <translation>Importieren</translation>
     </message>
     <message>
-        <source>Each message gets a new number and knows the one it had. What was not finished comes in as an error.</source>
+        <source>Each message gets a new ID and records its previous one. Unfinished messages are imported as errors.</source>
         <translation>Jede Nachricht erhält eine neue Nummer und kennt ihre bisherige. Was nicht abgeschlossen war, wird zum Fehler.</translation>
     </message>
     <message>
@@ -5571,7 +5543,7 @@
 <context>
     <name>millrace::ui::KeysPage</name>
     <message>
-        <source>Keys</source>
+        <source>Shortcuts</source>
         <translation>Tasten</translation>
     </message>
     <message>
@@ -5583,11 +5555,11 @@
         <translation>Taste</translation>
     </message>
     <message>
-        <source>What it does</source>
+        <source>Description</source>
         <translation>Wirkung</translation>
     </message>
     <message>
-        <source>Command or key</source>
+        <source>Command or shortcut</source>
         <translation>Befehl oder Taste</translation>
     </message>
     <message>
@@ -5595,7 +5567,7 @@
         <translation>&amp;Zuweisen</translation>
     </message>
     <message>
-        <source>&amp;No key</source>
+        <source>&amp;No shortcut</source>
         <translation>&amp;Keine Taste</translation>
     </message>
     <message>
@@ -5607,27 +5579,27 @@
         <translation>Befehle filtern</translation>
     </message>
     <message>
-        <source>Commands and their keys</source>
+        <source>Commands and their shortcuts</source>
         <translation>Befehle und ihre Tasten</translation>
     </message>
     <message>
-        <source>New key</source>
+        <source>New shortcut</source>
         <translation>Neue Taste</translation>
     </message>
     <message>
-        <source>The command is then in menus and locator only</source>
+        <source>The command remains available in menus and the locator</source>
         <translation>Der Befehl steht dann nur noch in Menüs und Schnellsuche</translation>
     </message>
     <message>
-        <source>Select a command to change its key.</source>
+        <source>Select a command to change its shortcut.</source>
         <translation>Einen Befehl auswählen, um seine Taste zu ändern.</translation>
     </message>
     <message>
-        <source>%1 is the key of “%2”.</source>
+        <source>%1 is already assigned to “%2”.</source>
         <translation>%1 ist die Taste von „%2“.</translation>
     </message>
     <message>
-        <source>Take it from there</source>
+        <source>Reassign</source>
         <translation>Dort wegnehmen</translation>
     </message>
 </context>
@@ -5660,8 +5632,8 @@
 <context>
     <name>millrace::ui::Locator</name>
     <message>
-        <source>Nothing is called so.</source>
-        <translation>Nichts heißt so.</translation>
+        <source>No matches found.</source>
+        <translation>Keine Treffer.</translation>
     </message>
     <message>
         <source>Go to a channel, step, message or command</source>
@@ -5672,7 +5644,7 @@
         <translation>Überall suchen</translation>
     </message>
     <message>
-        <source>What the locator found</source>
+        <source>Locator results</source>
         <translation>Fundstellen der Schnellsuche</translation>
     </message>
 </context>
@@ -5786,7 +5758,7 @@
         <translation>Fehler</translation>
     </message>
     <message>
-        <source>Someone must act</source>
+        <source>Failures that need attention</source>
         <translation>Jemand muss handeln</translation>
     </message>
     <message>
@@ -5794,7 +5766,7 @@
         <translation>Warnung</translation>
     </message>
     <message>
-        <source>Something was handled</source>
+        <source>Problems that were handled</source>
         <translation>Etwas wurde aufgefangen</translation>
     </message>
     <message>
@@ -5802,7 +5774,7 @@
         <translation>Info</translation>
     </message>
     <message>
-        <source>What starts and stops</source>
+        <source>Start and stop events</source>
         <translation>Was startet und anhält</translation>
     </message>
     <message>
@@ -5810,7 +5782,7 @@
         <translation>Debug</translation>
     </message>
     <message>
-        <source>Each message; logged only while this is on</source>
+        <source>Per-message details, logged only while this is on</source>
         <translation>Jede Nachricht; nur im Log, solange dies eingeschaltet ist</translation>
     </message>
     <message>
@@ -5829,11 +5801,11 @@
         <translation>Bewegung &amp;reduzieren</translation>
     </message>
     <message>
-        <source>Nothing slides or fades</source>
+        <source>Turn off animations</source>
         <translation>Nichts gleitet oder blendet über</translation>
     </message>
     <message>
-        <source>As the &amp;desktop</source>
+        <source>System &amp;default</source>
         <translation>Wie der &amp;Desktop</translation>
     </message>
     <message>
@@ -5845,7 +5817,7 @@
         <translation>D&amp;unkel</translation>
     </message>
     <message>
-        <source>Theme of the window</source>
+        <source>Color theme</source>
         <translation>Farbschema des Fensters</translation>
     </message>
     <message>
@@ -5853,11 +5825,11 @@
         <translation>%1 %</translation>
     </message>
     <message>
-        <source>Scale of all texts and controls</source>
+        <source>Scale of text and controls</source>
         <translation>Größe aller Texte und Bedienelemente</translation>
     </message>
     <message>
-        <source>Language of the window</source>
+        <source>User interface language</source>
         <translation>Sprache des Fensters</translation>
     </message>
 </context>
@@ -5868,11 +5840,11 @@
         <translation>%1 – Millrace</translation>
     </message>
     <message>
-        <source>This can&apos;t be shown.</source>
+        <source>The page can&apos;t be opened.</source>
         <translation>Das lässt sich nicht anzeigen.</translation>
     </message>
     <message>
-        <source>What it is of is no longer in this workspace.</source>
+        <source>The item is no longer in this workspace.</source>
         <translation>Das Zugehörige ist nicht mehr in diesem Arbeitsbereich.</translation>
     </message>
     <message>
@@ -5892,7 +5864,7 @@
         <translation>Kanäle &amp;importieren…</translation>
     </message>
     <message>
-        <source>Import channel files of OIE or Mirth Connect</source>
+        <source>Import channel files from OIE or Mirth Connect</source>
         <translation>Kanaldateien von OIE oder Mirth Connect importieren</translation>
     </message>
     <message>
@@ -5952,7 +5924,7 @@
         <translation>&amp;Startseite</translation>
     </message>
     <message>
-        <source>The ways to begin</source>
+        <source>Show the start page</source>
         <translation>Die Möglichkeiten anzufangen</translation>
     </message>
     <message>
@@ -5960,7 +5932,7 @@
         <translation>&amp;Über Millrace</translation>
     </message>
     <message>
-        <source>Version and licence</source>
+        <source>Version and license</source>
         <translation>Version und Lizenz</translation>
     </message>
     <message>
@@ -5988,7 +5960,7 @@
         <translation>&amp;Speichern</translation>
     </message>
     <message>
-        <source>Save what is in front</source>
+        <source>Save the current page</source>
         <translation>Die vordere Seite speichern</translation>
     </message>
     <message>
@@ -6028,7 +6000,7 @@
         <translation>&amp;Andere Tabs schließen</translation>
     </message>
     <message>
-        <source>Close all tabs but the one in front</source>
+        <source>Close all tabs except the current one</source>
         <translation>Alle Tabs außer dem vorderen schließen</translation>
     </message>
     <message>
@@ -6036,7 +6008,7 @@
         <translation>&amp;Teilen oder zusammenführen</translation>
     </message>
     <message>
-        <source>Two pages side by side, or one again</source>
+        <source>Turn split view on or off</source>
         <translation>Zwei Seiten nebeneinander oder wieder eine</translation>
     </message>
     <message>
@@ -6044,7 +6016,7 @@
         <translation>Auf die andere &amp;Seite</translation>
     </message>
     <message>
-        <source>Move the page in front to the other side</source>
+        <source>Move the current page to the other side</source>
         <translation>Die vordere Seite auf die andere Seite verschieben</translation>
     </message>
     <message>
@@ -6052,7 +6024,7 @@
         <translation>In ein neues &amp;Fenster</translation>
     </message>
     <message>
-        <source>The page in front gets a window of its own</source>
+        <source>Open the current page in a separate window</source>
         <translation>Die vordere Seite erhält ein eigenes Fenster</translation>
     </message>
     <message>
@@ -6060,7 +6032,7 @@
         <translation>Zurück ins &amp;Hauptfenster</translation>
     </message>
     <message>
-        <source>The page in front stands in the main window again</source>
+        <source>Return the current page to the main window</source>
         <translation>Die vordere Seite steht wieder im Hauptfenster</translation>
     </message>
     <message>
@@ -6068,7 +6040,7 @@
         <translation>&amp;Zurück</translation>
     </message>
     <message>
-        <source>Where you were before</source>
+        <source>Go to the previous location</source>
         <translation>Wo man vorher war</translation>
     </message>
     <message>
@@ -6076,7 +6048,7 @@
         <translation>V&amp;orwärts</translation>
     </message>
     <message>
-        <source>Where you came back from</source>
+        <source>Go to the next location</source>
         <translation>Woher man zurückgekommen ist</translation>
     </message>
     <message>
@@ -6084,7 +6056,7 @@
         <translation>Log</translation>
     </message>
     <message>
-        <source>What the engine did</source>
+        <source>Server log</source>
         <translation>Was die Engine getan hat</translation>
     </message>
     <message>
@@ -6092,7 +6064,7 @@
         <translation>Verbindungen</translation>
     </message>
     <message>
-        <source>Who came and went</source>
+        <source>Connection log</source>
         <translation>Wer kam und ging</translation>
     </message>
     <message>
@@ -6100,7 +6072,7 @@
         <translation>Warteschlangen</translation>
     </message>
     <message>
-        <source>What waits, and since when</source>
+        <source>Queued messages and their age</source>
         <translation>Was wartet und seit wann</translation>
     </message>
     <message>
@@ -6108,7 +6080,7 @@
         <translation>Maps</translation>
     </message>
     <message>
-        <source>What scripts keep in the maps they share</source>
+        <source>Global maps and the configuration map</source>
         <translation>Was Skripte in gemeinsamen Maps halten</translation>
     </message>
     <message>
@@ -6116,19 +6088,19 @@
         <translation>Threads</translation>
     </message>
     <message>
-        <source>What runs in the engine</source>
+        <source>Engine threads</source>
         <translation>Was in der Engine läuft</translation>
     </message>
     <message>
-        <source>go on</source>
+        <source>continue</source>
         <translation>fortfahren</translation>
     </message>
     <message>
-        <source>Unsaved edits can&apos;t be kept for after a crash.</source>
+        <source>Unsaved edits can&apos;t be backed up for crash recovery.</source>
         <translation>Nicht gespeicherte Änderungen lassen sich nicht für den Fall eines Absturzes sichern.</translation>
     </message>
     <message>
-        <source>Unsaved edits of %1 from %2 were kept.</source>
+        <source>Unsaved edits of %1 from %2 can be recovered.</source>
         <translation>Nicht gespeicherte Änderungen an %1 von %2 sind erhalten.</translation>
     </message>
     <message>
@@ -6172,11 +6144,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>beenden</translation>
     </message>
     <message>
-        <source>Take back the last change</source>
+        <source>Undo the last change</source>
         <translation>Die letzte Änderung zurücknehmen</translation>
     </message>
     <message>
-        <source>Make it again</source>
+        <source>Redo the last undone change</source>
         <translation>Erneut ausführen</translation>
     </message>
     <message>
@@ -6184,7 +6156,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Probleme</translation>
     </message>
     <message>
-        <source>What is wrong with the channels</source>
+        <source>Channel errors and warnings</source>
         <translation>Was an den Kanälen nicht stimmt</translation>
     </message>
     <message>
@@ -6226,7 +6198,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Wert</translation>
     </message>
     <message>
-        <source>The chosen value</source>
+        <source>Selected value</source>
         <translation>Der gewählte Wert</translation>
     </message>
     <message>
@@ -6254,7 +6226,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>leer</translation>
     </message>
     <message>
-        <source>Only its start is shown: Copy value takes all of it.</source>
+        <source>The value is truncated. Use Copy value to get all of it.</source>
         <translation>Nur der Anfang ist zu sehen; „Wert kopieren“ nimmt alles.</translation>
     </message>
 </context>
@@ -6265,7 +6237,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Maps</translation>
     </message>
     <message>
-        <source>Scripts keep nothing in the global maps, and the configuration map is empty.</source>
+        <source>The global maps and the configuration map are empty.</source>
         <translation>Skripte halten nichts in den globalen Maps, und die Konfigurations-Map ist leer.</translation>
     </message>
     <message>
@@ -6285,11 +6257,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Wert</translation>
     </message>
     <message>
-        <source>The selected value</source>
+        <source>Selected value</source>
         <translation>Der ausgewählte Wert</translation>
     </message>
     <message>
-        <source>Select a line to read its value.</source>
+        <source>Select a row to view its value.</source>
         <translation>Eine Zeile auswählen, um ihren Wert zu lesen.</translation>
     </message>
     <message>
@@ -6344,7 +6316,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>&amp;Importieren…</translation>
     </message>
     <message>
-        <source>Take in messages that were exported</source>
+        <source>Import exported messages</source>
         <translation>Exportierte Nachrichten aufnehmen</translation>
     </message>
     <message>
@@ -6352,7 +6324,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>&amp;Löschen…</translation>
     </message>
     <message>
-        <source>Remove messages for good</source>
+        <source>Delete messages permanently</source>
         <translation>Nachrichten endgültig entfernen</translation>
     </message>
     <message>
@@ -6368,7 +6340,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>In eine Datei exportieren</translation>
     </message>
     <message>
-        <source>It goes on when this page is closed.</source>
+        <source>The job continues if you close this page.</source>
         <translation>Es läuft weiter, wenn diese Seite geschlossen wird.</translation>
     </message>
     <message>
@@ -6392,7 +6364,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Kanal wurde nicht bereitgestellt.</translation>
     </message>
     <message>
-        <source>That did not work.</source>
+        <source>The operation failed.</source>
         <translation>Das hat nicht geklappt.</translation>
     </message>
     <message>
@@ -6404,11 +6376,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachricht %1: %2</translation>
     </message>
     <message>
-        <source>and %1 more; the log has them all.</source>
+        <source>and %1 more; see the log.</source>
         <translation>und %1 weitere; alle stehen im Log.</translation>
     </message>
     <message>
-        <source>It ended early: %1</source>
+        <source>Stopped early: %1</source>
         <translation>Vorzeitig beendet: %1</translation>
     </message>
     <message>
@@ -6424,7 +6396,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 neu verarbeitet.</translation>
     </message>
     <message>
-        <source>Show the new ones</source>
+        <source>Show new messages</source>
         <translation>Die neuen anzeigen</translation>
     </message>
     <message>
@@ -6436,7 +6408,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 gelöscht.</translation>
     </message>
     <message>
-        <source>All messages of the channel are deleted.</source>
+        <source>All messages of the channel were deleted.</source>
         <translation>Alle Nachrichten des Kanals sind gelöscht.</translation>
     </message>
     <message>
@@ -6468,11 +6440,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 %2 %</translation>
     </message>
     <message>
-        <source>Cancelled.</source>
+        <source>Canceled.</source>
         <translation>Abgebrochen.</translation>
     </message>
     <message>
-        <source>The files written before stay.</source>
+        <source>Files already written are kept.</source>
         <translation>Die bis dahin geschriebenen Dateien bleiben.</translation>
     </message>
     <message>
@@ -6480,7 +6452,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Datei wurde nicht geschrieben.</translation>
     </message>
     <message>
-        <source>What was done before stays done.</source>
+        <source>Completed changes are not undone.</source>
         <translation>Was bis dahin getan war, bleibt.</translation>
     </message>
 </context>
@@ -6526,7 +6498,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Anzeigen</translation>
     </message>
     <message>
-        <source>The channel is not there any more.</source>
+        <source>The channel no longer exists.</source>
         <translation>Den Kanal gibt es nicht mehr.</translation>
     </message>
     <message>
@@ -6554,7 +6526,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Keine Nachricht passt: Alle sind durch %1 ausgeblendet.</translation>
     </message>
     <message>
-        <source>No messages: the channel&apos;s storage mode DISABLED keeps nothing. New messages are counted, but not stored.</source>
+        <source>No messages: message storage is DISABLED for this channel. New messages are counted, but not stored.</source>
         <translation>Keine Nachrichten: Der Speichermodus DISABLED des Kanals speichert nichts. Neue Nachrichten werden gezählt, aber nicht gespeichert.</translation>
     </message>
     <message>
@@ -6582,7 +6554,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Mehr</translation>
     </message>
     <message>
-        <source>More to do with messages</source>
+        <source>More message actions</source>
         <translation>Mehr mit Nachrichten tun</translation>
     </message>
     <message>
@@ -6605,11 +6577,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Info</translation>
     </message>
     <message>
-        <source>More about the message</source>
+        <source>Message details</source>
         <translation>Mehr zur Nachricht</translation>
     </message>
     <message>
-        <source>Ids, times and attempts</source>
+        <source>IDs, times and attempts</source>
         <translation>Ids, Zeiten und Versuche</translation>
     </message>
     <message>
@@ -6661,7 +6633,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Importiert als</translation>
     </message>
     <message>
-        <source>Chain, place</source>
+        <source>Chain, position</source>
         <translation>Kette, Platz</translation>
     </message>
     <message>
@@ -6673,7 +6645,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Gesendet</translation>
     </message>
     <message>
-        <source>Answered</source>
+        <source>Response date</source>
         <translation>Beantwortet</translation>
     </message>
     <message>
@@ -6705,7 +6677,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Postprocessor öffnen, %1</translation>
     </message>
     <message>
-        <source>Its status is %1.</source>
+        <source>The status is %1.</source>
         <translation>Der Status ist %1.</translation>
     </message>
     <message>
@@ -6713,11 +6685,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Antwort</translation>
     </message>
     <message>
-        <source>Copy the whole text</source>
+        <source>Copy full text</source>
         <translation>Ganzen Text kopieren</translation>
     </message>
     <message>
-        <source>… %1 characters in all.</source>
+        <source>… %1 characters in total.</source>
         <translation>… insgesamt %1 Zeichen.</translation>
     </message>
 </context>
@@ -6748,7 +6720,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Inhalt von Bereich %1 hat keine Felder.</translation>
     </message>
     <message>
-        <source>Finding out what to hide…</source>
+        <source>Masking…</source>
         <translation>Es wird ermittelt, was zu verbergen ist…</translation>
     </message>
     <message>
@@ -6763,15 +6735,15 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Quelle</translation>
     </message>
     <message>
-        <source>From receipt to the last answer</source>
+        <source>Time from receipt to the last response</source>
         <translation>Vom Empfang bis zur letzten Antwort</translation>
     </message>
     <message>
-        <source>Bytes of the raw message</source>
+        <source>Size of the raw message in bytes</source>
         <translation>Bytes der Rohdaten</translation>
     </message>
     <message>
-        <source>Id</source>
+        <source>ID</source>
         <translation>Id</translation>
     </message>
     <message>
@@ -6818,7 +6790,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Zeilen kopieren</translation>
     </message>
     <message>
-        <source>Copy id</source>
+        <source>Copy ID</source>
         <translation>Id kopieren</translation>
     </message>
     <message>
@@ -6842,11 +6814,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Bis %1</translation>
     </message>
     <message>
-        <source>Only from then on</source>
+        <source>Only from this time</source>
         <translation>Nur von da an</translation>
     </message>
     <message>
-        <source>Only before then</source>
+        <source>Only before this time</source>
         <translation>Nur davor</translation>
     </message>
     <message>
@@ -6896,7 +6868,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Zahl</translation>
     </message>
     <message>
-        <source>Yes or no</source>
+        <source>Boolean</source>
         <translation>Ja oder nein</translation>
     </message>
     <message>
@@ -6912,15 +6884,15 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Eine Spalte hat keinen Namen. Zulässig sind Buchstaben, Ziffern und _.</translation>
     </message>
     <message>
-        <source>%1 is not a column&apos;s name. Use letters, digits and _, beginning with a letter.</source>
+        <source>%1 is not a valid column name. Use letters, digits and _, beginning with a letter.</source>
         <translation>%1 ist kein Spaltenname. Zulässig sind Buchstaben, Ziffern und _, am Anfang ein Buchstabe.</translation>
     </message>
     <message>
-        <source>%1 is taken: each message has it. Use another name.</source>
+        <source>%1 is a reserved column name. Use another name.</source>
         <translation>%1 ist vergeben: Jede Nachricht hat es. Ein anderer Name ist nötig.</translation>
     </message>
     <message>
-        <source>%1 stands there twice. Each column needs a name of its own.</source>
+        <source>%1 is used twice. Column names must be unique.</source>
         <translation>%1 kommt zweimal vor. Jede Spalte braucht einen eigenen Namen.</translation>
     </message>
     <message>
@@ -6940,7 +6912,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Spalte</translation>
     </message>
     <message>
-        <source>From variable</source>
+        <source>Variable mapping</source>
         <translation>Aus Variable</translation>
     </message>
 </context>
@@ -6958,7 +6930,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::PageArea</name>
     <message>
-        <source>%1 has changes that are not saved.</source>
+        <source>%1 has unsaved changes.</source>
         <translation>%1 hat nicht gespeicherte Änderungen.</translation>
     </message>
     <message>
@@ -6982,7 +6954,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>&amp;Andere schließen</translation>
     </message>
     <message>
-        <source>Close those to the &amp;right</source>
+        <source>Close tabs to the &amp;right</source>
         <translation>&amp;Rechts davon schließen</translation>
     </message>
     <message>
@@ -7031,7 +7003,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Auswahl</translation>
     </message>
     <message>
-        <source>Mark the field under the caret in all panes</source>
+        <source>Highlight the field at the cursor in all panes</source>
         <translation>Das Feld an der Schreibmarke in allen Bereichen markieren</translation>
     </message>
     <message>
@@ -7055,7 +7027,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Einrücken</translation>
     </message>
     <message>
-        <source>Indent XML and JSON; the stored content stays as it is</source>
+        <source>Indent XML and JSON without changing the stored content</source>
         <translation>XML und JSON einrücken; der gespeicherte Inhalt bleibt, wie er ist</translation>
     </message>
     <message>
@@ -7063,7 +7035,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Maskieren</translation>
     </message>
     <message>
-        <source>Hide what tells who the patient is, also from copies</source>
+        <source>Hide patient identifiers, including in copied text</source>
         <translation>Verbergen, wer der Patient ist, auch in Kopien</translation>
     </message>
     <message>
@@ -7071,7 +7043,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Details</translation>
     </message>
     <message>
-        <source>Show tree, maps, errors, attachments and ids beside the panes</source>
+        <source>Show tree, maps, errors, attachments and IDs beside the panes</source>
         <translation>Baum, Maps, Fehler, Anhänge und Ids neben den Bereichen anzeigen</translation>
     </message>
     <message>
@@ -7079,7 +7051,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Vori&amp;ger Treffer</translation>
     </message>
     <message>
-        <source>Go to the previous place that the search found</source>
+        <source>Go to the previous search hit</source>
         <translation>Zur vorigen Stelle, die die Suche fand</translation>
     </message>
     <message>
@@ -7087,7 +7059,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nä&amp;chster Treffer</translation>
     </message>
     <message>
-        <source>Go to the next place that the search found</source>
+        <source>Go to the next search hit</source>
         <translation>Zur nächsten Stelle, die die Suche fand</translation>
     </message>
     <message>
@@ -7115,7 +7087,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>mehr als %1</translation>
     </message>
     <message>
-        <source>No hits in what is shown</source>
+        <source>No hits in these panes</source>
         <translation>Keine Treffer im gezeigten Teil</translation>
     </message>
 </context>
@@ -7130,11 +7102,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nächste Seite</translation>
     </message>
     <message>
-        <source>Smaller</source>
+        <source>Zoom out</source>
         <translation>Kleiner</translation>
     </message>
     <message>
-        <source>Larger</source>
+        <source>Zoom in</source>
         <translation>Größer</translation>
     </message>
     <message>
@@ -7188,7 +7160,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1, %2</translation>
     </message>
     <message>
-        <source>It can be saved, but not deployed. %1</source>
+        <source>The channel can be saved, but not deployed. %1</source>
         <translation>Speichern ist möglich, Bereitstellen nicht. %1</translation>
     </message>
 </context>
@@ -7211,7 +7183,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Problem</translation>
     </message>
     <message>
-        <source>Where</source>
+        <source>Location</source>
         <translation>Wo</translation>
     </message>
 </context>
@@ -7259,7 +7231,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Fehler</translation>
     </message>
     <message>
-        <source>A channel with one can&apos;t be deployed</source>
+        <source>Errors prevent deployment</source>
         <translation>Mit einem davon lässt sich ein Kanal nicht bereitstellen</translation>
     </message>
     <message>
@@ -7267,7 +7239,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Warnungen</translation>
     </message>
     <message>
-        <source>What is likely a mistake</source>
+        <source>Likely mistakes</source>
         <translation>Was vermutlich ein Versehen ist</translation>
     </message>
     <message>
@@ -7287,15 +7259,15 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ziele werden geprüft…</translation>
     </message>
     <message>
-        <source>Select a channel to try whether its destinations can be reached</source>
+        <source>Select a channel to test the connections to its destinations</source>
         <translation>Einen Kanal auswählen, um zu prüfen, ob seine Ziele erreichbar sind</translation>
     </message>
     <message>
-        <source>Try whether the destinations of %1 can be reached: a connection is opened to each</source>
+        <source>Open a test connection to each destination of %1</source>
         <translation>Prüfen, ob die Ziele von %1 erreichbar sind: Zu jedem wird eine Verbindung geöffnet</translation>
     </message>
     <message>
-        <source>No problem matches: all %1 are hidden.</source>
+        <source>No problems match the filter (%1 hidden).</source>
         <translation>Kein Problem passt: Alle %1 sind ausgeblendet.</translation>
     </message>
     <message>
@@ -7333,15 +7305,15 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Immer</translation>
     </message>
     <message>
-        <source>What is not sent ends as an error</source>
+        <source>Messages that can&apos;t be sent are marked as errors</source>
         <translation>Was nicht gesendet wird, endet als Fehler</translation>
     </message>
     <message>
-        <source>What is not sent at once waits in the queue</source>
+        <source>Messages that can&apos;t be sent immediately are queued</source>
         <translation>Was nicht gleich gesendet wird, wartet in der Warteschlange</translation>
     </message>
     <message>
-        <source>Everything goes through the queue</source>
+        <source>All messages are queued</source>
         <translation>Alles geht durch die Warteschlange</translation>
     </message>
     <message>
@@ -7356,7 +7328,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Warteschlangen</translation>
     </message>
     <message>
-        <source>No message waits in a queue.</source>
+        <source>No messages are queued.</source>
         <translation>Keine Nachricht wartet in einer Warteschlange.</translation>
     </message>
     <message>
@@ -7445,11 +7417,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die ausgehende Nachrichtenvorlage: tmp in Skripten</translation>
     </message>
     <message>
-        <source>Take</source>
-        <translation>Holen</translation>
+        <source>Load</source>
+        <translation>Laden</translation>
     </message>
     <message>
-        <source>Take a message as the sample</source>
+        <source>Load a message as the sample</source>
         <translation>Eine Nachricht als Beispiel holen</translation>
     </message>
     <message>
@@ -7461,7 +7433,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Eine künstliche HL7-v2-Nachricht</translation>
     </message>
     <message>
-        <source>Take %1 as the sample</source>
+        <source>Load %1 as the sample</source>
         <translation>%1 als Beispiel holen</translation>
     </message>
     <message>
@@ -7481,7 +7453,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Felder der Vorlage</translation>
     </message>
     <message>
-        <source>Take a stored message</source>
+        <source>Load a stored message</source>
         <translation>Gespeicherte Nachricht holen</translation>
     </message>
     <message>
@@ -7501,11 +7473,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachrichtenvorlage bearbeiten</translation>
     </message>
     <message>
-        <source> Without it scripts have no tmp, and msg goes on.</source>
+        <source> Without one, tmp is undefined and msg is the output.</source>
         <translation> Ohne sie haben Skripte kein tmp, und msg geht weiter.</translation>
     </message>
     <message>
-        <source>No template yet: with a sample message its fields are listed here, to be dragged into scripts and onto the list.</source>
+        <source>No template yet. Load a sample message to list its fields, then drag them into scripts or the list.</source>
         <translation>Noch keine Vorlage: Mit einer Beispielnachricht stehen hier ihre Felder, zum Ziehen in Skripte und auf die Liste.</translation>
     </message>
     <message>
@@ -7513,7 +7485,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Vorlage lässt sich nicht lesen: %1</translation>
     </message>
     <message>
-        <source>Messages of this data type are a text in scripts; they have no fields.</source>
+        <source>Scripts see messages of this data type as strings; they have no fields.</source>
         <translation>Nachrichten dieses Datentyps sind in Skripten ein Text; sie haben keine Felder.</translation>
     </message>
     <message>
@@ -7525,15 +7497,15 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>In das Skript oder Feld einfügen</translation>
     </message>
     <message>
-        <source>Add a rule for it</source>
+        <source>Add a rule for this field</source>
         <translation>Regel dafür hinzufügen</translation>
     </message>
     <message>
-        <source>Add a Mapper of it</source>
+        <source>Add a Mapper step</source>
         <translation>Mapper daraus hinzufügen</translation>
     </message>
     <message>
-        <source>Add a Message Builder for it</source>
+        <source>Add a Message Builder step</source>
         <translation>Message Builder dafür hinzufügen</translation>
     </message>
     <message>
@@ -7541,7 +7513,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Als JavaScript kopieren</translation>
     </message>
     <message>
-        <source>Looking…</source>
+        <source>Loading…</source>
         <translation>Wird gesucht…</translation>
     </message>
     <message>
@@ -7553,19 +7525,19 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachricht %1   %2</translation>
     </message>
     <message>
-        <source>Message %1 was not taken.</source>
+        <source>Message %1 could not be loaded.</source>
         <translation>Nachricht %1 wurde nicht geholt.</translation>
     </message>
     <message>
-        <source>It has no content here: the connector did not get it, or the storage mode did not keep it.</source>
+        <source>The connector did not receive the message, or its content was not stored.</source>
         <translation>Sie hat hier keinen Inhalt: Der Konnektor hat sie nicht erhalten, oder der Speichermodus hat ihn nicht gespeichert.</translation>
     </message>
     <message>
-        <source>Take message %1 as the sample</source>
+        <source>Load message %1 as the sample</source>
         <translation>Nachricht %1 als Beispiel holen</translation>
     </message>
     <message>
-        <source>Take a file as the sample</source>
+        <source>Load a file as the sample</source>
         <translation>Datei als Beispiel holen</translation>
     </message>
     <message>
@@ -7628,7 +7600,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Searches that are kept for this channel</source>
+        <source>Saved searches for this channel</source>
         <translation>Suchen, die für diesen Kanal gespeichert sind</translation>
     </message>
     <message>
@@ -7640,11 +7612,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Live</translation>
     </message>
     <message>
-        <source>New messages appear as they come</source>
+        <source>Show new messages as they arrive</source>
         <translation>Neue Nachrichten erscheinen, sobald sie kommen</translation>
     </message>
     <message>
-        <source>How much of the messages is looked at</source>
+        <source>Search progress</source>
         <translation>Wie viel von den Nachrichten durchsucht wird</translation>
     </message>
     <message>
@@ -7664,14 +7636,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Diese Suche speichern…</translation>
     </message>
     <message>
-        <source>Forget</source>
-        <translation>Vergessen</translation>
+        <source>Delete</source>
+        <translation>Löschen</translation>
     </message>
 </context>
 <context>
     <name>millrace::ui::SendDialog</name>
     <message>
-        <source>Send line breaks as CR, as HL7 v2 wants them</source>
+        <source>Send line breaks as CR, as HL7 v2 requires</source>
         <translation>Zeilenumbrüche als CR senden, wie HL7 v2 es verlangt</translation>
     </message>
     <message>
@@ -7691,7 +7663,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachricht</translation>
     </message>
     <message>
-        <source>Paste a message, open a file or take a sample</source>
+        <source>Paste a message, open a file or choose a sample</source>
         <translation>Nachricht einfügen, Datei öffnen oder Beispiel nehmen</translation>
     </message>
     <message>
@@ -7715,7 +7687,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Datei öffnen…</translation>
     </message>
     <message>
-        <source>Take a file&apos;s bytes (Ctrl+O)</source>
+        <source>Load a message from a file (Ctrl+O)</source>
         <translation>Die Bytes einer Datei nehmen (Strg+O)</translation>
     </message>
     <message>
@@ -7790,7 +7762,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::SentPanel</name>
     <message>
-        <source>Whole XML</source>
+        <source>Full XML</source>
         <translation>Ganzes XML</translation>
     </message>
     <message>
@@ -7825,7 +7797,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Beim Öffnen des Arbeitsbereichs alle aktivierten Kanäle bereitstellen</translation>
     </message>
     <message>
-        <source>Empty the global map when all channels are deployed again</source>
+        <source>Clear global map on redeploy of all channels</source>
         <translation>Die Global Map leeren, wenn alle Kanäle erneut bereitgestellt werden</translation>
     </message>
     <message>
@@ -7833,23 +7805,23 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Skripte</translation>
     </message>
     <message>
-        <source>What scripts of this workspace may reach and how far they may go. Channels have it from their next deployment on.</source>
+        <source>Permissions and limits for scripts in this workspace. Changes apply when a channel is next deployed.</source>
         <translation>Was Skripte dieses Arbeitsbereichs erreichen und wie weit sie gehen dürfen. Für Kanäle gilt es ab ihrer nächsten Bereitstellung.</translation>
     </message>
     <message>
-        <source>May read and write files</source>
+        <source>Allow reading and writing files</source>
         <translation>Dürfen Dateien lesen und schreiben</translation>
     </message>
     <message>
-        <source>May use the network: HTTP, mail, databases</source>
+        <source>Allow network access: HTTP, mail, databases</source>
         <translation>Dürfen das Netzwerk nutzen: HTTP, Mail, Datenbanken</translation>
     </message>
     <message>
-        <source>May run other programs</source>
+        <source>Allow running other programs</source>
         <translation>Dürfen andere Programme ausführen</translation>
     </message>
     <message>
-        <source>Time limit of a script</source>
+        <source>Script timeout</source>
         <translation>Zeitlimit eines Skripts</translation>
     </message>
     <message>
@@ -7861,7 +7833,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>keins</translation>
     </message>
     <message>
-        <source>Memory of a script</source>
+        <source>Script memory limit</source>
         <translation>Speicher eines Skripts</translation>
     </message>
     <message>
@@ -7873,11 +7845,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Data Pruner</translation>
     </message>
     <message>
-        <source>Removes old messages of the channels whose settings say after how many days.</source>
+        <source>Removes old messages according to each channel&apos;s pruning settings.</source>
         <translation>Entfernt alte Nachrichten der Kanäle, deren Einstellungen sagen, nach wie vielen Tagen.</translation>
     </message>
     <message>
-        <source>Run by schedule</source>
+        <source>Run on a schedule</source>
         <translation>Nach Zeitplan ausführen</translation>
     </message>
     <message>
@@ -7885,7 +7857,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Zeitplan (Cron)</translation>
     </message>
     <message>
-        <source>Messages at a time</source>
+        <source>Block size</source>
         <translation>Nachrichten auf einmal</translation>
     </message>
     <message>
@@ -7897,15 +7869,15 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation> Tage</translation>
     </message>
     <message>
-        <source>ever</source>
-        <translation>immer</translation>
+        <source>unlimited</source>
+        <translation>unbegrenzt</translation>
     </message>
     <message>
-        <source>Write messages to an archive before they go</source>
+        <source>Archive messages before pruning</source>
         <translation>Nachrichten vor dem Entfernen in ein Archiv schreiben</translation>
     </message>
     <message>
-        <source>Folder of the archive</source>
+        <source>Archive folder</source>
         <translation>Ordner des Archivs</translation>
     </message>
     <message>
@@ -7921,7 +7893,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Bereinigung abbrechen</translation>
     </message>
     <message>
-        <source>It has not run since the start.</source>
+        <source>The pruner has not run since startup.</source>
         <translation>Seit dem Start ist er nicht gelaufen.</translation>
     </message>
     <message>
@@ -7929,7 +7901,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Sicherung</translation>
     </message>
     <message>
-        <source>All that the workspace holds but messages, as one file. Importing it into another workspace brings it there; OIE takes it too.</source>
+        <source>Exports everything except messages to one file, which can be imported into another workspace or OIE.</source>
         <translation>Alles im Arbeitsbereich außer Nachrichten, als eine Datei. Ein Import bringt es in einen anderen Arbeitsbereich; auch OIE nimmt sie an.</translation>
     </message>
     <message>
@@ -7953,7 +7925,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Läuft…</translation>
     </message>
     <message>
-        <source>%1: %2 messages removed, %3 emptied</source>
+        <source>%1: %2 removed, content removed from %3</source>
         <translation>%1: %2 Nachrichten entfernt, %3 geleert</translation>
     </message>
     <message>
@@ -7965,7 +7937,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>, abgebrochen</translation>
     </message>
     <message>
-        <source>Nothing to do: no channel says that its messages may go.</source>
+        <source>Nothing to do: no channel has pruning enabled.</source>
         <translation>Nichts zu tun: Kein Kanal gibt seine Nachrichten zum Entfernen frei.</translation>
     </message>
     <message>
@@ -7993,7 +7965,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Neue Kanäle</translation>
     </message>
     <message>
-        <source>Columns of the message table that each new channel begins with. Channels that are there keep theirs.</source>
+        <source>Default metadata columns for new channels. Existing channels are not affected.</source>
         <translation>Spalten der Nachrichtentabelle, mit denen jeder neue Kanal beginnt. Vorhandene Kanäle behalten ihre.</translation>
     </message>
     <message>
@@ -8026,7 +7998,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::StartPage</name>
     <message>
-        <source>The engine already runs in this workspace, so a channel receives as soon as it is deployed.</source>
+        <source>The engine is running, so a channel can receive messages as soon as it is deployed.</source>
         <translation>In diesem Arbeitsbereich läuft die Engine bereits; ein Kanal empfängt, sobald er bereitgestellt ist.</translation>
     </message>
     <message>
@@ -8038,7 +8010,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Beispiel öffnen</translation>
     </message>
     <message>
-        <source>An admissions channel on this computer, running at once, with five messages to read.</source>
+        <source>Starts a local admissions channel with five sample messages.</source>
         <translation>Ein Aufnahmekanal auf diesem Rechner, der sofort läuft, mit fünf Nachrichten zum Lesen.</translation>
     </message>
     <message>
@@ -8066,7 +8038,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Anderen Arbeitsbereich öffnen</translation>
     </message>
     <message>
-        <source>A folder made by Millrace, or an empty one.</source>
+        <source>An existing workspace or an empty folder.</source>
         <translation>Ein von Millrace angelegter oder ein leerer Ordner.</translation>
     </message>
     <message>
@@ -8094,7 +8066,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Dieser Arbeitsbereich</translation>
     </message>
     <message>
-        <source>Folder</source>
+        <source>Directory</source>
         <translation>Ordner</translation>
     </message>
     <message>
@@ -8110,8 +8082,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Lauscht auf</translation>
     </message>
     <message>
-        <source>Worth knowing</source>
-        <translation>Gut zu wissen</translation>
+        <source>Shortcuts</source>
+        <translation>Tastenkürzel</translation>
     </message>
     <message>
         <source>F9</source>
@@ -8126,7 +8098,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Strg+M</translation>
     </message>
     <message>
-        <source>Its messages, every stage side by side</source>
+        <source>View its messages, stages side by side</source>
         <translation>Seine Nachrichten, alle Stufen nebeneinander</translation>
     </message>
     <message>
@@ -8134,7 +8106,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>F6</translation>
     </message>
     <message>
-        <source>Walk from pane to pane</source>
+        <source>Move to the next pane</source>
         <translation>Von Bereich zu Bereich wechseln</translation>
     </message>
     <message>
@@ -8166,7 +8138,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>schreibt nach %1</translation>
     </message>
     <message>
-        <source>It %1.</source>
+        <source>The channel %1.</source>
         <translation>Er %1.</translation>
     </message>
     <message>
@@ -8178,11 +8150,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Strg+K</translation>
     </message>
     <message>
-        <source>Go to anything by its name</source>
+        <source>Go to anything by name</source>
         <translation>Nach Namen überallhin gehen</translation>
     </message>
     <message>
-        <source>Source and destination filled in and deployed as soon as it has a name, or blank.</source>
+        <source>Deploy a ready-made channel from a template, or start with a blank one.</source>
         <translation>Quelle und Ziel sind ausgefüllt, bereitgestellt, sobald er einen Namen hat; oder leer.</translation>
     </message>
     <message>
@@ -8190,18 +8162,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Anlegen</translation>
     </message>
     <message>
-        <source>It is opened in the editor, to be built.</source>
+        <source>The channel opens in the editor.</source>
         <translation>Er wird im Editor geöffnet, um gebaut zu werden.</translation>
     </message>
     <message>
-        <source>There is a channel of this name. Choose another.</source>
+        <source>A channel with this name already exists.</source>
         <translation>Einen Kanal dieses Namens gibt es schon. Bitte einen anderen wählen.</translation>
     </message>
 </context>
 <context>
     <name>millrace::ui::StatePanel</name>
     <message>
-        <source>Filter these lines</source>
+        <source>Filter rows</source>
         <translation>Diese Zeilen filtern</translation>
     </message>
 </context>
@@ -8269,11 +8241,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Skript</translation>
     </message>
     <message>
-        <source>The step as the channel&apos;s file has it</source>
+        <source>XML of the step</source>
         <translation>Der Schritt, wie ihn die Datei des Kanals enthält</translation>
     </message>
     <message>
-        <source>A plugin that is not here makes steps of this kind. It is kept as it is, but a channel can&apos;t be deployed with it enabled.</source>
+        <source>This step type requires an unavailable plugin. The step is preserved, but the channel can&apos;t be deployed while it is enabled.</source>
         <translation>Schritte dieser Art kommen von einem Plugin, das es hier nicht gibt. Er bleibt, wie er ist; ist er aktiviert, lässt sich ein Kanal damit nicht bereitstellen.</translation>
     </message>
     <message>
@@ -8289,8 +8261,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>In Anführungszeichen setzen</translation>
     </message>
     <message>
-        <source>%1: a word in it stands for nothing here. A text stands in quotes.</source>
-        <translation>%1: Ein Wort darin steht hier für nichts. Ein Text steht in Anführungszeichen.</translation>
+        <source>%1 contains an undefined name. Literal text needs quotes.</source>
+        <translation>%1 enthält einen undefinierten Namen. Text braucht Anführungszeichen.</translation>
     </message>
 </context>
 <context>
@@ -8395,7 +8367,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Keine Regeln: Jede Nachricht wird angenommen.</translation>
     </message>
     <message>
-        <source>No steps: the message goes on as it is.</source>
+        <source>No steps: the message passes through unchanged.</source>
         <translation>Keine Schritte: Die Nachricht geht weiter, wie sie ist.</translation>
     </message>
     <message>
@@ -8440,7 +8412,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nicht eingefügt.</translation>
     </message>
     <message>
-        <source>That is no XML of steps: %1.</source>
+        <source>Invalid step XML: %1.</source>
         <translation>Das ist kein XML mit Schritten: %1.</translation>
     </message>
     <message>
@@ -8448,7 +8420,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Schritte ablegen</translation>
     </message>
     <message>
-        <source>Not taken.</source>
+        <source>Not added.</source>
         <translation>Nicht übernommen.</translation>
     </message>
     <message>
@@ -8472,7 +8444,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>XML-Dateien (*.xml);;Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>Export all of the list</source>
+        <source>Export all</source>
         <translation>Die ganze Liste exportieren</translation>
     </message>
     <message>
@@ -8491,7 +8463,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Name</translation>
     </message>
     <message>
-        <source>Kind</source>
+        <source>Type</source>
         <translation>Art</translation>
     </message>
     <message>
@@ -8499,7 +8471,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Schritt</translation>
     </message>
     <message>
-        <source>The JavaScript that runs for it</source>
+        <source>The generated JavaScript</source>
         <translation>Das JavaScript, das dafür läuft</translation>
     </message>
     <message>
@@ -8507,11 +8479,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Regel</translation>
     </message>
     <message>
-        <source>Rules decide which messages go on. The one that is selected is shown here.</source>
+        <source>Rules decide which messages are accepted. Select a rule to edit it.</source>
         <translation>Regeln entscheiden, welche Nachrichten weitergehen. Die ausgewählte wird hier angezeigt.</translation>
     </message>
     <message>
-        <source>Steps read and change the message, one after the other. The one that is selected is shown here.</source>
+        <source>Steps read and change the message in order. Select a step to edit it.</source>
         <translation>Schritte lesen und ändern die Nachricht, einer nach dem anderen. Der ausgewählte wird hier angezeigt.</translation>
     </message>
     <message>
@@ -8523,11 +8495,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>In %1 ändern</translation>
     </message>
     <message>
-        <source>Nothing can be generated: %1.</source>
+        <source>The script can&apos;t be generated: %1.</source>
         <translation>Es lässt sich nichts erzeugen: %1.</translation>
     </message>
     <message>
-        <source>It runs as a part of the Iterator around it: this is all of that.</source>
+        <source>Showing the script of the enclosing Iterator.</source>
         <translation>Läuft als Teil des umgebenden Iterators: Dies ist das Skript des ganzen.</translation>
     </message>
 </context>
@@ -8542,7 +8514,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Filter</translation>
     </message>
     <message>
-        <source>Rules that decide which messages go on</source>
+        <source>Rules that decide which messages are accepted</source>
         <translation>Regeln, die entscheiden, welche Nachrichten weitergehen</translation>
     </message>
     <message>
@@ -8558,7 +8530,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Antwort</translation>
     </message>
     <message>
-        <source>Steps that change the response to the destination</source>
+        <source>Steps that change the destination&apos;s response</source>
         <translation>Schritte, die die Antwort an das Ziel ändern</translation>
     </message>
     <message>
@@ -8582,12 +8554,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Kanal wurde anderswo geändert.</translation>
     </message>
     <message>
-        <source>Saving puts this in its place.</source>
+        <source>Saving overwrites those changes.</source>
         <translation>Speichern ersetzt ihn durch diesen.</translation>
     </message>
     <message>
-        <source>Take the other</source>
-        <translation>Den anderen übernehmen</translation>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
     </message>
     <message>
         <source>Not saved.</source>
@@ -8598,7 +8570,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Quelle</translation>
     </message>
     <message>
-        <source>Save the channel and put it into service</source>
+        <source>Save and deploy the channel</source>
         <translation>Den Kanal speichern und in Betrieb nehmen</translation>
     </message>
 </context>
@@ -8649,7 +8621,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Anhänge</translation>
     </message>
     <message>
-        <source>What it means</source>
+        <source>Capabilities</source>
         <translation>Was es bedeutet</translation>
     </message>
     <message>
@@ -8657,7 +8629,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Übersteht einen Absturz</translation>
     </message>
     <message>
-        <source>Resumes unfinished at start</source>
+        <source>Recovers messages at start</source>
         <translation>Setzt beim Start Offenes fort</translation>
     </message>
     <message>
@@ -8725,7 +8697,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1. Speichert %2.</translation>
     </message>
     <message>
-        <source>Not: %1.</source>
+        <source>Not stored: %1.</source>
         <translation>Nicht: %1.</translation>
     </message>
     <message>
@@ -8745,7 +8717,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>≈ %1</translation>
     </message>
     <message>
-        <source>What is kept</source>
+        <source>Stored data</source>
         <translation>Was gespeichert wird</translation>
     </message>
     <message>
@@ -8757,11 +8729,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Danach</translation>
     </message>
     <message>
-        <source>Bytes of one message, before they are compressed</source>
+        <source>Bytes per message before compression</source>
         <translation>Bytes einer Nachricht, bevor sie komprimiert werden</translation>
     </message>
     <message>
-        <source>What is left of it when the message is done</source>
+        <source>Data remaining after the message completes</source>
         <translation>Was davon bleibt, wenn die Nachricht fertig ist</translation>
     </message>
 </context>
@@ -8812,7 +8784,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachrichtenspeicherung in %1 ändern</translation>
     </message>
     <message>
-        <source>The source queues what it receives.</source>
+        <source>The source queue is on.</source>
         <translation>Die Quelle reiht ein, was sie empfängt.</translation>
     </message>
     <message>
@@ -8824,7 +8796,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 reiht bei Fehlschlag ein.</translation>
     </message>
     <message>
-        <source>%1 queues always.</source>
+        <source>%1 always queues.</source>
         <translation>%1 reiht immer ein.</translation>
     </message>
     <message>
@@ -8832,11 +8804,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Zur Warteschlange von D%1</translation>
     </message>
     <message>
-        <source>%1 cannot hold a source queue.</source>
+        <source>%1 does not support a source queue.</source>
         <translation>%1 erlaubt keine Quellwarteschlange.</translation>
     </message>
     <message>
-        <source>%1 cannot hold a destination queue.</source>
+        <source>%1 does not support a destination queue.</source>
         <translation>%1 erlaubt keine Zielwarteschlange.</translation>
     </message>
     <message>
@@ -8863,11 +8835,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>≈ %1</translation>
     </message>
     <message>
-        <source>%1 a day × %2</source>
+        <source>%1 per day × %2</source>
         <translation>%1 am Tag × %2</translation>
     </message>
     <message>
-        <source>%1 a message</source>
+        <source>%1 per message</source>
         <translation>%1 je Nachricht</translation>
     </message>
     <message>
@@ -8875,7 +8847,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Es wird nichts geschrieben</translation>
     </message>
     <message>
-        <source>%1 a day</source>
+        <source>%1 per day</source>
         <translation>%1 am Tag</translation>
     </message>
     <message>
@@ -8883,11 +8855,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 je 1000 Nachrichten</translation>
     </message>
     <message>
-        <source>%1 a day while open, %2 kept</source>
+        <source>%1 per day written, %2 kept</source>
         <translation>%1 am Tag, solange offen, %2 bleiben</translation>
     </message>
     <message>
-        <source>%1 per 1000 messages while open, %2 kept</source>
+        <source>%1 per 1000 messages written, %2 kept</source>
         <translation>%1 je 1000 Nachrichten, solange offen, %2 bleiben</translation>
     </message>
 </context>
@@ -8902,19 +8874,19 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Name</translation>
     </message>
     <message>
-        <source>Each channel has a name of its own.</source>
+        <source>Channel names must be unique.</source>
         <translation>Jeder Kanal hat einen eigenen Namen.</translation>
     </message>
     <message>
-        <source>The channel has no name. Give it one.</source>
+        <source>Enter a channel name.</source>
         <translation>Der Kanal hat keinen Namen. Er braucht einen.</translation>
     </message>
     <message>
-        <source>Starts as</source>
+        <source>Initial state</source>
         <translation>Anfangszustand</translation>
     </message>
     <message>
-        <source>What state the channel has after it was deployed.</source>
+        <source>The state of the channel after deployment.</source>
         <translation>Welchen Zustand der Kanal nach dem Bereitstellen hat.</translation>
     </message>
     <message>
@@ -8938,8 +8910,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Beschreibung</translation>
     </message>
     <message>
-        <source>For people.</source>
-        <translation>Für Menschen.</translation>
+        <source>Notes about the channel.</source>
+        <translation>Notizen zum Kanal.</translation>
     </message>
     <message>
         <source>Enabled</source>
@@ -8954,7 +8926,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Global Channel Map beim Bereitstellen leeren</translation>
     </message>
     <message>
-        <source>Off: it keeps what scripts put into it.</source>
+        <source>If off, the map keeps its values across deployments.</source>
         <translation>Aus: Sie behält, was Skripte hineingelegt haben.</translation>
     </message>
     <message>
@@ -8962,7 +8934,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Anhänge speichern</translation>
     </message>
     <message>
-        <source>Off: they are taken out of the message and thrown away.</source>
+        <source>If off, attachments are extracted from the message and discarded.</source>
         <translation>Aus: Sie werden aus der Nachricht genommen und verworfen.</translation>
     </message>
     <message>
@@ -8974,7 +8946,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachrichten, Tage</translation>
     </message>
     <message>
-        <source>Older messages are removed whole. Empty: never.</source>
+        <source>Older messages are removed completely. Leave empty to keep them indefinitely.</source>
         <translation>Ältere Nachrichten werden ganz entfernt. Leer: nie.</translation>
     </message>
     <message>
@@ -8982,7 +8954,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Inhalte, Tage</translation>
     </message>
     <message>
-        <source>Older messages lose their content and keep their status. Empty: never.</source>
+        <source>The content of older messages is removed; their metadata is kept. Leave empty to keep it indefinitely.</source>
         <translation>Ältere Nachrichten verlieren ihren Inhalt und behalten ihren Status. Leer: nie.</translation>
     </message>
     <message>
@@ -8990,15 +8962,15 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Auch Nachrichten mit Fehlern bereinigen</translation>
     </message>
     <message>
-        <source>Off: messages with errors stay.</source>
+        <source>If off, messages with errors are kept.</source>
         <translation>Aus: Nachrichten mit Fehlern bleiben.</translation>
     </message>
     <message>
-        <source>Archive what is pruned</source>
+        <source>Allow message archiving</source>
         <translation>Bereinigtes archivieren</translation>
     </message>
     <message>
-        <source>Where the pruner is set to archive, it exports messages before they go.</source>
+        <source>Exports messages before pruning them, if archiving is enabled for the Data Pruner.</source>
         <translation>Ist der Pruner zum Archivieren eingestellt, exportiert er Nachrichten vor dem Entfernen.</translation>
     </message>
     <message>
@@ -9018,7 +8990,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Anhänge</translation>
     </message>
     <message>
-        <source>Tags belong to the workspace and are saved at once</source>
+        <source>Tags belong to the workspace and are saved immediately</source>
         <translation>Tags gehören zum Arbeitsbereich und werden sofort gespeichert</translation>
     </message>
     <message>
@@ -9026,20 +8998,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Tags</translation>
     </message>
     <message>
-        <source>Channels that have to run before this one is deployed</source>
+        <source>Channels that must be running before this one is deployed</source>
         <translation>Kanäle, die laufen müssen, bevor dieser bereitgestellt wird</translation>
     </message>
     <message>
-        <source>Needs</source>
-        <translation>Braucht</translation>
+        <source>Dependencies</source>
+        <translation>Abhängigkeiten</translation>
     </message>
     <message>
         <source>missing: %1</source>
         <translation>fehlt: %1</translation>
     </message>
     <message>
-        <source>Change needed channels</source>
-        <translation>Gebrauchte Kanäle ändern</translation>
+        <source>Change dependencies</source>
+        <translation>Abhängigkeiten ändern</translation>
     </message>
     <message>
         <source>Metadata columns</source>
@@ -9065,7 +9037,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Tag löschen</translation>
     </message>
     <message>
-        <source>Name of the tag</source>
+        <source>Tag name</source>
         <translation>Name des Tags</translation>
     </message>
     <message>
@@ -9073,7 +9045,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Name</translation>
     </message>
     <message>
-        <source>Colour</source>
+        <source>Color</source>
         <translation>Farbe</translation>
     </message>
     <message>
@@ -9081,7 +9053,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Andere…</translation>
     </message>
     <message>
-        <source>Other colour</source>
+        <source>Other color</source>
         <translation>Andere Farbe</translation>
     </message>
     <message>
@@ -9100,7 +9072,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Tag braucht einen Namen.</translation>
     </message>
     <message>
-        <source>There is another tag of this name.</source>
+        <source>A tag with this name already exists.</source>
         <translation>Es gibt einen anderen Tag dieses Namens.</translation>
     </message>
     <message>
@@ -9108,7 +9080,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Neuer Tag %1</translation>
     </message>
     <message>
-        <source>There are no tags yet. Channels are found and told apart by them.</source>
+        <source>There are no tags yet. Use tags to label and filter channels.</source>
         <translation>Es gibt noch keine Tags. An ihnen findet und unterscheidet man Kanäle.</translation>
     </message>
 </context>
@@ -9131,7 +9103,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Fehler</translation>
     </message>
     <message>
-        <source>Filter these lines</source>
+        <source>Filter rows</source>
         <translation>Diese Zeilen filtern</translation>
     </message>
     <message>
@@ -9147,7 +9119,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Leeren</translation>
     </message>
     <message>
-        <source>Empty this panel; the log file keeps its lines</source>
+        <source>Clear this panel; the log file is not changed</source>
         <translation>Diesen Bereich leeren; die Log-Datei behält ihre Zeilen</translation>
     </message>
 </context>
@@ -9158,7 +9130,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Threads</translation>
     </message>
     <message>
-        <source>The engine has no thread of its own now.</source>
+        <source>No engine threads are running.</source>
         <translation>Die Engine hat gerade keine eigenen Threads.</translation>
     </message>
     <message>
@@ -9170,7 +9142,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Kanal</translation>
     </message>
     <message>
-        <source>How many</source>
+        <source>Count</source>
         <translation>Anzahl</translation>
     </message>
 </context>
@@ -9277,7 +9249,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::WorkspaceModel</name>
     <message>
-        <source>Name of the group</source>
+        <source>Group name</source>
         <translation>Name der Gruppe</translation>
     </message>
     <message>
@@ -9297,7 +9269,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Einstellungen</translation>
     </message>
     <message>
-        <source>Disabled: left out when all are deployed</source>
+        <source>Disabled: excluded from deployment</source>
         <translation>Deaktiviert: bleibt außen vor, wenn alle bereitgestellt werden</translation>
     </message>
     <message>
@@ -9340,7 +9312,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Neue Gruppe</translation>
     </message>
     <message>
-        <source>A group for channels that belong together</source>
+        <source>Create a channel group</source>
         <translation>Eine Gruppe für Kanäle, die zusammengehören</translation>
     </message>
     <message>
@@ -9384,7 +9356,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Neuer Tag</translation>
     </message>
     <message>
-        <source>Name of the tag:</source>
+        <source>Tag name:</source>
         <translation>Name des Tags:</translation>
     </message>
     <message>
@@ -9392,7 +9364,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Tags bearbeiten…</translation>
     </message>
     <message>
-        <source>Names and colours of the tags</source>
+        <source>Edit tag names and colors</source>
         <translation>Namen und Farben der Tags</translation>
     </message>
 </context>

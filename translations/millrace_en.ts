@@ -31,17 +31,17 @@
 <context>
     <name>millrace::ui::ChannelCommands</name>
     <message numerus="yes">
-        <source>%n channels did not.</source>
+        <source>The action failed for %n channels.</source>
         <translation>
-            <numerusform>%n channel did not.</numerusform>
-            <numerusform>%n channels did not.</numerusform>
+            <numerusform>The action failed for %n channel.</numerusform>
+            <numerusform>The action failed for %n channels.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n messages wait in the queues of %1.</source>
+        <source>%n messages are queued in %1.</source>
         <translation>
-            <numerusform>%n message waits in the queues of %1.</numerusform>
-            <numerusform>%n messages wait in the queues of %1.</numerusform>
+            <numerusform>%n message is queued in %1.</numerusform>
+            <numerusform>%n messages are queued in %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -55,10 +55,10 @@
 <context>
     <name>millrace::ui::ChannelDialogs</name>
     <message numerus="yes">
-        <source>Imported %n parts of a workspace.</source>
+        <source>Imported %n workspace items.</source>
         <translation>
-            <numerusform>Imported %n part of a workspace.</numerusform>
-            <numerusform>Imported %n parts of a workspace.</numerusform>
+            <numerusform>Imported %n workspace item.</numerusform>
+            <numerusform>Imported %n workspace items.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -76,10 +76,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n channels are in this workspace already.</source>
+        <source>%n channels already exist in this workspace.</source>
         <translation>
-            <numerusform>%n channel is in this workspace already.</numerusform>
-            <numerusform>%n channels are in this workspace already.</numerusform>
+            <numerusform>%n channel already exists in this workspace.</numerusform>
+            <numerusform>%n channels already exist in this workspace.</numerusform>
         </translation>
     </message>
 </context>
@@ -96,10 +96,10 @@
 <context>
     <name>millrace::ui::ContentPane</name>
     <message numerus="yes">
-        <source>%1, %n hits in the rest</source>
+        <source>%1, %n more hits not shown</source>
         <translation>
-            <numerusform>%1, %n hit in the rest</numerusform>
-            <numerusform>%1, %n hits in the rest</numerusform>
+            <numerusform>%1, %n more hit not shown</numerusform>
+            <numerusform>%1, %n more hits not shown</numerusform>
         </translation>
     </message>
 </context>

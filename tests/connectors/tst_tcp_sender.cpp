@@ -207,7 +207,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArrayList>("changes");
         QTest::addColumn<int>("connections");
-        QTest::newRow("one a message") << QByteArrayList{} << 5;
+        QTest::newRow("one per message") << QByteArrayList{} << 5;
         QTest::newRow("kept") << QByteArrayList{"keepConnectionOpen=true"} << 1;
         QTest::newRow("kept for ever") << QByteArrayList{"keepConnectionOpen=true", "sendTimeout=0"} << 1;
         QTest::newRow("kept, ignoring responses") << QByteArrayList{"keepConnectionOpen=true", "ignoreResponse=true"} << 1;

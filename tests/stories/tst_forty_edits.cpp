@@ -71,7 +71,7 @@ void tst_FortyEdits::editTheSource()
     QVERIFY(m_person->clickTab("editorTabs", QStringLiteral("Source")));
     QVERIFY(isStep(m_person->write(portField, QStringLiteral("46001"))));
     QVERIFY(isStep(m_person->write("field.properties/listenerConnectorProperties/host", QStringLiteral("localhost"))));
-    QVERIFY(isStep(m_person->choose("field.properties/sourceConnectorProperties/responseVariable", QStringLiteral("Acknowledge before processing"))));
+    QVERIFY(isStep(m_person->choose("field.properties/sourceConnectorProperties/responseVariable", QStringLiteral("Auto-generate (before processing)"))));
     QVERIFY(isStep(m_person->click("field.properties/keepConnectionOpen")));
 }
 

@@ -206,7 +206,7 @@ private Q_SLOTS:
         QVERIFY(!bar->isVisible());
         child<QSlider>("storageSlider")->setValue(2);
         QVERIFY(bar->isVisible());
-        QVERIFY2(bar->text().contains(QStringLiteral("Raw cannot hold a destination queue.")), qPrintable(bar->text()));
+        QVERIFY2(bar->text().contains(QStringLiteral("Raw does not support a destination queue.")), qPrintable(bar->text()));
         QVERIFY2(bar->text().contains(QStringLiteral("queues on failure")), qPrintable(bar->text()));
         QCOMPARE(SummaryView::problemCount(*m_document), 1);
         shoot(QStringLiteral("conflict"));
@@ -314,7 +314,7 @@ private Q_SLOTS:
         table->item(int(last), 0)->setText(QStringLiteral("1 bad"));
         auto *problem = child<QWidget>("metaDataColumnsProblem");
         QVERIFY(problem->isVisible());
-        QVERIFY(problem->accessibleName().startsWith(QStringLiteral("1 BAD is not a column's name.")));
+        QVERIFY(problem->accessibleName().startsWith(QStringLiteral("1 BAD is not a valid column name.")));
         QCOMPARE(SummaryView::problemCount(*m_document), 1);
         table->setCurrentCell(int(last), 0);
         table->setFocus();

@@ -184,7 +184,7 @@ private Q_SLOTS:
         list->setFocus();
         list->setCurrentRow(0);
         QTest::keyClick(list, Qt::Key_Space);
-        QCOMPARE(find<QLabel>("libraryChannelsTitle")->text(), QStringLiteral("On for 0 of 1 channels"));
+        QCOMPARE(find<QLabel>("libraryChannelsTitle")->text(), QStringLiteral("Enabled for 0 of 1 channels"));
         save();
         QVERIFY(!engine().codeTemplateLibraries().front().isOnFor(id));
         // New channels off: those that are there stay as they are.

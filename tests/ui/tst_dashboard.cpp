@@ -268,7 +268,7 @@ void tst_Dashboard::changedCodeIsNotDeployed()
     QVERIFY(await(m_workspace->engine().saveCodeTemplateLibraries({dates})).ok());
     QTRY_COMPARE_WITH_TIMEOUT(cell(QStringLiteral("Shares"), 0).data(TagRole).toString(), QStringLiteral("≠ code"), 30000);
     QCOMPARE(cell(QStringLiteral("Shares"), 0).data(Qt::ToolTipRole).toString(),
-             QStringLiteral("Code was changed since it was deployed: Dates / toIso. Deploy (F9) to use it."));
+             QStringLiteral("Code changed since deployment: Dates / toIso. Deploy (F9) to use it."));
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     QTRY_VERIFY_WITH_TIMEOUT(cell(QStringLiteral("Shares"), 0).data(TagRole).toString().isEmpty(), 30000);
 }

@@ -207,7 +207,7 @@ void tst_FrameCommands::locatorFindsCommands()
     QTest::keyClick(m_window.get(), Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(QApplication::focusWidget(), locator());
     QTest::keyClicks(locator(), QStringLiteral("keys"));
-    QCOMPARE(found().value(0), QStringLiteral("Keys"));
+    QCOMPARE(found().value(0), QStringLiteral("Shortcuts"));
     QVERIFY(locator()->list()->isVisible());
     QTest::keyClick(locator(), Qt::Key_Return);
     QVERIFY(qobject_cast<KeysPage *>(m_window->pages()->current()));
@@ -256,7 +256,7 @@ void tst_FrameCommands::locatorShowsWhereOneWas()
     m_window->openPlace({QStringLiteral("keys"), {}, {}});
     m_window->openPlace({QStringLiteral("start"), {}, {}});
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
-    QCOMPARE(found(), QStringList{QStringLiteral("Keys")}); // not where one is
+    QCOMPARE(found(), QStringList{QStringLiteral("Shortcuts")}); // not where one is
     QTest::keyClick(locator(), Qt::Key_Return);
     QVERIFY(qobject_cast<KeysPage *>(m_window->pages()->current()));
     // And back by key.

@@ -221,7 +221,7 @@ void tst_FramePages::closingAsks()
     open(QStringLiteral("c"));
     m_area->close(m_area->pages());
     QCOMPARE(m_area->current()->title(), QStringLiteral("b"));
-    QVERIFY2(pane()->question()->text().contains(QStringLiteral("b has changes that are not saved")), qPrintable(pane()->question()->text()));
+    QVERIFY2(pane()->question()->text().contains(QStringLiteral("b has unsaved changes")), qPrintable(pane()->question()->text()));
     answer(text);
     QCOMPARE(int(m_area->pages().size()), left);
     QCOMPARE(NotePage::saves, saves);
@@ -467,7 +467,7 @@ void tst_FramePages::tabMenu()
         QTabBar *tabs = pane()->tabs();
         Q_EMIT tabs->customContextMenuRequested(tabs->tabRect(tab).center());
     };
-    choose(1, QStringLiteral("Close those to the right"));
+    choose(1, QStringLiteral("Close tabs to the right"));
     QCOMPARE(m_area->pages().size(), 2);
     choose(1, QStringLiteral("Close others"));
     QCOMPARE(m_area->pages().size(), 1);

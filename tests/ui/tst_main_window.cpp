@@ -192,7 +192,7 @@ void tst_MainWindow::exampleWithOneClick()
     QCOMPARE(example->statistics.current.received, 5);
     QCOMPARE(example->statistics.current.error, 0);
 
-    clickLink(notice(), QStringLiteral("Read its messages"));
+    clickLink(notice(), QStringLiteral("View messages"));
     auto *page = qobject_cast<MessagesPage *>(pages->current());
     QVERIFY(page);
     MessageBrowser *browser = page->browser();
@@ -311,7 +311,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     document.set("description", "Mine");
     QVERIFY(await(engine.saveChannel(*Engine::readChannel(document))).ok());
 
-    const auto isAsked = [this] { return notice()->isVisible() && notice()->text().contains(QStringLiteral("ADT example is in this workspace already.")); };
+    const auto isAsked = [this] { return notice()->isVisible() && notice()->text().contains(QStringLiteral("ADT example already exists in this workspace.")); };
     m_window->takeFiles({file});
     QTRY_VERIFY(isAsked());
     QVERIFY(!notice()->text().contains(QStringLiteral("unsaved")));
@@ -336,7 +336,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     QVERIFY(!isAsked());
     click(notice()->findChild<QWidget *>(QStringLiteral("messageBarClose")));
     QVERIFY(notice()->isVisible());
-    QCOMPARE(notice()->text(), QStringLiteral("Nothing was imported. ADT example is in this workspace already."));
+    QCOMPARE(notice()->text(), QStringLiteral("Nothing was imported. ADT example already exists in this workspace."));
     click(notice()->findChild<QWidget *>(QStringLiteral("messageBarClose")));
     QVERIFY(!notice()->isVisible());
     QCOMPARE(description(), QByteArray("Mine"));
@@ -352,7 +352,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     const Page *page = m_window->pages()->current();
     m_window->takeFiles({file});
     QTRY_VERIFY(isAsked());
-    QVERIFY2(notice()->text().contains(QStringLiteral("throws away unsaved edits of Half done")), qPrintable(notice()->text()));
+    QVERIFY2(notice()->text().contains(QStringLiteral("discards unsaved edits of Half done")), qPrintable(notice()->text()));
     clickLink(notice(), QStringLiteral("Replace"));
     QTRY_VERIFY(description() != "Mine");
     QTRY_VERIFY(!page->isModified());
@@ -373,7 +373,7 @@ void tst_MainWindow::copiesLeaveWhatIsSharedAlone()
     const auto backup = await(engine.exportWorkspace());
     QVERIFY(backup.ok());
     m_window->takeFiles({m_workspace->file(QStringLiteral("backup.xml"), *backup)});
-    QTRY_VERIFY(notice()->isVisible() && notice()->text().contains(QStringLiteral("in this workspace already")));
+    QTRY_VERIFY(notice()->isVisible() && notice()->text().contains(QStringLiteral("already exists in this workspace")));
     clickLink(notice(), QStringLiteral("Import as copy"));
     QTRY_VERIFY(channel(QStringLiteral("ADT example copy")));
     const std::vector<CodeTemplateLibrary> libraries = engine.codeTemplateLibraries();
@@ -405,7 +405,7 @@ void tst_MainWindow::whatCantBeSavedIsNotDeployed()
     const int revision = channel(QStringLiteral("Mine"))->deployedRevision;
     type({QStringLiteral("channel"), id, {QStringLiteral("summary"), QStringLiteral("name")}}, "field.name", QStringLiteral("Taken"));
     QTest::keyClick(m_window.get(), Qt::Key_F9);
-    QTRY_VERIFY(notice()->isVisible() && notice()->text().contains(QStringLiteral("was not deployed, for it could not be saved.")));
+    QTRY_VERIFY(notice()->isVisible() && notice()->text().contains(QStringLiteral("was not deployed because it could not be saved.")));
     QCOMPARE(channel(QStringLiteral("Mine"))->deployedRevision, revision);
     QVERIFY(m_window->pages()->current()->isModified());
 }
@@ -443,7 +443,7 @@ void tst_MainWindow::removeSaysWhatIsLost()
     QTest::qWait(0);
     action(QStringLiteral("Remove channel…"))->trigger();
     QTRY_VERIFY(notice()->text().contains(QStringLiteral("Remove Doomed?")));
-    clickLink(notice(), QStringLiteral("Keep it"));
+    clickLink(notice(), QStringLiteral("Keep channel"));
     QVERIFY(!notice()->isVisible());
     QVERIFY(channel(QStringLiteral("Doomed")));
     action(QStringLiteral("Remove channel…"))->trigger();
@@ -616,7 +616,7 @@ void tst_MainWindow::failuresStayInTheWindow()
     m_window->takeFiles({m_workspace->file(QStringLiteral("second.xml"), fillTemplate(channelTemplates()[1], {QStringLiteral("Second"), port, {}}))});
     QTRY_VERIFY(notice()->text().contains(QStringLiteral("Imported Second")));
     clickLink(notice(), QStringLiteral("Deploy now"));
-    QTRY_VERIFY_WITH_TIMEOUT(notice()->text().contains(QStringLiteral("Second would not deploy")), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(notice()->text().contains(QStringLiteral("Second could not be deployed")), 30000);
     QVERIFY2(notice()->text().contains(QString::number(port)), qPrintable(notice()->text()));
     QVERIFY(!QApplication::activeModalWidget());
 }

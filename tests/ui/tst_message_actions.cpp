@@ -218,7 +218,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QVERIFY(find<QRadioButton>("which0")->isChecked());
     QCOMPARE(startText(), QStringLiteral("Reprocess 2 messages"));
     test::keepScreen(*m_browser, QStringLiteral("messages-reprocess"));
-    QVERIFY2(meaning().contains(QStringLiteral("originals stay as they are")), qPrintable(meaning()));
+    QVERIFY2(meaning().contains(QStringLiteral("originals are not changed")), qPrintable(meaning()));
     click("destination2");
     QVERIFY2(!meaning().contains(QStringLiteral("to nothing")), qPrintable(meaning()));
     find<QPushButton>("jobStart")->setFocus();
@@ -230,7 +230,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QVERIFY(again.originalId.has_value());
     QCOMPARE(again.connectorMessages.size(), 2u); // the source and the one destination that was left ticked
     test::keepScreen(*m_browser, QStringLiteral("messages-reprocessed"));
-    clickLink(QStringLiteral("Show the new ones"));
+    clickLink(QStringLiteral("Show new messages"));
     QCOMPARE(m_browser->filterText(), QStringLiteral("original:2..3 id:4.."));
     QTRY_COMPARE(model()->rowCount(), 2);
 }
@@ -249,7 +249,7 @@ void tst_MessageActions::newOnesAreThoseOfThisRun()
     press(Qt::Key_R, Qt::ControlModifier);
     QTRY_VERIFY(m_browser->messageActions()->panel()->isVisible());
     click("jobStart");
-    clickLink(QStringLiteral("Show the new ones"));
+    clickLink(QStringLiteral("Show new messages"));
     QTRY_COMPARE(model()->rowCount(), 2);
     QCOMPARE(model()->idAt(0), MessageId(8));
     QCOMPARE(model()->idAt(1), MessageId(7));
@@ -264,7 +264,7 @@ void tst_MessageActions::reprocessesInPlace()
     click("reprocess");
     QCOMPARE(find<QRadioButton>("which0")->text(), QStringLiteral("Message 2"));
     click("how1");
-    QVERIFY(meaning().contains(QStringLiteral("can't be had back")));
+    QVERIFY(meaning().contains(QStringLiteral("permanently replaced")));
     click("which1");
     QCOMPARE(startText(), QStringLiteral("Reprocess all messages"));
     click("jobStart");
@@ -312,7 +312,7 @@ void tst_MessageActions::escapeAndDisabledDestinations()
     click("destination1");
     click("destination2");
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
-    QVERIFY(meaning().contains(QStringLiteral("tick at least one")));
+    QVERIFY(meaning().contains(QStringLiteral("Select at least one")));
     find<QRadioButton>("how0")->setFocus();
     press(Qt::Key_Escape, {});
     QVERIFY(m_browser->messageActions()->panel()->isHidden());
@@ -334,7 +334,7 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     click("jobStart");
     QTRY_VERIFY2(barText().contains(QRegularExpression(QStringLiteral("Reprocessing… \\d+ %"))), qPrintable(barText()));
     clickLink(QStringLiteral("Cancel"));
-    QTRY_VERIFY2(barText().startsWith(QStringLiteral("Cancelled.")), qPrintable(barText()));
+    QTRY_VERIFY2(barText().startsWith(QStringLiteral("Canceled.")), qPrintable(barText()));
     const size_t stored = m_engine->messageIds(m_channel, 0, 1000).result()->size();
     QVERIFY2(stored > 20 && stored < 40, qPrintable(QString::number(stored)));
 }
@@ -363,9 +363,9 @@ void tst_MessageActions::exportsAndImportsWholeMessages()
 
     press(Qt::Key_Delete, Qt::ControlModifier);
     click("which1");
-    QVERIFY2(meaning().contains(QStringLiteral("stopped for it and started again")), qPrintable(meaning()));
+    QVERIFY2(meaning().contains(QStringLiteral("stopped and restarted")), qPrintable(meaning()));
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), QStringLiteral("All messages of the channel are deleted."));
+    QTRY_COMPARE(barText().trimmed(), QStringLiteral("All messages of the channel were deleted."));
     QTRY_COMPARE(model()->rowCount(), 0);
 
     m_browser->messageActions()->action(MessageActions::Command::Import)->trigger();

@@ -155,7 +155,7 @@ void tst_MessageBrowser::newMessagesAppearAndCanBeRead()
     QVERIFY(shown(4).contains(QStringLiteral("|%1_X^GIVEN").arg(family))); // Sent to the file
     QCOMPARE(m_browser->panes()->pane(4)->stage(), (StageKey{1, ContentType::Sent}));
     QCOMPARE(m_browser->panes()->pane(5)->notice(),
-             QStringLiteral("The answer has no text.")); // a file answers nothing
+             QStringLiteral("The response is empty.")); // a file answers nothing
     // The next row by key.
     m_browser->table()->setFocus();
     QTest::keyClick(m_browser->table(), Qt::Key_Down);
@@ -244,7 +244,7 @@ void tst_MessageBrowser::wrongFilterExplainsItself()
     type(QStringLiteral("status:X"));
     auto *problem = m_browser->findChild<QLabel *>(QStringLiteral("filterProblem"));
     QVERIFY(problem->isVisible());
-    QVERIFY(problem->text().contains(QStringLiteral("no status")));
+    QVERIFY(problem->text().contains(QStringLiteral("not a status")));
     QVERIFY(line()->property("invalid").toBool());
     QCOMPARE(model()->rowCount(), 1); // the last valid result stays
     type(QStringLiteral("status:S"));
@@ -428,7 +428,7 @@ void tst_MessageBrowser::copiesInTheOtherForm()
     QCOMPARE(clipboard(), QStringLiteral("before"));
     auto *bar = m_browser->panes()->pane(2)->findChild<MessageBar *>();
     QVERIFY(bar->isVisible());
-    QVERIFY2(bar->text().startsWith(QStringLiteral("It can't be copied as HL7 v2. ")) && bar->text().size() > 35, qPrintable(bar->text()));
+    QVERIFY2(bar->text().startsWith(QStringLiteral("The content can't be copied as HL7 v2. ")) && bar->text().size() > 35, qPrintable(bar->text()));
 }
 
 void tst_MessageBrowser::channelThatIsRemoved()

@@ -526,21 +526,21 @@ void tst_MessageContent::stageMissing_data()
                                         << "Not stored: mode METADATA keeps statuses and columns, no content. Raw, "
                                            "Production or Development would keep it.";
     QTest::newRow("filtered") << dev << f << "" << 2 << encoded
-                              << "Not made: the filter of D2 Lab turned the message away.";
-    QTest::newRow("failed before") << dev << e << "TypeError: x\nat line 3" << 2 << encoded
-                                   << "Not made: it failed before. TypeError: x";
+                              << "Not available: the filter of D2 Lab rejected the message.";
+    QTest::newRow("an earlier error") << dev << e << "TypeError: x\nat line 3" << 2 << encoded
+                                   << "Not available because of an earlier error. TypeError: x";
     QTest::newRow("send failed, no answer")
-        << dev << e << "connect refused" << 2 << response << "No answer: connect refused";
+        << dev << e << "connect refused" << 2 << response << "No response: connect refused";
     QTest::newRow("in the queue") << dev << q << "" << 2 << response << "Not sent yet: the message is in the queue.";
     QTest::newRow("preprocessor") << dev << t << "" << 0 << processed
-                                  << "The preprocessor left the message as it came: Processed is the same as Raw.";
+                                  << "The preprocessor did not change the message: Processed is the same as Raw.";
     QTest::newRow("no steps")
         << dev << s << "" << 2 << transformed
         << "Nothing to transform: D2 Lab has no filter rules or transformer steps, so Raw went straight to Encoded.";
     QTest::newRow("pending") << dev << p << "" << 2 << respTransformed
-                             << "Not made yet: the response transformer is still to run.";
+                             << "Not available yet: the response transformer has not run.";
     QTest::newRow("no response steps") << dev << s << "" << 2 << respTransformed
-                                       << "D2 Lab has no response transformer steps: the Response was used as it came.";
+                                       << "D2 Lab has no response transformer steps: the response was used unchanged.";
     QTest::newRow("disabled") << dev << s << "" << 3 << sent << "D3 Off did not get this message: it is disabled.";
 }
 

@@ -103,7 +103,7 @@ void tst_MessageDetails::longErrorIsNotLaidOutWhole()
     m_panes->details()->setPage(MessageDetails::Page::Errors);
     QTextBrowser *errors = m_panes->details()->errors();
     QVERIFY2(errors->document()->characterCount() < 25'000, qPrintable(QString::number(errors->document()->characterCount())));
-    QTextCursor link = errors->document()->find(QStringLiteral("Copy the whole text"));
+    QTextCursor link = errors->document()->find(QStringLiteral("Copy full text"));
     QVERIFY(!link.isNull());
     test::keepScreen(*m_panes, QStringLiteral("panes-long-error"));
     link.setPosition(link.selectionStart() + 3);
@@ -132,7 +132,7 @@ void tst_MessageDetails::mapsErrorsInfo()
     QCOMPARE(details->errorCount(), 1);
     QVERIFY(details->errors()->toPlainText().contains(
         QStringLiteral("D2 Lab · Processing error\nMSA-1 AE, Unknown patient 000123")));
-    QVERIFY(has(details->info(), QStringLiteral("Chain, place"), QStringLiteral("1, 2")));
+    QVERIFY(has(details->info(), QStringLiteral("Chain, position"), QStringLiteral("1, 2")));
     m_panes->focusPane(1);
     details->setPage(MessageDetails::Page::Maps);
     auto *filter = details->findChild<QLineEdit *>(QStringLiteral("messageMapsFilter"));
@@ -332,7 +332,7 @@ void tst_MessageDetails::attachments()
     QVERIFY(page->notice().isEmpty());
     choose(2);
     page->showContent(12040, QStringLiteral("a3"), Attachment{QStringLiteral("a3"), QStringLiteral("application/pdf"), QByteArray("\x01%PDF", 5)});
-    QVERIFY2(page->notice().contains(QStringLiteral("no text and no picture")), qPrintable(page->notice()));
+    QVERIFY2(page->notice().contains(QStringLiteral("no preview available")), qPrintable(page->notice()));
     choose(0);
     page->showContent(12040, QStringLiteral("a3"), Error{ErrorCode::NotFound, QStringLiteral("late")}); // the one before
     QCOMPARE(page->notice(), QStringLiteral("Reading…"));
@@ -361,7 +361,7 @@ void tst_MessageDetails::embeddedBase64OfAnAttachmentIsFolded()
     QTest::keyClick(page->text(), Qt::Key_Return);
     LinkButton *show = nullptr;
     for (LinkButton *link : page->findChildren<LinkButton *>()) {
-        if (link->text() == QStringLiteral("Show it as text"))
+        if (link->text() == QStringLiteral("Show as text"))
             show = link;
     }
     QVERIFY(show);

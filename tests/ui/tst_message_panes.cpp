@@ -173,7 +173,7 @@ void tst_MessagePanes::destinationFollows()
     QTest::keyClick(menu, Qt::Key_Return);
     QCOMPARE(m_panes->destination(), 1);
     QCOMPARE(m_panes->pane(5)->stage(), (StageKey{1, ContentType::Response}));
-    QCOMPARE(m_panes->pane(5)->notice(), QStringLiteral("The answer has no text."));
+    QCOMPARE(m_panes->pane(5)->notice(), QStringLiteral("The response is empty."));
     QVERIFY(m_panes->strip()->button({1, ContentType::Sent}));
 }
 
@@ -209,7 +209,7 @@ void tst_MessagePanes::sentPanel()
     QVERIFY(labels.contains(QStringLiteral("lab.test:7010")));
     LinkButton *whole = nullptr;
     for (LinkButton *link : pane->findChildren<LinkButton *>()) {
-        if (link->text() == QStringLiteral("Whole XML"))
+        if (link->text() == QStringLiteral("Full XML"))
             whole = link;
     }
     QVERIFY(whole);
@@ -242,20 +242,20 @@ void tst_MessagePanes::emptyContentKeepsNoOtherNotice()
     empty.connectorMessages[0].raw->data.clear();
     empty.connectorMessages[2].sent = Content{sentXml({}), {}};
     m_panes->setMessage(empty);
-    QCOMPARE(sent->notice(), QStringLiteral("An empty text was sent."));
-    QCOMPARE(m_panes->pane(1)->notice(), QStringLiteral("It is empty."));
+    QCOMPARE(sent->notice(), QStringLiteral("The sent content is empty."));
+    QCOMPARE(m_panes->pane(1)->notice(), QStringLiteral("The content is empty."));
     for (LinkButton *link : sent->findChildren<LinkButton *>()) {
-        if (link->text() != QStringLiteral("Whole XML"))
+        if (link->text() != QStringLiteral("Full XML"))
             continue;
         QTest::mouseClick(link, Qt::LeftButton);
         QVERIFY(shownText(sent).startsWith(QStringLiteral("<com.mirth.connect.connectors.tcp.TcpDispatcherProperties")));
         QVERIFY(sent->notice().isEmpty());
         QTest::mouseClick(link, Qt::LeftButton);
-        QCOMPARE(sent->notice(), QStringLiteral("An empty text was sent."));
+        QCOMPARE(sent->notice(), QStringLiteral("The sent content is empty."));
     }
     m_panes->clear(QStringLiteral("No message is selected."));
     m_panes->setMessage(empty);
-    QCOMPARE(sent->notice(), QStringLiteral("An empty text was sent."));
+    QCOMPARE(sent->notice(), QStringLiteral("The sent content is empty."));
     m_panes->setMessage(message());
     QVERIFY(sent->notice().isEmpty());
     QVERIFY(shownText(sent).startsWith(QStringLiteral("MSH|")));

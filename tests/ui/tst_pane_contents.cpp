@@ -295,10 +295,10 @@ void tst_PaneContents::hitsInTheRestAreTold()
     m_panes->setSearch(searchFor(QStringLiteral("needle")));
     m_panes->setMessage(large);
     auto *bar = m_panes->pane(1)->findChild<MessageBar *>();
-    QTRY_VERIFY2(bar->text().contains(QStringLiteral("First 1.0 MB of 2.0 MB shown, 2 hits in the rest")), qPrintable(bar->text()));
+    QTRY_VERIFY2(bar->text().contains(QStringLiteral("First 1.0 MB of 2.0 MB shown, 2 more hits not shown")), qPrintable(bar->text()));
     QVERIFY(m_panes->pane(1)->text()->hits().empty());
     auto *label = m_panes->findChild<QLabel *>(QStringLiteral("hits"));
-    QCOMPARE(label->text(), QStringLiteral("No hits in what is shown"));
+    QCOMPARE(label->text(), QStringLiteral("No hits in these panes"));
     test::keepScreen(*m_panes, QStringLiteral("panes-hits-behind"));
     const QList<LinkButton *> links = bar->findChildren<LinkButton *>();
     QVERIFY(!links.isEmpty());
@@ -395,7 +395,7 @@ void tst_PaneContents::embeddedBase64IsFolded()
     QTest::keyClick(text, Qt::Key_Return);
     LinkButton *show = nullptr;
     for (LinkButton *link : m_panes->pane(1)->findChildren<LinkButton *>()) {
-        if (link->isVisible() && link->text() == QStringLiteral("Show it as text"))
+        if (link->isVisible() && link->text() == QStringLiteral("Show as text"))
             show = link;
     }
     QVERIFY(show);

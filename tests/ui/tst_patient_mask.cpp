@@ -112,7 +112,7 @@ void tst_PatientMask::largeMessageIsMaskedAside()
     ContentPane *pane = m_panes->pane(1);
     QTRY_VERIFY(pane->text()->isComplete() && shownText(pane).contains(QStringLiteral("TESTFAMILY")));
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
-    QCOMPARE(pane->notice(), QStringLiteral("Finding out what to hide…")); // nothing is seen before it is known
+    QCOMPARE(pane->notice(), QStringLiteral("Masking…")); // nothing is seen before it is known
     QCOMPARE(m_panes->details()->maps()->topLevelItemCount(), 0);
     QTRY_VERIFY(pane->notice().isEmpty() && pane->text()->isComplete() && shownText(pane).size() > (250 << 10));
     QVERIFY(!shownText(pane).contains(QStringLiteral("TESTFAMILY")));

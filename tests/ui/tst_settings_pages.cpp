@@ -90,7 +90,7 @@ void tst_SettingsPages::modelFollowsTheMap()
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setMap({{QStringLiteral("a"), QStringLiteral("1"), {}}, {QStringLiteral("a"), QStringLiteral("2"), {}}});
     QCOMPARE(model.rowCount(), 2);
-    QVERIFY(model.index(1, 0).data(Qt::ToolTipRole).toString().contains(QStringLiteral("must differ")));
+    QVERIFY(model.index(1, 0).data(Qt::ToolTipRole).toString().contains(QStringLiteral("must be unique")));
     model.setMap({{QStringLiteral("b"), QStringLiteral("1"), {}}});
     QCOMPARE(model.index(0, 0).data().toString(), QStringLiteral("b"));
     model.setMap({});

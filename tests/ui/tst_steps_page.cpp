@@ -484,7 +484,7 @@ private Q_SLOTS:
         view()->setFocus();
         press(Qt::Key_V, Qt::ControlModifier);
         QCOMPARE(rows(), QString());
-        QVERIFY2(find<MessageBar>("stepsNotice")->text().contains(QStringLiteral("steps of a transformer")), qPrintable(find<MessageBar>("stepsNotice")->text()));
+        QVERIFY2(find<MessageBar>("stepsNotice")->text().contains(QStringLiteral("Transformer steps")), qPrintable(find<MessageBar>("stepsNotice")->text()));
         QApplication::clipboard()->setText(QStringLiteral("no steps"));
         press(Qt::Key_V, Qt::ControlModifier);
         QVERIFY(find<MessageBar>("stepsNotice")->isVisible());

@@ -109,14 +109,14 @@ private Q_SLOTS:
             QTest::newRow(name) << int(kind) << QString::fromLatin1(path) << QString::fromLatin1(value) << QString::fromLatin1(expected);
         };
         row("no variable", StepKind::Mapper, "variable", "", "variable is missing");
-        row("a mapping that is none", StepKind::Mapper, "mapping", "msg['PID'", "no JavaScript value");
+        row("a mapping that is none", StepKind::Mapper, "mapping", "msg['PID'", "Invalid JavaScript expression");
         row("a mapping that ends in a comment", StepKind::Mapper, "mapping", "msg // all", "");
-        row("two values", StepKind::Mapper, "defaultValue", "'a'; 'b'", "no JavaScript value");
+        row("two values", StepKind::Mapper, "defaultValue", "'a'; 'b'", "Invalid JavaScript expression");
         row("an unknown scope", StepKind::Mapper, "scope", "NOWHERE", "NOWHERE");
         row("a script", StepKind::JavaScript, "script", "var a = 1;\nif (a {", "Line 2");
         row("a right script", StepKind::JavaScript, "script", "return;", "");
         row("E4X", StepKind::JavaScript, "script", "tmp.appendChild(<ZNT>{a}</ZNT>);", "");
-        row("no name of a variable", StepKind::Iterator, "properties/indexVariable", "2i", "no name");
+        row("Invalid variable name", StepKind::Iterator, "properties/indexVariable", "2i", "no name");
         row("no target", StepKind::Iterator, "properties/target", " ", "iterate on");
         row("no file", StepKind::ExternalScript, "scriptPath", "/nowhere/x.js", "/nowhere/x.js");
     }

@@ -34,25 +34,25 @@ std::vector<HandlerType> handlerTypes()
 {
     const QString package = QStringLiteral("com.mirth.connect.server.attachments.");
     return {{QStringLiteral("None"), AttachmentSettings::tr("None"), {}},
-            {QStringLiteral("Entire Message"), AttachmentSettings::tr("The entire message"), package + QStringLiteral("identity.IdentityAttachmentHandlerProvider")},
-            {QStringLiteral("Regex"), AttachmentSettings::tr("What patterns match"), package + QStringLiteral("regex.RegexAttachmentHandlerProvider")},
-            {QStringLiteral("DICOM"), AttachmentSettings::tr("The pixel data of DICOM"), package + QStringLiteral("dicom.DICOMAttachmentHandlerProvider")},
-            {QStringLiteral("JavaScript"), AttachmentSettings::tr("What a script takes out"), package + QStringLiteral("javascript.JavaScriptAttachmentHandlerProvider")}};
+            {QStringLiteral("Entire Message"), AttachmentSettings::tr("Entire message"), package + QStringLiteral("identity.IdentityAttachmentHandlerProvider")},
+            {QStringLiteral("Regex"), AttachmentSettings::tr("Regex"), package + QStringLiteral("regex.RegexAttachmentHandlerProvider")},
+            {QStringLiteral("DICOM"), AttachmentSettings::tr("DICOM"), package + QStringLiteral("dicom.DICOMAttachmentHandlerProvider")},
+            {QStringLiteral("JavaScript"), AttachmentSettings::tr("JavaScript"), package + QStringLiteral("javascript.JavaScriptAttachmentHandlerProvider")}};
 }
 
 std::vector<PropertySpec> specsOf(const QString &type)
 {
     if (type == QLatin1String("Entire Message")) {
         return {{.key = typeKey, .fallback = "text/plain", .label = AttachmentSettings::tr("MIME type"),
-                 .help = AttachmentSettings::tr("What the attachment is, such as application/pdf."), .use = PropertyUse::Template}};
+                 .help = AttachmentSettings::tr("The type of the attachment, such as application/pdf."), .use = PropertyUse::Template}};
     }
     if (type == QLatin1String("Regex")) {
-        return {{.key = patternsKey, .kind = PropertyKind::NameValues, .fallback = {}, .label = AttachmentSettings::tr("Patterns: what the first group matches is taken out"),
-                 .help = AttachmentSettings::tr("A regular expression and the MIME type of what its first group matches.")}};
+        return {{.key = patternsKey, .kind = PropertyKind::NameValues, .fallback = {}, .label = AttachmentSettings::tr("Patterns (the first group is extracted)"),
+                 .help = AttachmentSettings::tr("A regular expression and the MIME type of the content captured by its first group.")}};
     }
     if (type == QLatin1String("JavaScript")) {
         return {{.key = scriptKey, .kind = PropertyKind::Script, .fallback = {}, .label = AttachmentSettings::tr("Script"),
-                 .help = AttachmentSettings::tr("Calls addAttachment() for what it takes out, and returns the message that is left.")}};
+                 .help = AttachmentSettings::tr("Calls addAttachment() for each attachment and returns the remaining message.")}};
     }
     return {};
 }

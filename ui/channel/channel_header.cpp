@@ -150,7 +150,7 @@ void ChannelHeader::show(const QString &name, const std::optional<ChannelSnapsho
     else
         m_running->setText(tr("%1 changed since it was deployed", "names of code templates").arg(snapshot->changedCode.join(QStringLiteral(", "))));
     m_send->setEnabled(state == ChannelState::Started || state == ChannelState::Paused);
-    m_send->setToolTip(m_send->isEnabled() ? tr("Hand a message to the channel") : tr("The channel is not started"));
+    m_send->setToolTip(m_send->isEnabled() ? tr("Send a message to the channel") : tr("The channel is not started"));
 }
 
 void ChannelHeader::setBlocked(const QString &reason)
@@ -170,7 +170,7 @@ void ChannelHeader::updateDeploy()
     m_deploy->setEnabled(m_reason.isEmpty() && m_busy.isEmpty());
     m_deploy->setIcon(icon(QStringLiteral("deploy"), m_deploy->isEnabled() ? Token::OnAccent : Token::Disabled));
     const QString why = !m_busy.isEmpty() ? m_busy : m_reason;
-    m_deploy->setToolTip(why.isEmpty() ? tr("Save the channel and put it into service") : why);
+    m_deploy->setToolTip(why.isEmpty() ? tr("Save and deploy the channel") : why);
     m_deploy->setAccessibleDescription(m_deploy->toolTip());
 }
 

@@ -113,8 +113,8 @@ void ChannelPage::followParts()
             deploy();
     });
     connect(m_document.get(), &ChannelDocument::changedElsewhere, this, [this] {
-        m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."), tr("Saving puts this in its place."),
-                    {{tr("Take the other"), [this] {
+        m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."), tr("Saving overwrites those changes."),
+                    {{tr("Reload"), [this] {
                           m_bar->dismiss();
                           m_document->reload();
                       }}});
@@ -158,7 +158,7 @@ void ChannelPage::addTab(const QString &name, const QString &title)
 void ChannelPage::makeTabs()
 {
     m_tabs->setObjectName(QStringLiteral("editorTabs"));
-    m_tabs->setAccessibleName(tr("Parts of the channel"));
+    m_tabs->setAccessibleName(tr("Channel sections"));
     m_tabs->setProperty("tabEdge", Qt::BottomEdge);
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
@@ -224,7 +224,7 @@ QWidget *ChannelPage::makeScripts()
     });
     connect(m_scripts, &ChannelScriptsView::statusTextChanged, this, &Page::statusTextChanged);
     connect(m_scripts, &ChannelScriptsView::editFailed, this, [this](const QString &reason) {
-        m_bar->show(MessageBar::Kind::Error, tr("The script can't be kept."), reason);
+        m_bar->show(MessageBar::Kind::Error, tr("The script can't be saved."), reason);
     });
     return m_scripts;
 }
@@ -335,7 +335,7 @@ void ChannelPage::showProblems()
             faultyFields[connector.metaDataId].insert(QString::fromUtf8(problem.key));
             ++atConnectors[connector.metaDataId];
             if (blocked.isEmpty() && connector.enabled)
-                blocked = tr("It can be saved, but not deployed. %1: %2")
+                blocked = tr("The channel can be saved, but not deployed. %1: %2")
                               .arg(connectorLabel(connector.metaDataId, connector.isSource() ? QString() : connector.name), problem.sentence);
         }
     };
@@ -524,7 +524,7 @@ void ChannelPage::deploy()
         if (done)
             m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."));
         else
-            m_bar->show(MessageBar::Kind::Error, tr("The channel is saved, but would not deploy."), done.error().message);
+            m_bar->show(MessageBar::Kind::Error, tr("The channel was saved but could not be deployed."), done.error().message);
     });
 }
 

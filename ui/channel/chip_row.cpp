@@ -150,7 +150,7 @@ void ChipRow::write()
 {
     m_line = new QLineEdit(this);
     m_line->setObjectName(objectName() + QStringLiteral(".new"));
-    m_line->setAccessibleName(tr("New word"));
+    m_line->setAccessibleName(tr("New entry"));
     m_line->setMaximumWidth(scaled(160, this));
     m_add->hide();
     m_line->show();

@@ -186,8 +186,7 @@ void ConnectorPane::rebuild()
     if (!isKnown)
         m_type->addItem(icon(QStringLiteral("plug")), connector->transportName);
     m_type->setCurrentIndex(m_type->findText(connector->transportName));
-    m_unknown->setText(tr("This version does not have the connector type %1. Its settings are kept as they are in the channel's file; "
-                          "to deploy the channel, choose another type.")
+    m_unknown->setText(tr("The connector type %1 is not supported, so the channel can't be deployed. Its settings are preserved unless you choose another type.")
                            .arg(connector->transportName));
     m_unknown->setVisible(!isKnown);
 
@@ -215,13 +214,12 @@ void ConnectorPane::rebuild()
 
 FormGroup ConnectorPane::incomingGroup(const ConnectorConfig &source, const std::vector<DataTypeDescription> &dataTypes)
 {
-    FormGroup group{tr("What comes in"), FormColumn::Left, {}};
+    FormGroup group{tr("Inbound messages"), FormColumn::Left, {}};
     PropertySpec type{.key = dataTypeKey,
                       .kind = PropertyKind::Choice,
                       .fallback = "HL7V2",
                       .label = tr("Data type"),
-                      .help = tr("What the messages are. It decides what scripts see of them and how batches are split. All settings of data "
-                                 "types are on the Summary.")};
+                      .help = tr("The message format. It determines how scripts see messages and how batches are split. Its properties are on the Summary tab.")};
     for (const DataTypeDescription &each : dataTypes)
         type.choices.push_back({each.name.toUtf8(), each.label});
     group.specs.push_back(std::move(type));

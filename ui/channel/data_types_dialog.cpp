@@ -41,7 +41,7 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const Engine &engine
     setAttribute(Qt::WA_DeleteOnClose);
     resize(scaled(920, this), scaled(600, this));
     m_list->setObjectName(QStringLiteral("dataTypeList"));
-    m_list->setAccessibleName(tr("Where"));
+    m_list->setAccessibleName(tr("Location"));
     m_list->setFixedWidth(scaled(280, this));
     m_list->setSpacing(scaled(2, this));
     m_list->setTextElideMode(Qt::ElideMiddle);
@@ -155,7 +155,7 @@ void DataTypesDialog::showSpot()
                         .kind = PropertyKind::Choice,
                         .fallback = "HL7V2",
                         .label = tr("Data type"),
-                        .help = tr("Another type starts with its default settings.")};
+                        .help = tr("Changing the type resets its properties to the defaults.")};
     for (const DataTypeDescription &type : m_types)
         choice.choices.push_back({type.name.toUtf8(), type.label});
     std::vector<FormGroup> groups{{{}, FormColumn::Left, {choice}}};

@@ -90,7 +90,7 @@ QVariant DestinationTableModel::headerData(int section, Qt::Orientation orientat
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    const QString titles[] = {tr("Chain · wait"), tr("On"), tr("Id"), tr("Name"), tr("Type"),
+    const QString titles[] = {tr("Chain · wait"), tr("On"), tr("ID"), tr("Name"), tr("Type"),
                               tr("Endpoint"), tr("Queue"), tr("Filter"), tr("Transformer"), tr("Response")};
     return section < columnCountValue ? titles[section] : QString();
 }
@@ -122,7 +122,7 @@ QVariant DestinationTableModel::chainData(int row, int role) const
     case EndsChainRole: return size_t(row) + 1 == m_chains.size() || m_chains[size_t(row) + 1] != chain;
     case WaitsRole: return row == 0 ? QVariant() : QVariant(!begins);
     case Qt::AccessibleTextRole:
-        return begins ? tr("Chain %1").arg(chain) : tr("Chain %1, waits for the one before").arg(chain);
+        return begins ? tr("Chain %1").arg(chain) : tr("Chain %1, waits for previous destination").arg(chain);
     default: return {};
     }
 }
@@ -143,7 +143,7 @@ QVariant DestinationTableModel::data(const QModelIndex &index, int role) const
         if (column == On)
             return role == Qt::AccessibleTextRole ? QVariant(destination->enabled ? tr("on") : tr("off")) : QVariant();
         return text(*destination, column);
-    case Qt::ToolTipRole: return isLink ? tr("Open it") : text(*destination, column);
+    case Qt::ToolTipRole: return isLink ? tr("Open") : text(*destination, column);
     case Qt::CheckStateRole: return column == On ? QVariant(destination->enabled ? Qt::Checked : Qt::Unchecked) : QVariant();
     case InkRole: {
         const bool isQuiet = !destination->enabled || column == Id || column == Endpoint;
@@ -199,7 +199,7 @@ void DestinationTableModel::setEnabled(int row, bool enabled)
 
 void DestinationTableModel::setWaits(int row, bool waits)
 {
-    [[maybe_unused]] const auto done = m_document.edit(waits ? tr("Wait for the destination before") : tr("Begin a chain"), [id = idAt(row), waits](PropertyTree &document) {
+    [[maybe_unused]] const auto done = m_document.edit(waits ? tr("Wait for previous destination") : tr("Start a new chain"), [id = idAt(row), waits](PropertyTree &document) {
         if (PropertyTree *element = connectorElement(document, id))
             element->set("waitForPrevious", waits ? "true" : "false");
     });

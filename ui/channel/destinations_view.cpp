@@ -37,7 +37,7 @@ DestinationsView::DestinationsView(ChannelDocument &document, const Engine &engi
     fillAddMenu();
     auto *emptyLayout = new QVBoxLayout(m_empty);
     emptyLayout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this), scaled(16, this));
-    auto *why = new QLabel(tr("This channel has no destinations yet: it takes messages in and stores them, but hands them to nobody."), m_empty);
+    auto *why = new QLabel(tr("This channel has no destinations yet. It receives and stores messages but does not send them."), m_empty);
     why->setWordWrap(true);
     auto *addFirst = new LinkButton(tr("Add a destination"), m_empty);
     addFirst->setObjectName(QStringLiteral("addFirstDestination"));
@@ -149,7 +149,7 @@ QWidget *DestinationsView::makeToolRow()
     }
     layout->addStretch();
     auto *hint = new ElidedLabel(row);
-    hint->setText(tr("Chains run side by side. Inside a chain each waits for the one before."));
+    hint->setText(tr("Chains run in parallel. Destinations within a chain run in order."));
     hint->setForegroundRole(QPalette::PlaceholderText);
     hint->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     layout->addWidget(hint, 100);

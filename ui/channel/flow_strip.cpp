@@ -205,7 +205,7 @@ void FlowNode::paintEvent(QPaintEvent *)
 FlowStrip::FlowStrip(const ChannelList &channels, QWidget *parent) : QScrollArea(parent), m_channels(channels)
 {
     setObjectName(QStringLiteral("flowStrip"));
-    setAccessibleName(tr("The channel's flow"));
+    setAccessibleName(tr("Channel flow"));
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::NoFocus);
     setWidgetResizable(true);

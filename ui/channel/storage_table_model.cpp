@@ -30,9 +30,9 @@ QString rowTitle(StorageRow row)
     case StorageRow::Metadata: return StorageTableModel::tr("Status, errors, metadata columns");
     case StorageRow::Statistics: return StorageTableModel::tr("Statistics");
     case StorageRow::Attachments: return StorageTableModel::tr("Attachments");
-    case StorageRow::Meaning: return StorageTableModel::tr("What it means");
+    case StorageRow::Meaning: return StorageTableModel::tr("Capabilities");
     case StorageRow::SurvivesCrash: return StorageTableModel::tr("Survives a crash");
-    case StorageRow::Recovery: return StorageTableModel::tr("Resumes unfinished at start");
+    case StorageRow::Recovery: return StorageTableModel::tr("Recovers messages at start");
     case StorageRow::SourceQueue: return StorageTableModel::tr("Source queue allowed");
     case StorageRow::DestinationQueue: return StorageTableModel::tr("Destination queue allowed");
     case StorageRow::Reprocess: return StorageTableModel::tr("Reprocess possible");
@@ -120,7 +120,7 @@ QString StorageTableModel::sentence(StorageMode mode)
     }
     QString text = tr("%1. Keeps %2.").arg(modeTitle(mode), kept.join(QStringLiteral("; ")));
     if (!lost.isEmpty())
-        text += QLatin1Char(' ') + tr("Not: %1.").arg(lost.join(QStringLiteral("; ")));
+        text += QLatin1Char(' ') + tr("Not stored: %1.").arg(lost.join(QStringLiteral("; ")));
     return text;
 }
 
@@ -248,16 +248,16 @@ QVariant StorageTableModel::headerData(int section, Qt::Orientation orientation,
         return {};
     if (role == Qt::DisplayRole) {
         if (section == 0)
-            return tr("What is kept");
+            return tr("Stored data");
         if (section < costColumn)
             return modeTitle(allStorageModes[size_t(section - firstMode)]);
         return section == costColumn ? tr("Cost") : tr("After");
     }
     if (role == Qt::ToolTipRole) {
         if (section == costColumn)
-            return tr("Bytes of one message, before they are compressed");
+            return tr("Bytes per message before compression");
         if (section == afterColumn)
-            return tr("What is left of it when the message is done");
+            return tr("Data remaining after the message completes");
     }
     return {};
 }

@@ -283,7 +283,7 @@ void StorageView::showConflicts()
     QString spotName;
     const bool isSource = m_model->index(int(StorageRow::SourceQueue), 0).data(StorageTableModel::ConflictRole).toBool();
     if (isSource) {
-        who += tr("The source queues what it receives.");
+        who += tr("The source queue is on.");
         spot = QStringList{QStringLiteral("source"), QStringLiteral("sourceConnectorProperties/respondAfterProcessing")};
         spotName = tr("Go to the source queue");
     }
@@ -292,7 +292,7 @@ void StorageView::showConflicts()
         if (!destination.enabled || !settings.queueEnabled || StorageTableModel::keeps(StorageRow::DestinationQueue, channel.storageMode))
             continue;
         const QString name = connectorLabel(destination.metaDataId, destination.name);
-        who += settings.sendFirst ? tr("%1 queues on failure.").arg(name) : tr("%1 queues always.").arg(name);
+        who += settings.sendFirst ? tr("%1 queues on failure.").arg(name) : tr("%1 always queues.").arg(name);
         if (spot.isEmpty()) {
             spot = QStringList{QStringLiteral("destinations"), QString::number(destination.metaDataId),
                                QStringLiteral("destinationConnectorProperties/queueEnabled")};
@@ -308,7 +308,7 @@ void StorageView::showConflicts()
         if (fits)
             enough = other;
     }
-    m_bar->show(MessageBar::Kind::Error, isSource && who.size() == 1 ? tr("%1 cannot hold a source queue.").arg(mode) : tr("%1 cannot hold a destination queue.").arg(mode),
+    m_bar->show(MessageBar::Kind::Error, isSource && who.size() == 1 ? tr("%1 does not support a source queue.").arg(mode) : tr("%1 does not support a destination queue.").arg(mode),
                 who.join(QLatin1Char(' ')),
                 {{spotName, [this, spot] { Q_EMIT spotRequested(spot); }},
                  {tr("Use %1").arg(StorageTableModel::modeTitle(enough)), [this, enough] { m_slider->setValue(modeIndex(enough)); }}});
@@ -329,15 +329,15 @@ void StorageView::showCost()
     const double left = m_model->bytesAfter();
     const bool hasRate = cost.messagesPerDay > 0;
     const double count = hasRate ? cost.messagesPerDay : 1000;
-    m_rate->setText(hasRate ? tr("%1 a day × %2").arg(grouped(qint64(cost.messagesPerDay)), size) : tr("%1 a message").arg(size));
+    m_rate->setText(hasRate ? tr("%1 per day × %2").arg(grouped(qint64(cost.messagesPerDay)), size) : tr("%1 per message").arg(size));
     const QString all = byteSize(qint64(total * count));
     const QString kept = byteSize(qint64(left * count));
     if (total <= 0)
         m_total->setText(tr("Nothing is written"));
     else if (left == total)
-        m_total->setText(hasRate ? tr("%1 a day").arg(all) : tr("%1 per 1000 messages").arg(all));
+        m_total->setText(hasRate ? tr("%1 per day").arg(all) : tr("%1 per 1000 messages").arg(all));
     else
-        m_total->setText(hasRate ? tr("%1 a day while open, %2 kept").arg(all, kept) : tr("%1 per 1000 messages while open, %2 kept").arg(all, kept));
+        m_total->setText(hasRate ? tr("%1 per day written, %2 kept").arg(all, kept) : tr("%1 per 1000 messages written, %2 kept").arg(all, kept));
 }
 
 void StorageView::focusSlider()

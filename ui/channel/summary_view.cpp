@@ -46,26 +46,26 @@ std::optional<QString> daysProblem(const QByteArray &value)
 
 std::vector<FormGroup> channelGroups()
 {
-    PropertySpec name{.key = "name", .fallback = {}, .label = SummaryView::tr("Name"), .help = SummaryView::tr("Each channel has a name of its own.")};
+    PropertySpec name{.key = "name", .fallback = {}, .label = SummaryView::tr("Name"), .help = SummaryView::tr("Channel names must be unique.")};
     name.validate = [](const QByteArray &value) -> std::optional<QString> {
         if (value.trimmed().isEmpty())
-            return SummaryView::tr("The channel has no name. Give it one.");
+            return SummaryView::tr("Enter a channel name.");
         return std::nullopt;
     };
-    PropertySpec starts{.key = "properties/initialState", .kind = PropertyKind::Choice, .fallback = "STARTED", .label = SummaryView::tr("Starts as"),
-                        .help = SummaryView::tr("What state the channel has after it was deployed.")};
+    PropertySpec starts{.key = "properties/initialState", .kind = PropertyKind::Choice, .fallback = "STARTED", .label = SummaryView::tr("Initial state"),
+                        .help = SummaryView::tr("The state of the channel after deployment.")};
     starts.choices = {{"STARTED", SummaryView::tr("Started")}, {"PAUSED", SummaryView::tr("Paused")}, {"STOPPED", SummaryView::tr("Stopped")}};
     return {{SummaryView::tr("Channel"),
              FormColumn::Left,
              {name,
-              {.key = "description", .kind = PropertyKind::MultiLine, .fallback = {}, .label = SummaryView::tr("Description"), .help = SummaryView::tr("For people.")},
+              {.key = "description", .kind = PropertyKind::MultiLine, .fallback = {}, .label = SummaryView::tr("Description"), .help = SummaryView::tr("Notes about the channel.")},
               {.key = "exportData/metadata/enabled", .kind = PropertyKind::Flag, .fallback = "true", .label = SummaryView::tr("Enabled"),
                .help = SummaryView::tr("Only enabled channels can be deployed.")},
               starts,
               {.key = "properties/clearGlobalChannelMap", .kind = PropertyKind::Flag, .fallback = "true",
-               .label = SummaryView::tr("Clear the global channel map on deploy"), .help = SummaryView::tr("Off: it keeps what scripts put into it.")},
+               .label = SummaryView::tr("Clear the global channel map on deploy"), .help = SummaryView::tr("If off, the map keeps its values across deployments.")},
               {.key = "properties/storeAttachments", .kind = PropertyKind::Flag, .fallback = "true", .label = SummaryView::tr("Store attachments"),
-               .help = SummaryView::tr("Off: they are taken out of the message and thrown away.")}}}};
+               .help = SummaryView::tr("If off, attachments are extracted from the message and discarded.")}}}};
 }
 
 std::vector<FormGroup> pruningGroups()
@@ -73,13 +73,13 @@ std::vector<FormGroup> pruningGroups()
     return {{SummaryView::tr("Pruning"),
              FormColumn::Left,
              {{.key = pruning + "pruneMetaDataDays", .kind = PropertyKind::Number, .fallback = {}, .label = SummaryView::tr("Messages, days"),
-               .help = SummaryView::tr("Older messages are removed whole. Empty: never."), .validate = daysProblem},
+               .help = SummaryView::tr("Older messages are removed completely. Leave empty to keep them indefinitely."), .validate = daysProblem},
               {.key = pruning + "pruneContentDays", .kind = PropertyKind::Number, .fallback = {}, .label = SummaryView::tr("Content, days"),
-               .help = SummaryView::tr("Older messages lose their content and keep their status. Empty: never."), .validate = daysProblem},
+               .help = SummaryView::tr("The content of older messages is removed; their metadata is kept. Leave empty to keep it indefinitely."), .validate = daysProblem},
               {.key = pruning + "pruneErroredMessages", .kind = PropertyKind::Flag, .fallback = "false", .label = SummaryView::tr("Also prune errored messages"),
-               .help = SummaryView::tr("Off: messages with errors stay.")},
-              {.key = pruning + "archiveEnabled", .kind = PropertyKind::Flag, .fallback = "true", .label = SummaryView::tr("Archive what is pruned"),
-               .help = SummaryView::tr("Where the pruner is set to archive, it exports messages before they go.")}}}};
+               .help = SummaryView::tr("If off, messages with errors are kept.")},
+              {.key = pruning + "archiveEnabled", .kind = PropertyKind::Flag, .fallback = "true", .label = SummaryView::tr("Allow message archiving"),
+               .help = SummaryView::tr("Exports messages before pruning them, if archiving is enabled for the Data Pruner.")}}}};
 }
 
 // Scrolls up and down only, so it is as wide as its fields need, also when they change.
@@ -182,15 +182,15 @@ QWidget *SummaryView::makeLeft()
     m_attachments = new AttachmentSettings(m_document, m_channels, left);
     layout->addWidget(makeRow(tr("Attachments"), m_attachments));
     m_tags = new ChipRow(QStringLiteral("tags"), ChipRow::NewWords::Yes, left);
-    m_tags->setToolTip(tr("Tags belong to the workspace and are saved at once"));
+    m_tags->setToolTip(tr("Tags belong to the workspace and are saved immediately"));
     layout->addWidget(makeRow(tr("Tags"), m_tags));
     m_tagProblem = new InkLabel(Token::Error, left);
     m_tagProblem->setWordWrap(true);
     m_tagProblem->hide();
     layout->addWidget(m_tagProblem);
     m_needs = new ChipRow(QStringLiteral("needs"), ChipRow::NewWords::No, left);
-    m_needs->setToolTip(tr("Channels that have to run before this one is deployed"));
-    m_needsRow = makeRow(tr("Needs"), m_needs);
+    m_needs->setToolTip(tr("Channels that must be running before this one is deployed"));
+    m_needsRow = makeRow(tr("Dependencies"), m_needs);
     layout->addWidget(m_needsRow);
     layout->addSpacing(scaled(8, this));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), left);
@@ -297,7 +297,7 @@ void SummaryView::showNeeds()
 
 void SummaryView::setNeeds(const std::vector<ChannelId> &ids)
 {
-    [[maybe_unused]] const auto done = m_document.edit(tr("Change needed channels"), [&ids](PropertyTree &document) { setDependencies(document, ids); });
+    [[maybe_unused]] const auto done = m_document.edit(tr("Change dependencies"), [&ids](PropertyTree &document) { setDependencies(document, ids); });
     Q_ASSERT(done.ok());
 }
 

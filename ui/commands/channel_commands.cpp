@@ -19,22 +19,22 @@ ChannelCommands::ChannelCommands(Engine &engine, const ChannelList &channels, QO
 {
     using enum Command;
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
-    addAction(Deploy, tr("&Deploy"), QStringLiteral("deploy"), key("F9"), tr("Put the channel into service; unsaved edits are saved first"));
-    addAction(Undeploy, tr("&Undeploy"), QStringLiteral("undeploy"), key("Shift+F9"), tr("Take the channel out of service"));
+    addAction(Deploy, tr("&Deploy"), QStringLiteral("deploy"), key("F9"), tr("Save any changes and deploy the channel"));
+    addAction(Undeploy, tr("&Undeploy"), QStringLiteral("undeploy"), key("Shift+F9"), tr("Stop and undeploy the channel"));
     addAction(Start, tr("&Start"), QStringLiteral("start"), key("Ctrl+F9"), tr("Start receiving"));
-    addAction(Pause, tr("&Pause"), QStringLiteral("pause"), key("Ctrl+Alt+F9"), tr("Stop receiving; queues go on"));
-    addAction(Stop, tr("S&top"), QStringLiteral("stop"), key("Ctrl+Shift+F9"), tr("Finish what is under way, then stop"));
-    addAction(Halt, tr("&Halt"), QStringLiteral("halt"), {}, tr("Stop at once; messages under way stay unfinished"));
-    addAction(SendMessage, tr("Send &message…"), QStringLiteral("send"), key("Ctrl+Shift+M"), tr("Hand a message to the channel"));
-    addAction(Messages, tr("&Messages"), QStringLiteral("search"), key("Ctrl+M"), tr("Read the channel's messages"));
+    addAction(Pause, tr("&Pause"), QStringLiteral("pause"), key("Ctrl+Alt+F9"), tr("Stop receiving; queues keep sending"));
+    addAction(Stop, tr("S&top"), QStringLiteral("stop"), key("Ctrl+Shift+F9"), tr("Finish current messages, then stop"));
+    addAction(Halt, tr("&Halt"), QStringLiteral("halt"), {}, tr("Stop immediately, leaving current messages unfinished"));
+    addAction(SendMessage, tr("Send &message…"), QStringLiteral("send"), key("Ctrl+Shift+M"), tr("Send a message to the channel"));
+    addAction(Messages, tr("&Messages"), QStringLiteral("search"), key("Ctrl+M"), tr("View the channel's messages"));
     addAction(RemoveMessages, tr("Remove all messages…"), QStringLiteral("minus"), {}, tr("Remove every message of the channel"));
-    addAction(ClearStatistics, tr("Clear statistics…"), QStringLiteral("refresh"), {}, tr("Set counters back to zero"));
-    addAction(Edit, tr("&Edit"), QStringLiteral("channel"), key("Ctrl+Shift+E"), tr("Open the channel's editor"));
-    addAction(Rename, tr("Re&name"), {}, {}, tr("Open the channel's editor at its name"));
-    addAction(Clone, tr("&Clone"), QStringLiteral("copy"), {}, tr("Make a copy of the channel, and open it"));
-    addAction(Enable, tr("En&able"), QStringLiteral("check"), {}, tr("Deploy the channel with the others"));
-    addAction(Disable, tr("D&isable"), QStringLiteral("close"), {}, tr("Leave the channel out when all are deployed"));
-    addAction(Export, tr("&Export…"), QStringLiteral("export"), key("Ctrl+E"), tr("Write the channel's file"));
+    addAction(ClearStatistics, tr("Clear statistics…"), QStringLiteral("refresh"), {}, tr("Reset the counters to zero"));
+    addAction(Edit, tr("&Edit"), QStringLiteral("channel"), key("Ctrl+Shift+E"), tr("Open the channel editor"));
+    addAction(Rename, tr("Re&name"), {}, {}, tr("Rename the channel in the editor"));
+    addAction(Clone, tr("&Clone"), QStringLiteral("copy"), {}, tr("Create and open a copy of the channel"));
+    addAction(Enable, tr("En&able"), QStringLiteral("check"), {}, tr("Allow the channel to be deployed"));
+    addAction(Disable, tr("D&isable"), QStringLiteral("close"), {}, tr("Exclude the channel from deployment"));
+    addAction(Export, tr("&Export…"), QStringLiteral("export"), key("Ctrl+E"), tr("Export the channel to a file"));
     addAction(Remove, tr("Remo&ve channel…"), QStringLiteral("trash"), {}, tr("Remove the channel and its messages"));
     connect(&channels, &ChannelList::channelsChanged, this, &ChannelCommands::updateActions);
     connect(&channels, &ChannelList::listChanged, this, [this] {
@@ -157,7 +157,7 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
             for (const ChannelFailure &failure : failures)
                 reasons << failure.error.message;
             if (!reasons.isEmpty())
-                Q_EMIT failed(failures.size() == 1 ? tr("1 channel did not.") : tr("%n channels did not.", nullptr, int(failures.size())), reasons.join(QLatin1Char('\n')));
+                Q_EMIT failed(failures.size() == 1 ? tr("The action failed for 1 channel.") : tr("The action failed for %n channels.", nullptr, int(failures.size())), reasons.join(QLatin1Char('\n')));
             else if (verb == ChannelVerb::Deploy)
                 Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count));
         });
@@ -184,7 +184,7 @@ void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const std::function<
         });
         connect(document.get(), &ChannelDocument::saveFailed, turn, [this, turn, document, ids, then](const Error &error) {
             turn->deleteLater();
-            Q_EMIT failed(tr("%1 was not deployed, for it could not be saved.").arg(document->channel().name), error.message);
+            Q_EMIT failed(tr("%1 was not deployed because it could not be saved.").arg(document->channel().name), error.message);
             std::vector<ChannelId> others = ids;
             std::erase(others, document->id());
             if (!others.empty())
@@ -204,7 +204,7 @@ void ChannelCommands::deploy(const ChannelId &id)
             const bool isTold = snapshot && tellOfQueued(*snapshot);
             whenReady(this, m_engine.deploy(channel), [this, isTold, name = m_channels.name(channel)](const Result<void> &done) {
                 if (!done)
-                    Q_EMIT failed(tr("%1 would not deploy.").arg(name), done.error().message);
+                    Q_EMIT failed(tr("%1 could not be deployed.").arg(name), done.error().message);
                 else if (!isTold)
                     Q_EMIT deployed(tr("%1 is deployed.").arg(name));
             });
@@ -218,9 +218,9 @@ void ChannelCommands::run(Command command, const ChannelId &id)
     switch (command) {
     case Command::Deploy: deploy(id); break;
     case Command::Undeploy: report(m_engine.undeploy(id), tr("%1 could not be undeployed.").arg(name)); break;
-    case Command::Start: report(m_engine.start(id), tr("%1 would not start.").arg(name)); break;
+    case Command::Start: report(m_engine.start(id), tr("%1 could not be started.").arg(name)); break;
     case Command::Pause: report(m_engine.pause(id), tr("%1 could not be paused.").arg(name)); break;
-    case Command::Stop: report(m_engine.stop(id), tr("%1 would not stop.").arg(name)); break;
+    case Command::Stop: report(m_engine.stop(id), tr("%1 could not be stopped.").arg(name)); break;
     case Command::Halt: report(m_engine.halt(id), tr("%1 could not be halted.").arg(name)); break;
     case Command::Enable: report(m_engine.setChannelEnabled(id, true), tr("%1 could not be enabled.").arg(name)); break;
     case Command::Disable: report(m_engine.setChannelEnabled(id, false), tr("%1 could not be disabled.").arg(name)); break;
@@ -234,8 +234,8 @@ bool ChannelCommands::tellOfQueued(const ChannelSnapshot &channel)
 {
     const qint64 queued = channel.statistics.current.queued;
     if (queued > 0)
-        Q_EMIT told((queued == 1 ? tr("1 message waits in the queues of %1.") : tr("%n messages wait in the queues of %1.", nullptr, int(queued))).arg(channel.name),
-                    tr("They are kept, and sent as the newly deployed channel says."));
+        Q_EMIT told((queued == 1 ? tr("1 message is queued in %1.") : tr("%n messages are queued in %1.", nullptr, int(queued))).arg(channel.name),
+                    tr("Messages already prepared for sending keep their old address and content unless “Regenerate template” is on."));
     return queued > 0;
 }
 
@@ -243,9 +243,9 @@ void ChannelCommands::run(ConnectorCommand command, const ChannelId &id, MetaDat
 {
     const QString name = m_channels.name(id);
     if (command == ConnectorCommand::Start)
-        report(m_engine.startConnector(id, connector), tr("A connector of %1 would not start.").arg(name));
+        report(m_engine.startConnector(id, connector), tr("A connector of %1 could not be started.").arg(name));
     else
-        report(m_engine.stopConnector(id, connector), tr("A connector of %1 would not stop.").arg(name));
+        report(m_engine.stopConnector(id, connector), tr("A connector of %1 could not be stopped.").arg(name));
 }
 
 void ChannelCommands::removeMessages(const std::vector<ChannelId> &ids, bool alsoStatistics)

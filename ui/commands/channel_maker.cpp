@@ -42,13 +42,13 @@ void ChannelMaker::makeExample()
 void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &values)
 {
     if (!values.folder.isEmpty() && !QDir().mkpath(values.folder)) {
-        Q_EMIT failed(tr("The channel was not made."), tr("The folder %1 can't be made.").arg(values.folder));
+        Q_EMIT failed(tr("The channel was not created."), tr("The folder %1 can't be created.").arg(values.folder));
         return;
     }
     const ChannelTemplate chosen = channelTemplates()[size_t(templateIndex)];
     Result<ChannelConfig> channel = Engine::readChannelFile(fillTemplate(chosen, values));
     if (!channel) {
-        Q_EMIT failed(tr("The channel was not made."), channel.error().message);
+        Q_EMIT failed(tr("The channel was not created."), channel.error().message);
         return;
     }
     setMetaDataColumns(channel->document, m_engine.workspaceSettings().newChannelColumns);
@@ -86,7 +86,7 @@ void ChannelMaker::store(const QByteArray &xml)
 {
     whenReady(this, m_engine.importXml(xml), [this](const Result<ImportOutcome> &result) {
         if (!result.ok() || result->channels.empty())
-            Q_EMIT failed(tr("The channel could not be made."), result.ok() ? QString() : result.error().message);
+            Q_EMIT failed(tr("The channel could not be created."), result.ok() ? QString() : result.error().message);
         else
             Q_EMIT editable(result->channels.front());
     });
@@ -96,7 +96,7 @@ void ChannelMaker::make(const QByteArray &xml, std::deque<QByteArray> messages)
 {
     whenReady(this, m_engine.importXml(xml), [this, messages = std::move(messages)](const Result<ImportOutcome> &result) {
         if (!result.ok() || result->channels.empty()) {
-            Q_EMIT failed(tr("The channel could not be made."), result.ok() ? QString() : result.error().message);
+            Q_EMIT failed(tr("The channel could not be created."), result.ok() ? QString() : result.error().message);
             return;
         }
         const ChannelId id = result->channels.front();
@@ -109,7 +109,7 @@ void ChannelMaker::deploy(const ChannelId &id, std::deque<QByteArray> messages)
 {
     whenReady(this, m_engine.deploy(id), [this, id, messages = std::move(messages)](const Result<void> &result) {
         if (!result.ok())
-            Q_EMIT failed(tr("The channel is made, but would not deploy."), result.error().message);
+            Q_EMIT failed(tr("The channel was created but could not be deployed."), result.error().message);
         else
             sendNext(id, messages);
     });
@@ -126,7 +126,7 @@ void ChannelMaker::sendNext(const ChannelId &id, std::deque<QByteArray> messages
     messages.pop_front();
     whenReady(this, m_engine.send(id, message), [this, id, messages = std::move(messages)](const Result<SendOutcome> &result) {
         if (!result.ok())
-            Q_EMIT failed(tr("The channel runs, but a sample message was not taken."), result.error().message);
+            Q_EMIT failed(tr("The channel is running, but a sample message was rejected."), result.error().message);
         else
             sendNext(id, messages);
     });

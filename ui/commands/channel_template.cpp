@@ -37,7 +37,7 @@ std::vector<ChannelTemplate> channelTemplates()
 {
     return {
         {ChannelTemplateTr::tr("MLLP → File"), QStringLiteral(":/templates/mllp_to_file.xml"), ChannelTemplateTr::tr("MLLP to File"), true, true},
-        {ChannelTemplateTr::tr("MLLP → nowhere"), QStringLiteral(":/templates/mllp_to_nowhere.xml"), ChannelTemplateTr::tr("MLLP in"), true, false},
+        {ChannelTemplateTr::tr("MLLP only"), QStringLiteral(":/templates/mllp_to_nowhere.xml"), ChannelTemplateTr::tr("MLLP in"), true, false},
         {ChannelTemplateTr::tr("Channel Reader → File"), QStringLiteral(":/templates/reader_to_file.xml"), ChannelTemplateTr::tr("Reader to File"), false, true},
         {ChannelTemplateTr::tr("Blank"), QStringLiteral(":/templates/blank.xml"), ChannelTemplateTr::tr("New channel"), false, false, true},
     };

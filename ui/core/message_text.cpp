@@ -114,7 +114,7 @@ QString connectorNote(const ConnectorSummary &connector)
         connector.sendAttempts > 0 ? QStringLiteral(", ") + attemptsText(connector.sendAttempts) : QString();
     switch (connector.status) {
     case MessageStatus::Queued: return MessageTextTr::tr("in the queue") + attempts;
-    case MessageStatus::Pending: return MessageTextTr::tr("answered, the response step is still to run");
+    case MessageStatus::Pending: return MessageTextTr::tr("response transformer pending");
     case MessageStatus::Error: return MessageTextTr::tr("failed") + attempts;
     case MessageStatus::Received:
         return connector.metaDataId == sourceMetaDataId ? MessageTextTr::tr("not processed yet") : QString();
@@ -140,7 +140,7 @@ QString messageNote(const MessageSummary &message)
         return {};
     const ConnectorSummary &source = message.connectors.front();
     if (source.status == MessageStatus::Filtered)
-        return MessageTextTr::tr("Filtered by the source's filter");
+        return MessageTextTr::tr("Rejected by the source filter");
     return source.status == MessageStatus::Received && !message.processed ? MessageTextTr::tr("Received, not processed yet")
                                                                           : QString();
 }

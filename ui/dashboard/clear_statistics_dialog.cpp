@@ -13,7 +13,7 @@
 namespace millrace::ui {
 
 ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
-    : QDialog(parent), m_lifetime(new QCheckBox(tr("Lifetime counters too"), this))
+    : QDialog(parent), m_lifetime(new QCheckBox(tr("Include lifetime statistics"), this))
 {
     setObjectName(QStringLiteral("clearStatistics"));
     setWindowTitle(tr("Clear statistics"));
@@ -21,7 +21,7 @@ ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
     layout->setSizeConstraint(QLayout::SetFixedSize); // as high as the sentence needs
     layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this), scaled(16, this));
     layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(tr("Set these counters of %1 back to zero. The messages stay.").arg(of), this);
+    auto *text = new QLabel(tr("Reset these counters of %1 to zero. Messages are not removed.").arg(of), this);
     text->setWordWrap(true);
     text->setFixedWidth(scaled(360, this));
     layout->addWidget(text);

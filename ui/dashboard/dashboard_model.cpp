@@ -425,7 +425,7 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
         return connector ? connector->transportName : channel.description;
     case State: return connector ? QString() : channel.problem;
     case Endpoint: return display(node, column);
-    case LastMessage: return channel.lastMessageDate == 0 ? tr("No message since the start") : dateAndTime(channel.lastMessageDate);
+    case LastMessage: return channel.lastMessageDate == 0 ? tr("No messages since startup") : dateAndTime(channel.lastMessageDate);
     case Deployed: return connector || channel.deployedDate == 0 ? QString() : dateAndTime(channel.deployedDate);
     default: return isCounter(column) && display(node, column).toString() != nothing ? tr("Show these messages") : QString();
     }

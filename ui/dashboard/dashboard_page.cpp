@@ -128,8 +128,8 @@ QWidget *DashboardPage::makeHeader()
     m_filter->setObjectName(QStringLiteral("dashboardFilter"));
     m_filter->setFixedWidth(scaled(280, this));
     m_period->setObjectName(QStringLiteral("dashboardPeriod"));
-    m_period->addSegment(tr("Since start"), {}, tr("Counters since the channel was deployed"));
-    m_period->addSegment(tr("Lifetime"), {}, tr("Counters since the channel was made"));
+    m_period->addSegment(tr("Current"), {}, tr("Statistics since they were last cleared"));
+    m_period->addSegment(tr("Lifetime"), {}, tr("Statistics since the channel was created"));
     layout->addWidget(m_filter);
     layout->addWidget(m_period);
     layout->addStretch();
@@ -142,7 +142,7 @@ QWidget *DashboardPage::makeHeader()
     }
     auto *more = makeButton(header, QStringLiteral("dashboardMore"), tr("More commands"));
     more->setIcon(icon(QStringLiteral("more")));
-    more->setToolTip(tr("More for the selected channels"));
+    more->setToolTip(tr("More commands for the selected channels"));
     more->setPopupMode(QToolButton::InstantPopup);
     auto *menu = new QMenu(more);
     for (ChannelCommands::Command command : {Enable, Disable, ClearStatistics, RemoveMessages, Export, Remove}) {
@@ -322,7 +322,7 @@ void DashboardPage::showProblem()
     if (m_problem->isVisible() && m_problem->text() == lead + QLatin1Char(' ') + channel->problem)
         return;
     m_problem->show(MessageBar::Kind::Error, lead, channel->problem,
-                    {{tr("Deploy again"), [this, id = channel->id] { m_commands.run(ChannelCommands::Command::Deploy, id); }}});
+                    {{tr("Redeploy"), [this, id = channel->id] { m_commands.run(ChannelCommands::Command::Deploy, id); }}});
 }
 
 void DashboardPage::showEmptyState()

@@ -101,7 +101,7 @@ void ChannelDocuments::writeRecoveryCopies()
         QSaveFile file(fileName);
         if (!QDir().mkpath(QFileInfo(fileName).path()) || !file.open(QIODevice::WriteOnly)
             || file.write(writeProperties(document->tree())) < 0 || !file.commit()) {
-            Q_EMIT recoveryFailed(tr("Unsaved edits can't be kept in %1: %2.").arg(QDir::toNativeSeparators(fileName), file.errorString()));
+            Q_EMIT recoveryFailed(tr("Unsaved edits can't be backed up in %1: %2.").arg(QDir::toNativeSeparators(fileName), file.errorString()));
             continue;
         }
         changed = false;

@@ -403,11 +403,11 @@ Result<std::vector<PropertyTree>> stepsIn(const PropertyTree &element, StepPart 
     const auto all = list.children.size();
     std::erase_if(list.children, [](const PropertyTree &step) { return !step.name.endsWith("Step") && !step.name.endsWith("Rule"); });
     if (list.children.empty())
-        return Error{ErrorCode::Invalid, all == 0 ? StepEditsTr::tr("It is empty.") : StepEditsTr::tr("There are no steps and no rules in it.")};
+        return Error{ErrorCode::Invalid, all == 0 ? StepEditsTr::tr("The content is empty.") : StepEditsTr::tr("No steps or rules were found.")};
     std::erase_if(list.children, [&](const PropertyTree &step) { return isRule(step.name) != (part == StepPart::Filter); });
     if (list.children.empty())
-        return Error{ErrorCode::Invalid, part == StepPart::Filter ? StepEditsTr::tr("These are steps of a transformer; a filter takes rules.")
-                                                                  : StepEditsTr::tr("These are rules of a filter; a transformer takes steps.")};
+        return Error{ErrorCode::Invalid, part == StepPart::Filter ? StepEditsTr::tr("Transformer steps can't be added to a filter.")
+                                                                  : StepEditsTr::tr("Filter rules can't be added to a transformer.")};
     return std::move(list.children);
 }
 

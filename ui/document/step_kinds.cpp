@@ -107,7 +107,7 @@ PropertyTree newStep(StepKind kind, StepPart part)
 QString stepKindName(StepKind kind)
 {
     const Kind *row = find(kind);
-    return row ? QCoreApplication::translate("StepKind", row->name) : QCoreApplication::translate("StepKind", "Unknown kind");
+    return row ? QCoreApplication::translate("StepKind", row->name) : QCoreApplication::translate("StepKind", "Unknown type");
 }
 
 QString stepKindIcon(StepKind kind)

@@ -86,7 +86,7 @@ FieldHelp::FieldHelp(QWidget *parent)
     auto *facts = new QGridLayout;
     facts->setHorizontalSpacing(scaled(12, this));
     facts->setVerticalSpacing(scaled(4, this));
-    const QString names[] = {tr("Default"), tr("Accepts"), tr("In OIE")};
+    const QString names[] = {tr("Default"), tr("Accepts"), tr("XML name")};
     for (int row = 0; row < 3; ++row) {
         auto *name = new QLabel(names[row], this);
         name->setForegroundRole(QPalette::PlaceholderText);
@@ -108,7 +108,7 @@ FieldHelp::FieldHelp(QWidget *parent)
     layout->addWidget(m_variablesTitle);
     m_variables->setObjectName(QStringLiteral("templateVariables"));
     m_variables->setAccessibleName(tr("Variables for templates"));
-    m_variables->setToolTip(tr("Drag one into a field, or double-click to put it where the caret is"));
+    m_variables->setToolTip(tr("Drag a variable into a field, or double-click to insert it at the cursor"));
     m_variables->setFocusPolicy(Qt::TabFocus); // a click leaves the field its selection, which the variable replaces
     m_variables->setFrameShape(QFrame::NoFrame);
     m_variables->setFont(code);

@@ -24,15 +24,15 @@ FormGroup emptyGroupOf(const PropertySpec &spec)
     if (head == "pollConnectorProperties")
         return {FormGroupsTr::tr("Schedule"), FormColumn::Right, {}};
     if (head == "serializationProperties")
-        return {FormGroupsTr::tr("Reading"), FormColumn::Left, {}};
+        return {FormGroupsTr::tr("Serialization"), FormColumn::Left, {}};
     if (head == "deserializationProperties")
-        return {FormGroupsTr::tr("Writing"), FormColumn::Left, {}};
+        return {FormGroupsTr::tr("Deserialization"), FormColumn::Left, {}};
     if (head == "batchProperties")
-        return {FormGroupsTr::tr("Batches"), FormColumn::Left, {}};
+        return {FormGroupsTr::tr("Batch"), FormColumn::Left, {}};
     if (head == "responseGenerationProperties")
-        return {FormGroupsTr::tr("Acknowledgements that are sent"), FormColumn::Right, {}};
+        return {FormGroupsTr::tr("Response generation"), FormColumn::Right, {}};
     if (head == "responseValidationProperties")
-        return {FormGroupsTr::tr("Responses that are taken"), FormColumn::Right, {}};
+        return {FormGroupsTr::tr("Response validation"), FormColumn::Right, {}};
     const bool isContent = spec.kind == PropertyKind::MultiLine || spec.kind == PropertyKind::Script || spec.kind == PropertyKind::Encoding
         || spec.key == "dataTypeBinary" || spec.key == "binary" || spec.key == "contentType" || spec.key == "multipart";
     if (isContent)

@@ -29,7 +29,7 @@ QString typeTitle(MetaDataColumnType type)
     switch (type) {
     case MetaDataColumnType::String: return MetaDataColumnsTable::tr("Text");
     case MetaDataColumnType::Number: return MetaDataColumnsTable::tr("Number");
-    case MetaDataColumnType::Boolean: return MetaDataColumnsTable::tr("Yes or no");
+    case MetaDataColumnType::Boolean: return MetaDataColumnsTable::tr("Boolean");
     case MetaDataColumnType::Timestamp: return MetaDataColumnsTable::tr("Time");
     }
     return {};
@@ -78,11 +78,11 @@ QString metaDataColumnProblem(const std::vector<MetaDataColumn> &columns)
         if (name.isEmpty())
             return MetaDataColumnsTable::tr("A column has no name. Use letters, digits and _.");
         if (!identifier.match(name).hasMatch())
-            return MetaDataColumnsTable::tr("%1 is not a column's name. Use letters, digits and _, beginning with a letter.").arg(name);
+            return MetaDataColumnsTable::tr("%1 is not a valid column name. Use letters, digits and _, beginning with a letter.").arg(name);
         if (name == QLatin1String("MESSAGE_ID") || name == QLatin1String("METADATA_ID"))
-            return MetaDataColumnsTable::tr("%1 is taken: each message has it. Use another name.").arg(name);
+            return MetaDataColumnsTable::tr("%1 is a reserved column name. Use another name.").arg(name);
         if (!names.insert(name).second)
-            return MetaDataColumnsTable::tr("%1 stands there twice. Each column needs a name of its own.").arg(name);
+            return MetaDataColumnsTable::tr("%1 is used twice. Column names must be unique.").arg(name);
     }
     return {};
 }
@@ -105,7 +105,7 @@ MetaDataColumnsTable::MetaDataColumnsTable(const QString &titleText, QWidget *pa
 
     m_table->setObjectName(QStringLiteral("metaDataColumns"));
     m_table->setAccessibleName(titleText);
-    m_table->setHorizontalHeaderLabels({tr("Column"), tr("Type"), tr("From variable")});
+    m_table->setHorizontalHeaderLabels({tr("Column"), tr("Type"), tr("Variable mapping")});
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     m_table->horizontalHeader()->setHighlightSections(false);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);

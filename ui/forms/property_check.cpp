@@ -15,7 +15,7 @@ namespace {
 constexpr int mostPorts = 65535;
 
 // What the engine says of a setting, in the context of its other texts.
-[[maybe_unused]] constexpr const char *sentences[] = {QT_TRANSLATE_NOOP("PropertySpec", "This must not be empty.")};
+[[maybe_unused]] constexpr const char *sentences[] = {QT_TRANSLATE_NOOP("PropertySpec", "A value is required.")};
 
 struct PropertyCheckTr
 {
@@ -47,7 +47,7 @@ std::optional<QString> portProblem(const PropertySpec &spec, const QByteArray &v
         return std::nullopt;
     const QString allowed = PropertyCheckTr::tr("Use %1–%2%3.").arg(QString::number(least), QString::number(mostPorts), orVariable(spec));
     if (value.trimmed().isEmpty())
-        return PropertyCheckTr::tr("A port is missing. %1").arg(allowed);
+        return PropertyCheckTr::tr("A port is required. %1").arg(allowed);
     return PropertyCheckTr::tr("%1 is not a port. %2").arg(QString::fromUtf8(value.trimmed()), allowed);
 }
 
@@ -75,7 +75,7 @@ std::optional<QString> cronProblem(const PropertySpec &spec, const PropertyTree 
 {
     const PropertyTree *jobs = properties.find(spec.key);
     if (!jobs || jobs->children.empty())
-        return PropertyCheckTr::tr("There is no expression yet. Add one, such as 0 0/5 * * * ? for every five minutes.");
+        return PropertyCheckTr::tr("Add a cron expression, such as 0 0/5 * * * ? for every five minutes.");
     for (const PropertyTree &job : jobs->children) {
         const QString expression = job.trimmed("expression");
         if (const auto parsed = CronSchedule::parse(expression); !parsed)
@@ -91,7 +91,7 @@ std::optional<QString> weekDaysProblem(const PropertySpec &spec, const PropertyT
         return std::nullopt;
     if (std::any_of(days->children.begin() + 1, days->children.end(), [](const PropertyTree &day) { return day.text.trimmed() != "true"; }))
         return std::nullopt;
-    return PropertyCheckTr::tr("All days are left out. Leave at least one in.");
+    return PropertyCheckTr::tr("All days are excluded. Keep at least one day active.");
 }
 
 std::optional<QString> numberListProblem(const PropertySpec &spec, const PropertyTree &properties)
@@ -171,14 +171,14 @@ QString acceptedText(const PropertySpec &spec)
     case PropertyKind::Number:
     case PropertyKind::NumberList: accepted += PropertyCheckTr::tr("whole numbers"); break;
     case PropertyKind::Duration: accepted += PropertyCheckTr::tr("milliseconds"); break;
-    case PropertyKind::HostName: accepted += PropertyCheckTr::tr("a name or address"); break;
-    case PropertyKind::Folder: accepted += PropertyCheckTr::tr("a folder's path"); break;
+    case PropertyKind::HostName: accepted += PropertyCheckTr::tr("a host name or address"); break;
+    case PropertyKind::Folder: accepted += PropertyCheckTr::tr("a directory path"); break;
     case PropertyKind::Flag: accepted += PropertyCheckTr::tr("on, off"); break;
     case PropertyKind::Choice:
         for (const PropertyChoice &choice : spec.choices)
             accepted += specText(choice.label);
         break;
-    case PropertyKind::Encoding: accepted += PropertyCheckTr::tr("a character set's name"); break;
+    case PropertyKind::Encoding: accepted += PropertyCheckTr::tr("a character set name"); break;
     case PropertyKind::Script: accepted += PropertyCheckTr::tr("JavaScript"); break;
     case PropertyKind::CronJobs: accepted += PropertyCheckTr::tr("cron expressions"); break;
     case PropertyKind::Channel: accepted += PropertyCheckTr::tr("a channel, or none"); break;

@@ -71,17 +71,17 @@ std::vector<TemplateVariable> templateVariables(const SettingTexts &texts)
     for (const QString &name : names)
         variables.push_back({QStringLiteral("${%1}").arg(name), TemplateVariablesTr::tr("Set by this channel")});
     const TemplateVariable always[] = {
-        {QStringLiteral("${message.encodedData}"), TemplateVariablesTr::tr("What the transformer made")},
-        {QStringLiteral("${message.transformedData}"), TemplateVariablesTr::tr("The same, before it was encoded")},
-        {QStringLiteral("${message.rawData}"), TemplateVariablesTr::tr("What came in, at this connector")},
-        {QStringLiteral("${message.messageId}"), TemplateVariablesTr::tr("The message's number")},
-        {QStringLiteral("${originalFilename}"), TemplateVariablesTr::tr("The file that was read")},
-        {QStringLiteral("${channelName}"), TemplateVariablesTr::tr("This channel's name")},
-        {QStringLiteral("${channelId}"), TemplateVariablesTr::tr("This channel's id")},
-        {QStringLiteral("${date.get('yyyyMMddHHmmss')}"), TemplateVariablesTr::tr("The time now, in that form")},
-        {QStringLiteral("${SYSTIME}"), TemplateVariablesTr::tr("The time now, in milliseconds")},
-        {QStringLiteral("${UUID}"), TemplateVariablesTr::tr("A new id each time")},
-        {QStringLiteral("${COUNT}"), TemplateVariablesTr::tr("A new number each time")},
+        {QStringLiteral("${message.encodedData}"), TemplateVariablesTr::tr("Encoded data")},
+        {QStringLiteral("${message.transformedData}"), TemplateVariablesTr::tr("Transformed data")},
+        {QStringLiteral("${message.rawData}"), TemplateVariablesTr::tr("Raw data of this connector")},
+        {QStringLiteral("${message.messageId}"), TemplateVariablesTr::tr("Message ID")},
+        {QStringLiteral("${originalFilename}"), TemplateVariablesTr::tr("Original file name")},
+        {QStringLiteral("${channelName}"), TemplateVariablesTr::tr("Channel name")},
+        {QStringLiteral("${channelId}"), TemplateVariablesTr::tr("Channel ID")},
+        {QStringLiteral("${date.get('yyyyMMddHHmmss')}"), TemplateVariablesTr::tr("Formatted current time")},
+        {QStringLiteral("${SYSTIME}"), TemplateVariablesTr::tr("Current time in milliseconds")},
+        {QStringLiteral("${UUID}"), TemplateVariablesTr::tr("Unique ID")},
+        {QStringLiteral("${COUNT}"), TemplateVariablesTr::tr("Incrementing counter")},
     };
     variables.insert(variables.end(), std::begin(always), std::end(always));
     return variables;

@@ -226,8 +226,8 @@ QueueField::QueueField(PropertySpec queueEnabled, PropertySpec sendFirst, QWidge
     layout->addStretch();
     const QString parts[] = {QString(), QStringLiteral("onFailure"), QStringLiteral("always")};
     const QString texts[] = {tr("Never"), tr("On failure"), tr("Always")};
-    const QString tips[] = {tr("What is not sent ends as an error"), tr("What is not sent at once waits in the queue"),
-                            tr("Everything goes through the queue")};
+    const QString tips[] = {tr("Messages that can't be sent are marked as errors"), tr("Messages that can't be sent immediately are queued"),
+                            tr("All messages are queued")};
     for (int at = 0; at < 3; ++at) {
         m_switch->addSegment(texts[at], {}, tips[at]);
         adopt(m_switch->segment(at), parts[at], tr("Queue: %1").arg(texts[at]));

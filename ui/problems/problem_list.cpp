@@ -270,7 +270,7 @@ std::optional<ChannelConfig> ProblemList::config(const ChannelId &id) const
 QString ProblemList::blockedBecause(const ChannelId &id) const
 {
     const ChannelProblem *error = firstError(problemsOf(id));
-    return error ? tr("It can be saved, but not deployed. %1").arg(error->sentence()) : QString();
+    return error ? tr("The channel can be saved, but not deployed. %1").arg(error->sentence()) : QString();
 }
 
 void ProblemList::checkDestinations(const ChannelId &id)

@@ -190,7 +190,7 @@ QVariant ProblemModel::headerData(int section, Qt::Orientation orientation, int 
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    return section == ProblemColumn ? tr("Problem") : tr("Where");
+    return section == ProblemColumn ? tr("Problem") : tr("Location");
 }
 
 } // namespace millrace::ui

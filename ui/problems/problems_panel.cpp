@@ -113,8 +113,8 @@ void ProblemsPanel::makeHeader()
     m_filter->setMinimumWidth(scaled(280, this));
     m_filter->setMaximumWidth(scaled(420, this));
     m_severities->setObjectName(QStringLiteral("problemsSeverities"));
-    m_severities->addSegment(tr("Errors"), QStringLiteral("error"), tr("A channel with one can't be deployed"));
-    m_severities->addSegment(tr("Warnings"), QStringLiteral("warning"), tr("What is likely a mistake"));
+    m_severities->addSegment(tr("Errors"), QStringLiteral("error"), tr("Errors prevent deployment"));
+    m_severities->addSegment(tr("Warnings"), QStringLiteral("warning"), tr("Likely mistakes"));
     for (const int severity : {Errors, Warnings})
         m_severities->setOn(severity, true);
     m_check->setObjectName(QStringLiteral("checkDestinations"));
@@ -248,12 +248,12 @@ void ProblemsPanel::refresh()
     const bool isBusy = m_problems.isCheckingDestinations();
     m_check->setEnabled(!name.isEmpty() && !isBusy);
     m_check->setText(isBusy ? tr("Checking destinations…") : tr("Check destinations"));
-    m_check->setToolTip(name.isEmpty() ? tr("Select a channel to try whether its destinations can be reached")
-                                       : tr("Try whether the destinations of %1 can be reached: a connection is opened to each").arg(name));
+    m_check->setToolTip(name.isEmpty() ? tr("Select a channel to test the connections to its destinations")
+                                       : tr("Open a test connection to each destination of %1").arg(name));
 
     const bool isEmpty = m_proxy->rowCount() == 0;
     const bool isFiltered = m_model->rowCount() > 0;
-    m_emptyText->setText(isFiltered ? tr("No problem matches: all %1 are hidden.").arg(grouped(count.total())) : tr("No problems were found in the channels."));
+    m_emptyText->setText(isFiltered ? tr("No problems match the filter (%1 hidden).").arg(grouped(count.total())) : tr("No problems were found in the channels."));
     m_emptyLink->setText(isFiltered ? tr("Show all") : tr("Check destinations of %1").arg(name));
     m_emptyLink->setAccessibleName(m_emptyLink->text());
     m_emptyLink->setVisible(isFiltered || m_check->isEnabled());

@@ -32,8 +32,8 @@ const std::array parts{
 std::vector<ScriptPart> partsOfChannel()
 {
     const std::array<std::pair<QString, QString>, 4> words{{
-        {ChannelScriptsView::tr("Preprocessor"), ChannelScriptsView::tr("Runs on each message as it came; what it returns goes on instead.")},
-        {ChannelScriptsView::tr("Postprocessor"), ChannelScriptsView::tr("Runs when all destinations are done; what it returns can be the answer.")},
+        {ChannelScriptsView::tr("Preprocessor"), ChannelScriptsView::tr("Runs on each raw message. The return value replaces the message.")},
+        {ChannelScriptsView::tr("Postprocessor"), ChannelScriptsView::tr("Runs after all destinations. The return value can be used as the response.")},
         {ChannelScriptsView::tr("Deploy"), ChannelScriptsView::tr("Runs once, when the channel is deployed.")},
         {ChannelScriptsView::tr("Undeploy"), ChannelScriptsView::tr("Runs once, when the channel is undeployed.")},
     }};

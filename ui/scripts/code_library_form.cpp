@@ -64,7 +64,7 @@ QWidget *CodeLibraryForm::buildFields()
     });
     connect(m_name, &QLineEdit::editingFinished, &m_libraries, &CodeLibraries::endMerging);
     connect(m_description, &QPlainTextEdit::textChanged, this, [this] {
-        edit(tr("Describe a library"), [text = m_description->toPlainText()](CodeTemplateLibrary &library) { library.description = text; },
+        edit(tr("Edit library description"), [text = m_description->toPlainText()](CodeTemplateLibrary &library) { library.description = text; },
              QStringLiteral("description"));
     });
     return fields;
@@ -79,7 +79,7 @@ QWidget *CodeLibraryForm::buildChannels()
     m_channelsTitle = new QLabel(section);
     m_channelsTitle->setObjectName(QStringLiteral("libraryChannelsTitle"));
     m_channelsTitle->setFont(semibold(font()));
-    m_newChannels = new QCheckBox(tr("On for channels made later"), section);
+    m_newChannels = new QCheckBox(tr("Include new channels"), section);
     m_newChannels->setObjectName(QStringLiteral("libraryNewChannels"));
     m_filter = new FilterEdit(QStringLiteral("search"), tr("Filter by name"), section);
     m_filter->setObjectName(QStringLiteral("libraryChannelFilter"));
@@ -87,7 +87,7 @@ QWidget *CodeLibraryForm::buildChannels()
     m_filter->setMaximumWidth(scaled(480, this));
     m_channels = new QListWidget(section);
     m_channels->setObjectName(QStringLiteral("libraryChannels"));
-    m_channels->setAccessibleName(tr("Channels that have this library"));
+    m_channels->setAccessibleName(tr("Channels that use this library"));
     m_channels->setMaximumWidth(scaled(480, this));
     layout->addWidget(m_channelsTitle);
     layout->addWidget(m_newChannels);
@@ -96,7 +96,7 @@ QWidget *CodeLibraryForm::buildChannels()
     connect(m_filter, &QLineEdit::textChanged, this, &CodeLibraryForm::filterChannels);
     connect(m_newChannels, &QCheckBox::clicked, this, [this](bool on) {
         // Those that are there stay as they are.
-        edit(tr("Change new channels"), [this, on](CodeTemplateLibrary &library) {
+        edit(tr("Change “Include new channels”"), [this, on](CodeTemplateLibrary &library) {
             for (const ChannelSnapshot &channel : m_channelList.all())
                 library.setOnFor(channel.id, library.isOnFor(channel.id));
             library.includeNewChannels = on;
@@ -181,7 +181,7 @@ void CodeLibraryForm::showChannels(const CodeTemplateLibrary &library)
         item->setCheckState(isOn ? Qt::Checked : Qt::Unchecked);
         on += isOn ? 1 : 0;
     }
-    m_channelsTitle->setText(m_channels->count() == 0 ? tr("Channels") : tr("On for %1 of %2 channels").arg(on).arg(m_channels->count()));
+    m_channelsTitle->setText(m_channels->count() == 0 ? tr("Channels") : tr("Enabled for %1 of %2 channels").arg(on).arg(m_channels->count()));
 }
 
 void CodeLibraryForm::showNameProblem()
@@ -192,7 +192,7 @@ void CodeLibraryForm::showNameProblem()
     if (name.isEmpty())
         problem = tr("A library needs a name.");
     else if (std::count_if(all.begin(), all.end(), [&](const CodeTemplateLibrary &one) { return one.name.compare(name, Qt::CaseInsensitive) == 0; }) > 1)
-        problem = tr("There is another library named \"%1\".").arg(name);
+        problem = tr("A library named \"%1\" already exists.").arg(name);
     m_nameProblem->setText(problem);
     m_nameProblem->setVisible(!problem.isEmpty());
     m_name->setProperty("invalid", !problem.isEmpty());

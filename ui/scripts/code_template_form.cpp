@@ -27,7 +27,7 @@ QString typeText(CodeTemplateType type)
 {
     switch (type) {
     case CodeTemplateType::Function: return CodeTemplateForm::tr("Functions that scripts call.");
-    case CodeTemplateType::CompiledCode: return CodeTemplateForm::tr("Runs before each script of its places.");
+    case CodeTemplateType::CompiledCode: return CodeTemplateForm::tr("Runs before each script in its contexts.");
     case CodeTemplateType::DragAndDropCode: return CodeTemplateForm::tr("Text to drag into scripts.");
     }
     return {};
@@ -82,7 +82,7 @@ CodeTemplateForm::CodeTemplateForm(CodeLibraries &libraries, QWidget *parent) : 
     layout->addWidget(line);
     layout->addWidget(buildContexts());
     m_editor->setObjectName(QStringLiteral("templateCode"));
-    m_editor->setLabel(tr("Code of the template"));
+    m_editor->setLabel(tr("Template code"));
     m_editor->setUndo(ScriptEditor::Undo::Owners);
     connect(m_editor, &ScriptEditor::typingPaused, &m_libraries, &CodeLibraries::endMerging);
     connect(m_editor, &ScriptEditor::textEdited, this, [this] {
@@ -136,7 +136,7 @@ QWidget *CodeTemplateForm::buildContexts()
     auto *layout = new QVBoxLayout(column);
     layout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this), scaled(12, this));
     layout->setSpacing(scaled(4, this));
-    auto *title = new QLabel(tr("For the scripts of"), column);
+    auto *title = new QLabel(tr("Context"), column);
     title->setFont(semibold(font()));
     layout->addWidget(title);
     int number = 0;
@@ -244,7 +244,7 @@ void CodeTemplateForm::showNameProblem()
     if (name.isEmpty())
         problem = tr("A code template needs a name.");
     else if (std::count_if(library->templates.begin(), library->templates.end(), [&](const CodeTemplate &one) { return one.name.compare(name, Qt::CaseInsensitive) == 0; }) > 1)
-        problem = tr("There is another code template named \"%1\" in this library.").arg(name);
+        problem = tr("A code template named \"%1\" already exists in this library.").arg(name);
     m_nameProblem->setText(problem);
     m_nameProblem->setVisible(!problem.isEmpty());
     m_name->setProperty("invalid", !problem.isEmpty());
@@ -278,7 +278,7 @@ void CodeTemplateForm::contextsClicked()
                 contexts.insert(context);
         }
     }
-    edit(tr("Change the places"), [contexts](CodeTemplate &codeTemplate) { codeTemplate.contexts = contexts; });
+    edit(tr("Change the context"), [contexts](CodeTemplate &codeTemplate) { codeTemplate.contexts = contexts; });
     showTemplate(); // also where nothing changed: a group's box shows what its own say
 }
 

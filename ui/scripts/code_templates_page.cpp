@@ -169,7 +169,7 @@ QWidget *CodeTemplatesPage::buildEmpty()
     auto *layout = new QVBoxLayout(empty);
     layout->setContentsMargins(scaled(24, this), scaled(24, this), scaled(24, this), scaled(24, this));
     layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(tr("There are no code templates. Functions that are written here can be called by the scripts of all channels."), empty);
+    auto *text = new QLabel(tr("There are no code templates. Use them to share functions between channels."), empty);
     text->setObjectName(QStringLiteral("codeTemplatesEmpty"));
     text->setWordWrap(true);
     auto *link = new LinkButton(tr("New library"), empty);
@@ -245,8 +245,8 @@ void CodeTemplatesPage::followWorkspace()
     if (!m_libraries.isModified())
         m_libraries.reload();
     else
-        m_bar->show(MessageBar::Kind::Warning, tr("The code templates were changed elsewhere."), tr("Saving puts these in their place."),
-                    {{tr("Take the others"), [this] { m_libraries.reload(); }}});
+        m_bar->show(MessageBar::Kind::Warning, tr("The code templates were changed elsewhere."), tr("Saving overwrites those changes."),
+                    {{tr("Reload"), [this] { m_libraries.reload(); }}});
 }
 
 Place CodeTemplatesPage::place() const
@@ -352,7 +352,7 @@ void CodeTemplatesPage::askAboutKnown(std::vector<CodeTemplate> templates)
     }
     if (known.isEmpty())
         return takeTemplates(templates, CodeLibraries::Known::Replace);
-    m_bar->show(MessageBar::Kind::Warning, known.size() == 1 ? tr("The code template is there already.") : tr("Code templates are there already."),
+    m_bar->show(MessageBar::Kind::Warning, known.size() == 1 ? tr("The code template already exists.") : tr("Some code templates already exist."),
                 known.join(QStringLiteral(", ")),
                 {{tr("Replace"), [this, templates] { takeTemplates(templates, CodeLibraries::Known::Replace); }},
                  {tr("Import a copy"), [this, templates] { takeTemplates(templates, CodeLibraries::Known::Copy); }}});

@@ -22,11 +22,11 @@ std::vector<ScriptPart> globalParts()
 {
     return {
         {QStringLiteral("preprocessor"), GlobalScriptsPage::tr("Preprocessor"),
-         GlobalScriptsPage::tr("Runs on each message of every channel, before the channel's own."), CodeContext::GlobalPreprocessor},
+         GlobalScriptsPage::tr("Runs on each message of every channel, before the channel's preprocessor."), CodeContext::GlobalPreprocessor},
         {QStringLiteral("postprocessor"), GlobalScriptsPage::tr("Postprocessor"),
-         GlobalScriptsPage::tr("Runs behind the channel's own; what it returns is the answer."), CodeContext::GlobalPostprocessor},
+         GlobalScriptsPage::tr("Runs after the channel's postprocessor. The return value is the response."), CodeContext::GlobalPostprocessor},
         {QStringLiteral("deploy"), GlobalScriptsPage::tr("Deploy"), GlobalScriptsPage::tr("Runs once, before channels are deployed."), CodeContext::GlobalDeploy},
-        {QStringLiteral("undeploy"), GlobalScriptsPage::tr("Undeploy"), GlobalScriptsPage::tr("Runs once, after channels were undeployed."),
+        {QStringLiteral("undeploy"), GlobalScriptsPage::tr("Undeploy"), GlobalScriptsPage::tr("Runs once, after channels are undeployed."),
          CodeContext::GlobalUndeploy},
     };
 }
@@ -114,8 +114,8 @@ void GlobalScriptsPage::followWorkspace()
     if (!m_isModified)
         take();
     else
-        m_bar->show(MessageBar::Kind::Warning, tr("The global scripts were changed elsewhere."), tr("Saving puts these in their place."),
-                    {{tr("Take the others"), take}});
+        m_bar->show(MessageBar::Kind::Warning, tr("The global scripts were changed elsewhere."), tr("Saving overwrites those changes."),
+                    {{tr("Reload"), take}});
 }
 
 void GlobalScriptsPage::showEvent(QShowEvent *event)
@@ -152,7 +152,7 @@ void GlobalScriptsPage::saved()
     m_saved = m_sent;
     edited(); // who typed on meanwhile is modified still
     if (outcome->isEmpty())
-        m_bar->show(MessageBar::Kind::Good, tr("Saved."), tr("Channels have them from their next deployment on."));
+        m_bar->show(MessageBar::Kind::Good, tr("Saved."), tr("Changes apply when a channel is next deployed."));
     else
         m_bar->show(MessageBar::Kind::Warning, tr("Saved, but no channel can be deployed with them:"), outcome->join(QLatin1Char('\n')));
 }

@@ -56,7 +56,7 @@ QVariant ConfigurationModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole: return index.column() == Key && text.isEmpty() ? tr("(no key)") : text.section(QLatin1Char('\n'), 0, 0);
     case Qt::EditRole: return text;
-    case Qt::ToolTipRole: return isTwice ? tr("There is another value with this key; keys must differ.") : isWrong ? tr("A value needs a key.") : text;
+    case Qt::ToolTipRole: return isTwice ? tr("This key already exists. Keys must be unique.") : isWrong ? tr("A value needs a key.") : text;
     case Qt::AccessibleTextRole: return QStringLiteral("%1 %2").arg(headerData(index.column(), Qt::Horizontal).toString(), text);
     case InkRole: return int(isWrong ? Token::Error : index.column() == Comment ? Token::Text2 : Token::Text);
     default: return {};

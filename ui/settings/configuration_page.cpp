@@ -85,7 +85,7 @@ QWidget *ConfigurationPage::makeHeader()
     auto *layout = new QHBoxLayout(header);
     layout->setContentsMargins(scaled(12, this), scaled(6, this), scaled(8, this), scaled(6, this));
     layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(tr("Scripts of all channels read these by $cfg('key')."), header);
+    auto *text = new QLabel(tr("Scripts in any channel can read these values with $cfg('key')."), header);
     text->setForegroundRole(QPalette::PlaceholderText);
     layout->addWidget(text, 1);
     for (QAction *action : {m_add, m_remove, m_import, m_export}) {
@@ -117,7 +117,7 @@ QWidget *ConfigurationPage::makeEmptyState()
     auto *layout = new QHBoxLayout(empty);
     layout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this), scaled(12, this));
     layout->setSpacing(scaled(4, this));
-    layout->addWidget(new QLabel(tr("There are no values: what differs from machine to machine belongs here, such as hosts and folders."), empty));
+    layout->addWidget(new QLabel(tr("There are no values. Use this map for settings that vary by environment, such as hosts and folders."), empty));
     auto *link = new LinkButton(tr("Add value"), empty);
     link->setObjectName(QStringLiteral("configurationAddFirst"));
     link->setAccessibleName(link->text());

@@ -186,12 +186,12 @@ void SettingsPage::makeWorkspaceSection(QVBoxLayout *layout)
 {
     addSection(layout, tr("Deployment"), {});
     m_deployAtStart = addCheck(layout, QStringLiteral("deployAtStart"), tr("Deploy all enabled channels when the workspace is opened"));
-    m_clearGlobalMap = addCheck(layout, QStringLiteral("clearGlobalMap"), tr("Empty the global map when all channels are deployed again"));
+    m_clearGlobalMap = addCheck(layout, QStringLiteral("clearGlobalMap"), tr("Clear global map on redeploy of all channels"));
 }
 
 void SettingsPage::makeNewChannelSection(QVBoxLayout *layout)
 {
-    addSection(layout, tr("New channels"), tr("Columns of the message table that each new channel begins with. Channels that are there keep theirs."));
+    addSection(layout, tr("New channels"), tr("Default metadata columns for new channels. Existing channels are not affected."));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), this);
     connect(m_columns, &MetaDataColumnsTable::edited, this, &SettingsPage::edited);
     layout->addWidget(m_columns);
@@ -199,24 +199,24 @@ void SettingsPage::makeNewChannelSection(QVBoxLayout *layout)
 
 void SettingsPage::makeScriptSection(QVBoxLayout *layout)
 {
-    addSection(layout, tr("Scripts"), tr("What scripts of this workspace may reach and how far they may go. Channels have it from their next deployment on."));
-    m_files = addCheck(layout, QStringLiteral("scriptFiles"), tr("May read and write files"));
-    m_network = addCheck(layout, QStringLiteral("scriptNetwork"), tr("May use the network: HTTP, mail, databases"));
-    m_programs = addCheck(layout, QStringLiteral("scriptPrograms"), tr("May run other programs"));
+    addSection(layout, tr("Scripts"), tr("Permissions and limits for scripts in this workspace. Changes apply when a channel is next deployed."));
+    m_files = addCheck(layout, QStringLiteral("scriptFiles"), tr("Allow reading and writing files"));
+    m_network = addCheck(layout, QStringLiteral("scriptNetwork"), tr("Allow network access: HTTP, mail, databases"));
+    m_programs = addCheck(layout, QStringLiteral("scriptPrograms"), tr("Allow running other programs"));
     auto *form = new QFormLayout;
     form->setHorizontalSpacing(scaled(16, this));
     form->setVerticalSpacing(scaled(8, this));
     form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
-    m_seconds = addSpin(form, QStringLiteral("scriptSeconds"), tr("Time limit of a script"), 0, 86400, tr(" s"));
+    m_seconds = addSpin(form, QStringLiteral("scriptSeconds"), tr("Script timeout"), 0, 86400, tr(" s"));
     m_seconds->setSpecialValueText(tr("none"));
-    m_megabytes = addSpin(form, QStringLiteral("scriptMegabytes"), tr("Memory of a script"), 16, 65536, tr(" MB"));
+    m_megabytes = addSpin(form, QStringLiteral("scriptMegabytes"), tr("Script memory limit"), 16, 65536, tr(" MB"));
     layout->addLayout(form);
 }
 
 void SettingsPage::makePrunerSection(QVBoxLayout *layout)
 {
-    addSection(layout, tr("Data Pruner"), tr("Removes old messages of the channels whose settings say after how many days."));
-    m_prunes = addCheck(layout, QStringLiteral("prunerEnabled"), tr("Run by schedule"));
+    addSection(layout, tr("Data Pruner"), tr("Removes old messages according to each channel's pruning settings."));
+    m_prunes = addCheck(layout, QStringLiteral("prunerEnabled"), tr("Run on a schedule"));
     auto *form = new QFormLayout;
     form->setHorizontalSpacing(scaled(16, this));
     form->setVerticalSpacing(scaled(8, this));
@@ -227,15 +227,15 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
     m_scheduleProblem->setWordWrap(true);
     m_scheduleProblem->hide();
     form->addRow(QString(), m_scheduleProblem);
-    m_blockSize = addSpin(form, QStringLiteral("prunerBlockSize"), tr("Messages at a time"), 50, 10000, {});
+    m_blockSize = addSpin(form, QStringLiteral("prunerBlockSize"), tr("Block size"), 50, 10000, {});
     m_eventDays = addSpin(form, QStringLiteral("prunerEventDays"), tr("Keep events for"), -1, 36500, tr(" days"));
-    m_eventDays->setSpecialValueText(tr("ever"));
+    m_eventDays->setSpecialValueText(tr("unlimited"));
     layout->addLayout(form);
-    m_archives = addCheck(layout, QStringLiteral("prunerArchives"), tr("Write messages to an archive before they go"));
+    m_archives = addCheck(layout, QStringLiteral("prunerArchives"), tr("Archive messages before pruning"));
     auto *archive = new QFormLayout;
     archive->setHorizontalSpacing(scaled(16, this));
     archive->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
-    m_archiveFolder = addLine(archive, QStringLiteral("prunerFolder"), tr("Folder of the archive"));
+    m_archiveFolder = addLine(archive, QStringLiteral("prunerFolder"), tr("Archive folder"));
     layout->addLayout(archive);
 
     auto *row = new QHBoxLayout;
@@ -250,7 +250,7 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
     row->addWidget(m_stopPruning);
     row->addStretch();
     layout->addLayout(row);
-    m_report = new QLabel(tr("It has not run since the start."), this);
+    m_report = new QLabel(tr("The pruner has not run since startup."), this);
     m_report->setObjectName(QStringLiteral("pruneReport"));
     m_report->setWordWrap(true);
     m_report->setTextFormat(Qt::PlainText);
@@ -261,7 +261,7 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
 
 void SettingsPage::makeBackupSection(QVBoxLayout *layout)
 {
-    addSection(layout, tr("Backup"), tr("All that the workspace holds but messages, as one file. Importing it into another workspace brings it there; OIE takes it too."));
+    addSection(layout, tr("Backup"), tr("Exports everything except messages to one file, which can be imported into another workspace or OIE."));
     auto *row = new QHBoxLayout;
     auto *button = new QPushButton(tr("Export workspace…"), this);
     button->setObjectName(QStringLiteral("exportWorkspace"));
@@ -417,7 +417,7 @@ void SettingsPage::showReports(const Result<std::vector<PruneReport>> &reports)
     }
     QStringList lines;
     for (const PruneReport &report : *reports) {
-        QString line = tr("%1: %2 messages removed, %3 emptied").arg(report.channelName, grouped(report.messages), grouped(report.contents));
+        QString line = tr("%1: %2 removed, content removed from %3").arg(report.channelName, grouped(report.messages), grouped(report.contents));
         if (!report.archives.isEmpty())
             line += tr(", archived in %1").arg(report.archives.join(QStringLiteral(", ")));
         if (report.isHalted)
@@ -426,7 +426,7 @@ void SettingsPage::showReports(const Result<std::vector<PruneReport>> &reports)
             line += QStringLiteral(". ") + report.problem;
         lines << line;
     }
-    m_report->setText(lines.isEmpty() ? tr("Nothing to do: no channel says that its messages may go.") : lines.join(QLatin1Char('\n')));
+    m_report->setText(lines.isEmpty() ? tr("Nothing to do: no channel has pruning enabled.") : lines.join(QLatin1Char('\n')));
 }
 
 void SettingsPage::chooseBackup()

@@ -76,7 +76,7 @@ void ChannelDialogs::showMade(const ChannelId &id)
     const QString where = channel->connectors.empty() ? QString() : channel->connectors.front().endpoint;
     m_notice->show(MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
                    where.isEmpty() ? QString() : tr("It listens on %1.").arg(where),
-                   {{tr("Read its messages"), [this, id] { Q_EMIT placeRequested(messagesPlace(id)); }},
+                   {{tr("View messages"), [this, id] { Q_EMIT placeRequested(messagesPlace(id)); }},
                     {tr("Send a message"), [this, id] { openSendDialog(id); }}});
 }
 
@@ -128,13 +128,13 @@ void ChannelDialogs::askKnown(const std::vector<ChannelId> &ids)
     };
     const QStringList unsaved = unsavedNow();
     constexpr qsizetype mostNames = 5;
-    const QString lead = ids.size() == 1 ? tr("%1 is in this workspace already.").arg(names.front())
-                                         : tr("%n channels are in this workspace already.", nullptr, int(ids.size()));
+    const QString lead = ids.size() == 1 ? tr("%1 already exists in this workspace.").arg(names.front())
+                                         : tr("%n channels already exist in this workspace.", nullptr, int(ids.size()));
     QStringList lines;
     if (ids.size() > 1)
         lines << names.mid(0, mostNames).join(tr(", ")) + (names.size() > mostNames ? tr(", …") : QString());
     if (!unsaved.isEmpty())
-        lines << tr("Replacing throws away unsaved edits of %1.").arg(unsaved.join(tr(", ")));
+        lines << tr("Replacing discards unsaved edits of %1.").arg(unsaved.join(tr(", ")));
     const auto goOn = [this, ids, unsaved, unsavedNow](Importer::Known choice) {
         return [this, ids, unsaved, unsavedNow, choice] {
             m_notice->dismiss();
@@ -180,7 +180,7 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
         names = outcome.parts;
     const QString lead = names.isEmpty() ? tr("Nothing was imported.")
         : names.size() <= 3              ? tr("Imported %1.").arg(names.join(tr(", ")))
-                                         : outcome.channels.empty() ? tr("Imported %n parts of a workspace.", nullptr, int(names.size()))
+                                         : outcome.channels.empty() ? tr("Imported %n workspace items.", nullptr, int(names.size()))
                                                                      : tr("Imported %n channels.", nullptr, int(names.size()));
     const Place dashboard{QStringLiteral("dashboard"), {}, {}};
     std::vector<MessageBar::Link> links;
@@ -248,15 +248,15 @@ void ChannelDialogs::askRemove(const ChannelId &id)
     if (!channel)
         return;
     const qint64 messages = channel->statistics.lifetime.received;
-    const QString lost = messages == 0 ? tr("Its file in this workspace is deleted.")
-                                       : tr("Its file in this workspace and its messages (%1 received) are deleted; this can't be undone.").arg(grouped(messages));
+    const QString lost = messages == 0 ? tr("The channel will be deleted from this workspace.")
+                                       : tr("The channel and its messages (%1 received) will be deleted; this can't be undone.").arg(grouped(messages));
     m_notice->show(MessageBar::Kind::Warning, tr("Remove %1?").arg(channel->name), lost,
-                   {{tr("Export it first"), [this, id] { chooseExport(id); }},
+                   {{tr("Export first"), [this, id] { chooseExport(id); }},
                     {tr("Remove channel and messages"), [this, id] {
                          m_notice->dismiss();
                          m_commands.remove(id);
                      }},
-                    {tr("Keep it"), [this] { m_notice->dismiss(); }}});
+                    {tr("Keep channel"), [this] { m_notice->dismiss(); }}});
 }
 
 QString ChannelDialogs::namesOf(const std::vector<ChannelId> &ids) const
@@ -276,10 +276,10 @@ void ChannelDialogs::askRemoveMessages(const std::vector<ChannelId> &ids)
         m_commands.removeMessages(ids, alsoStatistics);
     };
     m_notice->show(MessageBar::Kind::Warning, tr("Remove all messages of %1?").arg(namesOf(ids)),
-                   tr("%1 received so far; queued ones go too. A running channel is stopped and started again. This can't be undone.").arg(grouped(received)),
+                   tr("%1 received so far. Queued messages are also removed, and a running channel is restarted. This can't be undone.").arg(grouped(received)),
                    {{tr("Remove messages"), [remove] { remove(false); }},
                     {tr("Remove messages and clear statistics"), [remove] { remove(true); }},
-                    {tr("Keep them"), [this] { m_notice->dismiss(); }}});
+                    {tr("Keep messages"), [this] { m_notice->dismiss(); }}});
 }
 
 void ChannelDialogs::askClearStatistics(const std::vector<ChannelId> &ids)

@@ -62,7 +62,7 @@ QLabel *makeDockNotice(QWidget *parent)
 
 QString allHiddenText(int lines)
 {
-    return DockTableTr::tr("No line matches: all %1 are hidden.").arg(grouped(lines));
+    return DockTableTr::tr("No rows match the filter (%1 hidden).").arg(grouped(lines));
 }
 
 } // namespace millrace::ui

@@ -31,7 +31,7 @@ QString oneLine(const QString &text)
 } // namespace
 
 QueuesPanel::QueuesPanel(Engine &engine, const ChannelList &channels, QWidget *parent)
-    : StatePanel({QStringLiteral("queues"), tr("Queues"), tr("No message waits in a queue."),
+    : StatePanel({QStringLiteral("queues"), tr("Queues"), tr("No messages are queued."),
                   {tr("Channel"), tr("Connector"), tr("Queued"), tr("Oldest"), tr("Oldest message")}, {200, 200, 96, 96}, {2, 3}, 2},
                  parent)
     , m_engine(engine)
@@ -84,7 +84,7 @@ void QueuesPanel::show(const std::vector<QueueState> &queues)
 }
 
 MapsPanel::MapsPanel(const Engine &engine, const ChannelList &channels, QWidget *parent)
-    : StatePanel({QStringLiteral("maps"), tr("Maps"), tr("Scripts keep nothing in the global maps, and the configuration map is empty."),
+    : StatePanel({QStringLiteral("maps"), tr("Maps"), tr("The global maps and the configuration map are empty."),
                   {tr("Map"), tr("Key"), tr("Type"), tr("Value")}, {200, 200, 80}},
                  parent)
     , m_engine(engine)
@@ -92,11 +92,11 @@ MapsPanel::MapsPanel(const Engine &engine, const ChannelList &channels, QWidget 
     , m_value(new QPlainTextEdit(body()))
 {
     m_value->setObjectName(QStringLiteral("mapsValue"));
-    m_value->setAccessibleName(tr("The selected value"));
+    m_value->setAccessibleName(tr("Selected value"));
     m_value->setReadOnly(true);
     m_value->setFont(editorFont());
     m_value->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_value->setPlaceholderText(tr("Select a line to read its value."));
+    m_value->setPlaceholderText(tr("Select a row to view its value."));
     m_value->setFrameShape(QFrame::NoFrame);
     auto *line = new QWidget(body());
     line->setFixedWidth(1);
@@ -151,7 +151,7 @@ void MapsPanel::showValue()
 }
 
 ThreadsPanel::ThreadsPanel(const ChannelList &channels, QWidget *parent)
-    : StatePanel({QStringLiteral("threads"), tr("Threads"), tr("The engine has no thread of its own now."), {tr("Thread"), tr("Channel"), tr("How many")}, {320, 240}},
+    : StatePanel({QStringLiteral("threads"), tr("Threads"), tr("No engine threads are running."), {tr("Thread"), tr("Channel"), tr("Count")}, {320, 240}},
                  parent)
     , m_channels(channels)
 {

@@ -189,7 +189,7 @@ void Importer::next(Import import)
     const File file = std::move(import.files.front());
     import.files.erase(import.files.begin());
     if (file.isLooseTemplates) {
-        import.outcome.problems << tr("%1: code templates without a library are imported on the page Code templates, into the library that is chosen there.").arg(file.name);
+        import.outcome.problems << tr("%1: to import code templates without a library, open the Code templates page and select a library.").arg(file.name);
         next(std::move(import));
         return;
     }

@@ -52,7 +52,7 @@ public:
     {
         if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
             return {};
-        return section == Command ? KeysPage::tr("Command") : section == Key ? KeysPage::tr("Key") : KeysPage::tr("What it does");
+        return section == Command ? KeysPage::tr("Command") : section == Key ? KeysPage::tr("Key") : KeysPage::tr("Description");
     }
 
     QVariant data(const QModelIndex &index, int role) const override
@@ -85,12 +85,12 @@ KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
     , m_registry(registry)
     , m_model(new KeysModel(registry, this))
     , m_proxy(new QSortFilterProxyModel(this))
-    , m_filter(new FilterEdit(QStringLiteral("filter"), tr("Command or key"), this))
+    , m_filter(new FilterEdit(QStringLiteral("filter"), tr("Command or shortcut"), this))
     , m_view(new QTreeView(this))
     , m_name(new QLabel(this))
     , m_key(new QKeySequenceEdit(this))
     , m_assign(new QPushButton(tr("&Assign"), this))
-    , m_remove(new QPushButton(tr("&No key"), this))
+    , m_remove(new QPushButton(tr("&No shortcut"), this))
     , m_default(new QPushButton(tr("&Default"), this))
     , m_conflict(new MessageBar(this))
 {
@@ -105,7 +105,7 @@ KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
     m_filter->setAccessibleName(tr("Filter the commands"));
     m_filter->setMaximumWidth(scaled(280, this));
     m_view->setObjectName(QStringLiteral("keysTable"));
-    m_view->setAccessibleName(tr("Commands and their keys"));
+    m_view->setAccessibleName(tr("Commands and their shortcuts"));
     m_view->setModel(m_proxy);
     m_view->setRootIsDecorated(false);
     m_view->setUniformRowHeights(true);
@@ -145,12 +145,12 @@ KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
 QWidget *KeysPage::makeForm()
 {
     m_key->setObjectName(QStringLiteral("keysKey"));
-    m_key->setAccessibleName(tr("New key"));
+    m_key->setAccessibleName(tr("New shortcut"));
     m_key->setFixedWidth(scaled(230, this));
     m_assign->setObjectName(QStringLiteral("keysAssign"));
     m_assign->setProperty("primary", true);
     m_remove->setObjectName(QStringLiteral("keysRemove"));
-    m_remove->setToolTip(tr("The command is then in menus and locator only"));
+    m_remove->setToolTip(tr("The command remains available in menus and the locator"));
     m_default->setObjectName(QStringLiteral("keysDefault"));
     m_conflict->setObjectName(QStringLiteral("keysConflict"));
     m_conflict->setDismissable(false);
@@ -189,7 +189,7 @@ void KeysPage::goTo(const Place &place)
 
 QString KeysPage::title() const
 {
-    return tr("Keys");
+    return tr("Shortcuts");
 }
 
 QString KeysPage::iconName() const
@@ -208,7 +208,7 @@ void KeysPage::showCurrent()
     QAction *action = current();
     if (action)
         m_shown = action->objectName();
-    m_name->setText(action ? action->text().remove(QLatin1Char('&')) : tr("Select a command to change its key."));
+    m_name->setText(action ? action->text().remove(QLatin1Char('&')) : tr("Select a command to change its shortcut."));
     m_key->setKeySequence(action ? action->shortcut() : QKeySequence());
     for (QWidget *widget : {static_cast<QWidget *>(m_key), static_cast<QWidget *>(m_remove), static_cast<QWidget *>(m_default)})
         widget->setEnabled(action);
@@ -226,8 +226,8 @@ void KeysPage::typed()
         return;
     }
     const QString name = other->text().remove(QLatin1Char('&'));
-    m_conflict->show(MessageBar::Kind::Warning, tr("%1 is the key of “%2”.").arg(key.toString(QKeySequence::NativeText), name), {},
-                     {{tr("Take it from there"), [this, key, other = QPointer(other)] {
+    m_conflict->show(MessageBar::Kind::Warning, tr("%1 is already assigned to “%2”.").arg(key.toString(QKeySequence::NativeText), name), {},
+                     {{tr("Reassign"), [this, key, other = QPointer(other)] {
                            if (other)
                                m_registry.setKey(other, {});
                            assign(key);

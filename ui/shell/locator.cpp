@@ -132,7 +132,7 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
     , m_model(new LocatorModel(this))
     , m_popup(new QFrame(parent->window()))
     , m_list(new QListView(m_popup))
-    , m_empty(new QLabel(tr("Nothing is called so."), m_popup))
+    , m_empty(new QLabel(tr("No matches found."), m_popup))
     , m_key(new KeyCap(QKeySequence(QStringLiteral("Ctrl+K")).toString(QKeySequence::NativeText), this))
 {
     setObjectName(QStringLiteral("locator"));
@@ -150,7 +150,7 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
     m_popup->setAutoFillBackground(true);
     m_popup->hide();
     m_list->setObjectName(QStringLiteral("locatorList"));
-    m_list->setAccessibleName(tr("What the locator found"));
+    m_list->setAccessibleName(tr("Locator results"));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setModel(m_model);
     m_list->setItemDelegate(new LocatorDelegate(m_model, m_list));

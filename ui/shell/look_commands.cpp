@@ -16,7 +16,7 @@ LookCommands::LookCommands(CommandRegistry &registry, Theme &theme, Language &la
     addThemes();
     addScales();
     addLanguages();
-    QAction *motion = registry.add(QStringLiteral("view.reduceMotion"), {tr("Reduce &motion"), {}, {}, tr("Nothing slides or fades")}, [] {});
+    QAction *motion = registry.add(QStringLiteral("view.reduceMotion"), {tr("Reduce &motion"), {}, {}, tr("Turn off animations")}, [] {});
     motion->setCheckable(true);
     motion->setChecked(theme.reducesMotion());
     connect(motion, &QAction::toggled, &theme, &Theme::setReducesMotion);
@@ -25,11 +25,11 @@ LookCommands::LookCommands(CommandRegistry &registry, Theme &theme, Language &la
 void LookCommands::addThemes()
 {
     auto *group = new QActionGroup(this);
-    const std::tuple<ThemeChoice, QString, QString> choices[] = {{ThemeChoice::System, QStringLiteral("system"), tr("As the &desktop")},
+    const std::tuple<ThemeChoice, QString, QString> choices[] = {{ThemeChoice::System, QStringLiteral("system"), tr("System &default")},
                                                                  {ThemeChoice::Light, QStringLiteral("light"), tr("&Light")},
                                                                  {ThemeChoice::Dark, QStringLiteral("dark"), tr("Dar&k")}};
     for (const auto &[choice, name, text] : choices) {
-        QAction *action = m_registry.add(QStringLiteral("view.theme.") + name, {text, {}, {}, tr("Theme of the window")},
+        QAction *action = m_registry.add(QStringLiteral("view.theme.") + name, {text, {}, {}, tr("Color theme")},
                                          [this, choice = choice] { m_theme.setChoice(choice); });
         action->setCheckable(true);
         action->setChecked(m_theme.choice() == choice);
@@ -41,7 +41,7 @@ void LookCommands::addScales()
 {
     auto *group = new QActionGroup(this);
     for (const int percent : Theme::scales()) {
-        QAction *action = m_registry.add(QStringLiteral("view.scale.%1").arg(percent), {tr("%1 %").arg(percent), {}, {}, tr("Scale of all texts and controls")},
+        QAction *action = m_registry.add(QStringLiteral("view.scale.%1").arg(percent), {tr("%1 %").arg(percent), {}, {}, tr("Scale of text and controls")},
                                          [this, percent] {
                                              if (percent == m_theme.scale())
                                                  return;
@@ -61,9 +61,9 @@ void LookCommands::addLanguages()
     auto *group = new QActionGroup(this);
     for (const QString &code : QStringList{QString()} + Language::available()) {
         // A language is called by its own name, whatever the window speaks.
-        const QString name = code.isEmpty() ? tr("As the &desktop") : code == QLatin1String("en") ? QStringLiteral("English") : QLocale(code).nativeLanguageName();
+        const QString name = code.isEmpty() ? tr("System &default") : code == QLatin1String("en") ? QStringLiteral("English") : QLocale(code).nativeLanguageName();
         QAction *action = m_registry.add(QStringLiteral("view.language.") + (code.isEmpty() ? QStringLiteral("system") : code),
-                                         {name, {}, {}, tr("Language of the window")}, [this, code] {
+                                         {name, {}, {}, tr("User interface language")}, [this, code] {
                                              if (code == m_language.choice())
                                                  return;
                                              m_language.setChoice(code);

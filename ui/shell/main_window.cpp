@@ -114,7 +114,7 @@ void MainWindow::openPlace(const Place &place)
         return;
     m_channels.reload(); // a channel made a moment ago may not be announced yet
     if (!m_pages->open(place))
-        m_dialogs->showFailure(tr("This can't be shown."), tr("What it is of is no longer in this workspace."));
+        m_dialogs->showFailure(tr("The page can't be opened."), tr("The item is no longer in this workspace."));
 }
 
 void MainWindow::takeFiles(const QStringList &fileNames)
@@ -165,7 +165,7 @@ void MainWindow::makeCommands()
                     [this] { openPlace({startPlace.page, {}, {QStringLiteral("template")}}); });
     QAction *import = m_registry->add(QStringLiteral("file.import"),
                                       {tr("&Import channels…"), QStringLiteral("import"), QStringLiteral("Ctrl+I"),
-                                       tr("Import channel files of OIE or Mirth Connect")},
+                                       tr("Import channel files from OIE or Mirth Connect")},
                                       [this] { m_dialogs->chooseImport(); });
     import->setIconText(tr("Import…"));
     m_registry->add(QStringLiteral("file.openWorkspace"),
@@ -185,8 +185,8 @@ void MainWindow::makeCommands()
                     [this] { focusNextPane(1); });
     m_registry->add(QStringLiteral("window.previousPane"), {tr("Pre&vious pane"), {}, QStringLiteral("Shift+F6"), tr("Move to the previous pane")},
                     [this] { focusNextPane(-1); });
-    m_registry->add(QStringLiteral("help.start"), {tr("&Start page"), QStringLiteral("star"), {}, tr("The ways to begin")}, [this] { openPlace(startPlace); });
-    m_registry->add(QStringLiteral("help.about"), {tr("&About Millrace"), {}, {}, tr("Version and licence")}, [this] { showAbout(); });
+    m_registry->add(QStringLiteral("help.start"), {tr("&Start page"), QStringLiteral("star"), {}, tr("Show the start page")}, [this] { openPlace(startPlace); });
+    m_registry->add(QStringLiteral("help.about"), {tr("&About Millrace"), {}, {}, tr("Version and license")}, [this] { showAbout(); });
     m_registry->add(QStringLiteral("go.locator"), {tr("&Go to…"), QStringLiteral("search"), QStringLiteral("Ctrl+K"), tr("Go to a channel, step, message or command")},
                     [this] { m_locator->open(); });
     m_registry->add(QStringLiteral("go.command"), {tr("Run a &command…"), {}, QStringLiteral("Ctrl+Shift+P"), tr("Find a command by its name")},
@@ -203,7 +203,7 @@ void MainWindow::makeCommands()
 
 void MainWindow::makePageCommands()
 {
-    m_registry->add(QStringLiteral("file.save"), {tr("&Save"), {}, QStringLiteral("Ctrl+S"), tr("Save what is in front")}, [this] { m_unsaved->save(); });
+    m_registry->add(QStringLiteral("file.save"), {tr("&Save"), {}, QStringLiteral("Ctrl+S"), tr("Save the current page")}, [this] { m_unsaved->save(); });
     m_registry->add(QStringLiteral("file.saveAll"), {tr("Save &all"), {}, QStringLiteral("Ctrl+Shift+S"), tr("Save all open pages")}, [this] { m_unsaved->saveAll(); });
     m_registry->add(QStringLiteral("window.closeTab"), {tr("&Close tab"), {}, QStringLiteral("Ctrl+W"), tr("Close the tab")}, [this] {
         if (Page *page = m_pages->current())
@@ -213,36 +213,36 @@ void MainWindow::makePageCommands()
                     [this] { m_pages->stepTab(1); });
     m_registry->add(QStringLiteral("window.previousTab"), {tr("Pre&vious tab"), {}, QStringLiteral("Ctrl+Shift+Tab"), tr("The tab to the left")},
                     [this] { m_pages->stepTab(-1); });
-    m_registry->add(QStringLiteral("window.closeOthers"), {tr("Close &other tabs"), {}, {}, tr("Close all tabs but the one in front")}, [this] {
+    m_registry->add(QStringLiteral("window.closeOthers"), {tr("Close &other tabs"), {}, {}, tr("Close all tabs except the current one")}, [this] {
         QList<Page *> others = m_pages->pages();
         others.removeAll(m_pages->current());
         m_pages->close(others);
     });
-    m_registry->add(QStringLiteral("window.split"), {tr("S&plit or join"), QStringLiteral("columns"), QStringLiteral("Ctrl+\\"), tr("Two pages side by side, or one again")},
+    m_registry->add(QStringLiteral("window.split"), {tr("S&plit or join"), QStringLiteral("columns"), QStringLiteral("Ctrl+\\"), tr("Turn split view on or off")},
                     [panes = m_pages->panes()] {
                         if (panes->isSplit())
                             panes->join();
                         else if (Page *page = panes->current())
                             panes->moveAside(page);
                     });
-    m_registry->add(QStringLiteral("window.moveAside"), {tr("Move to the other &side"), {}, {}, tr("Move the page in front to the other side")},
+    m_registry->add(QStringLiteral("window.moveAside"), {tr("Move to the other &side"), {}, {}, tr("Move the current page to the other side")},
                     [panes = m_pages->panes()] {
                         if (Page *page = panes->current())
                             panes->moveAside(page);
                     });
-    m_registry->add(QStringLiteral("window.moveOut"), {tr("Move to a new &window"), {}, {}, tr("The page in front gets a window of its own")},
+    m_registry->add(QStringLiteral("window.moveOut"), {tr("Move to a new &window"), {}, {}, tr("Open the current page in a separate window")},
                     [panes = m_pages->panes()] {
                         if (Page *page = panes->current())
                             panes->moveToWindow(page);
                     });
-    m_registry->add(QStringLiteral("window.moveBack"), {tr("Move &back to the main window"), {}, {}, tr("The page in front stands in the main window again")},
+    m_registry->add(QStringLiteral("window.moveBack"), {tr("Move &back to the main window"), {}, {}, tr("Return the current page to the main window")},
                     [panes = m_pages->panes()] {
                         if (Page *page = panes->current())
                             panes->moveBack(page);
                     });
-    QAction *back = m_registry->add(QStringLiteral("go.back"), {tr("&Back"), QStringLiteral("arrow-left"), QStringLiteral("Alt+Left"), tr("Where you were before")},
+    QAction *back = m_registry->add(QStringLiteral("go.back"), {tr("&Back"), QStringLiteral("arrow-left"), QStringLiteral("Alt+Left"), tr("Go to the previous location")},
                                     [this] { m_pages->goBack(); });
-    QAction *forward = m_registry->add(QStringLiteral("go.forward"), {tr("&Forward"), QStringLiteral("arrow-right"), QStringLiteral("Alt+Right"), tr("Where you came back from")},
+    QAction *forward = m_registry->add(QStringLiteral("go.forward"), {tr("&Forward"), QStringLiteral("arrow-right"), QStringLiteral("Alt+Right"), tr("Go to the next location")},
                                        [this] { m_pages->goForward(); });
     const auto refresh = [this, back, forward] {
         back->setEnabled(m_pages->history().canGoBack());
@@ -252,13 +252,13 @@ void MainWindow::makePageCommands()
     refresh();
     QAction *undo = m_pages->undoGroup()->createUndoAction(this);
     undo->setObjectName(QStringLiteral("edit.undo"));
-    undo->setToolTip(tr("Take back the last change"));
+    undo->setToolTip(tr("Undo the last change"));
     undo->setIcon(icon(QStringLiteral("undo")));
     undo->setShortcut(QKeySequence(QStringLiteral("Ctrl+Z")));
     m_registry->add(undo);
     QAction *redo = m_pages->undoGroup()->createRedoAction(this);
     redo->setObjectName(QStringLiteral("edit.redo"));
-    redo->setToolTip(tr("Make it again"));
+    redo->setToolTip(tr("Redo the last undone change"));
     redo->setIcon(icon(QStringLiteral("redo")));
     redo->setShortcut(QKeySequence(QStringLiteral("Ctrl+Shift+Z")));
     m_registry->add(redo);
@@ -269,17 +269,17 @@ void MainWindow::makePanels()
     addProblems();
     auto *errors = new CountBadge(CountBadge::Kind::Error);
     auto *log = new LogPanel(m_channels);
-    addPanel(log, QStringLiteral("log"), tr("Log"), tr("What the engine did"), errors);
-    addPanel(new ConnectionsPanel(m_engine), QStringLiteral("connections"), tr("Connections"), tr("Who came and went"));
+    addPanel(log, QStringLiteral("log"), tr("Log"), tr("Server log"), errors);
+    addPanel(new ConnectionsPanel(m_engine), QStringLiteral("connections"), tr("Connections"), tr("Connection log"));
     errors->setCount(log->model()->count(LogLevel::Error));
     connect(log, &LogPanel::countsChanged, errors, [errors](qint64 count) { errors->setCount(count); });
     auto *queued = new CountBadge(CountBadge::Kind::Warning);
     auto *queues = new QueuesPanel(m_engine, m_channels);
-    addPanel(queues, QStringLiteral("queues"), tr("Queues"), tr("What waits, and since when"), queued);
+    addPanel(queues, QStringLiteral("queues"), tr("Queues"), tr("Queued messages and their age"), queued);
     connect(queues, &QueuesPanel::countChanged, queued, &CountBadge::setCount);
     connect(queues, &StatePanel::placeRequested, this, &MainWindow::openPlace);
-    addPanel(new MapsPanel(m_engine, m_channels), QStringLiteral("maps"), tr("Maps"), tr("What scripts keep in the maps they share"));
-    addPanel(new ThreadsPanel(m_channels), QStringLiteral("threads"), tr("Threads"), tr("What runs in the engine"));
+    addPanel(new MapsPanel(m_engine, m_channels), QStringLiteral("maps"), tr("Maps"), tr("Global maps and the configuration map"));
+    addPanel(new ThreadsPanel(m_channels), QStringLiteral("threads"), tr("Threads"), tr("Engine threads"));
     connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) { openPlace(messagePlace(id, message)); });
 }
 
@@ -288,7 +288,7 @@ void MainWindow::addProblems()
     auto *panel = new ProblemsPanel(m_problems, m_commands);
     auto *errors = new CountBadge(CountBadge::Kind::Error);
     errors->setObjectName(QStringLiteral("problemErrors"));
-    addPanel(panel, QStringLiteral("problems"), tr("Problems"), tr("What is wrong with the channels"), errors);
+    addPanel(panel, QStringLiteral("problems"), tr("Problems"), tr("Channel errors and warnings"), errors);
     connect(panel, &ProblemsPanel::placeRequested, this, &MainWindow::openPlace);
     auto *count = new QToolButton(statusBar());
     count->setObjectName(QStringLiteral("statusProblems"));
@@ -320,7 +320,7 @@ void MainWindow::addPanel(QWidget *panel, const QString &id, const QString &titl
 void MainWindow::makeMenus()
 {
     auto *look = new LookCommands(*m_registry, m_theme, m_language);
-    connect(look, &LookCommands::rebuildRequested, this, [this] { m_unsaved->whenAllIsSaved(tr("go on"), [this] { Q_EMIT rebuildRequested(); }); });
+    connect(look, &LookCommands::rebuildRequested, this, [this] { m_unsaved->whenAllIsSaved(tr("continue"), [this] { Q_EMIT rebuildRequested(); }); });
     auto *menus = new WindowMenus(this, *m_registry, m_newChannelMenu);
     m_locator = new Locator(new LocatorIndex(m_engine, m_channels, m_commands, *m_registry, *m_pages, this), this);
     connect(m_locator, &Locator::placeRequested, this, &MainWindow::openPlace);
@@ -370,7 +370,7 @@ void MainWindow::connectParts()
             m_workspace->selectChannel(m_commands.selection().front());
     });
     connect(&m_documents, &ChannelDocuments::recoveryFailed, this, [this](const QString &reason) {
-        m_dialogs->showFailure(tr("Unsaved edits can't be kept for after a crash."), reason);
+        m_dialogs->showFailure(tr("Unsaved edits can't be backed up for crash recovery."), reason);
     });
 }
 
@@ -430,7 +430,7 @@ void MainWindow::offerRecovery()
     const ChannelDocuments::Recovery &first = recoveries.front();
     const QString time = QLocale().toString(first.written, QLocale::ShortFormat);
     m_recovery->setDismissable(false);
-    m_recovery->show(MessageBar::Kind::Warning, tr("Unsaved edits of %1 from %2 were kept.").arg(first.name, time), {},
+    m_recovery->show(MessageBar::Kind::Warning, tr("Unsaved edits of %1 from %2 can be recovered.").arg(first.name, time), {},
                      {{tr("Recover"),
                        [this, id = first.channelId] {
                            // The page holds the document from here on.

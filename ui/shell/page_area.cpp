@@ -215,7 +215,7 @@ void PageArea::ask(Page *page)
 {
     m_panes->bringToFront(page);
     MessageBar *bar = m_panes->paneOf(page)->question();
-    bar->show(MessageBar::Kind::Warning, tr("%1 has changes that are not saved.").arg(page->title()), {},
+    bar->show(MessageBar::Kind::Warning, tr("%1 has unsaved changes.").arg(page->title()), {},
               {{tr("Save"),
                 [this, bar, page = QPointer(page)] {
                     bar->dismiss();
@@ -287,7 +287,7 @@ void PageArea::showMenu(Page *page, const QPoint &position)
         close(pages);
     });
     others->setEnabled(beside.size() > 1);
-    QAction *right = menu.addAction(tr("Close those to the &right"), this, [this, beside, page] { close(beside.mid(beside.indexOf(page) + 1)); });
+    QAction *right = menu.addAction(tr("Close tabs to the &right"), this, [this, beside, page] { close(beside.mid(beside.indexOf(page) + 1)); });
     right->setEnabled(beside.last() != page);
     menu.addSeparator();
     if (m_panes->isInWindow(page)) {

@@ -108,7 +108,7 @@ const std::vector<PageType> &pageTypes()
         {QStringLiteral("start"), makeStart},
         {QStringLiteral("dashboard"), makeDashboard},
         {QStringLiteral("messages"), makeMessages},
-        {QStringLiteral("keys"), makeKeys, [] { return KeysPage::tr("Keys"); }},
+        {QStringLiteral("keys"), makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
         {QStringLiteral("channel"), makeChannel},
         {QStringLiteral("globalScripts"), makeGlobalScripts, [] { return GlobalScriptsPage::tr("Global scripts"); }},
         {QStringLiteral("codeTemplates"), makeCodeTemplates, [] { return CodeTemplatesPage::tr("Code templates"); }},

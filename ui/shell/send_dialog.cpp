@@ -32,7 +32,7 @@ SendDialog::SendDialog(Engine &engine, const ChannelList &channels, QWidget *par
     , m_channels(channels)
     , m_channel(new QComboBox(this))
     , m_editor(new QPlainTextEdit(this))
-    , m_carriageReturns(new QCheckBox(tr("Send line breaks as CR, as HL7 v2 wants them"), this))
+    , m_carriageReturns(new QCheckBox(tr("Send line breaks as CR, as HL7 v2 requires"), this))
     , m_what(new QLabel(this))
     , m_send(new QPushButton(icon(QStringLiteral("send"), Token::OnAccent), tr("Send"), this))
     , m_outcome(new MessageBar(this))
@@ -47,7 +47,7 @@ SendDialog::SendDialog(Engine &engine, const ChannelList &channels, QWidget *par
     m_editor->setAccessibleName(tr("Message"));
     m_editor->setFont(editorFont());
     m_editor->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_editor->setPlaceholderText(tr("Paste a message, open a file or take a sample"));
+    m_editor->setPlaceholderText(tr("Paste a message, open a file or choose a sample"));
     m_editor->setTabChangesFocus(true);
     m_carriageReturns->setObjectName(QStringLiteral("sendCarriageReturns"));
     m_carriageReturns->setChecked(true);
@@ -117,7 +117,7 @@ QWidget *SendDialog::makeEditorHeader()
     open->setText(tr("Open file…"));
     open->setIcon(icon(QStringLiteral("file")));
     open->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    open->setToolTip(tr("Take a file's bytes (Ctrl+O)"));
+    open->setToolTip(tr("Load a message from a file (Ctrl+O)"));
     open->setShortcut(QKeySequence::Open);
     open->setFocusPolicy(Qt::TabFocus);
     auto *samples = new QToolButton(header);

@@ -105,7 +105,7 @@ TagsDialog::TagsDialog(std::vector<ChannelTag> tags, QWidget *parent)
     add->setObjectName(QStringLiteral("tagsNew"));
     m_remove->setObjectName(QStringLiteral("tagsDelete"));
     m_empty->setObjectName(QStringLiteral("tagsEmpty"));
-    m_empty->setText(tr("There are no tags yet. Channels are found and told apart by them."));
+    m_empty->setText(tr("There are no tags yet. Use tags to label and filter channels."));
     m_empty->setWordWrap(true);
     auto *inList = new QVBoxLayout(m_list->viewport());
     inList->addWidget(m_empty);
@@ -141,7 +141,7 @@ QWidget *TagsDialog::buildForm()
     auto *form = new QWidget(this);
     m_name = new QLineEdit(form);
     m_name->setObjectName(QStringLiteral("tagName"));
-    m_name->setAccessibleName(tr("Name of the tag"));
+    m_name->setAccessibleName(tr("Tag name"));
     m_problem = new ErrorLine(form);
     m_problem->setObjectName(QStringLiteral("tagProblem"));
     m_channels = new InkLabel(Token::Text2, form);
@@ -158,7 +158,7 @@ QWidget *TagsDialog::buildForm()
     grid->addWidget(nameLabel, 0, 0);
     grid->addWidget(m_name, 0, 1);
     grid->addWidget(m_problem, 1, 1);
-    grid->addWidget(new QLabel(tr("Colour"), form), 2, 0);
+    grid->addWidget(new QLabel(tr("Color"), form), 2, 0);
     grid->addWidget(swatches, 2, 1);
     grid->addWidget(m_channels, 3, 1);
     grid->setColumnStretch(1, 1);
@@ -181,7 +181,7 @@ void TagsDialog::addSwatches(QWidget *row)
     }
     auto *other = new LinkButton(tr("Other…"), row);
     other->setObjectName(QStringLiteral("tagColourOther"));
-    other->setAccessibleName(tr("Other colour"));
+    other->setAccessibleName(tr("Other color"));
     layout->addSpacing(scaled(8, this));
     layout->addWidget(other);
     layout->addStretch();
@@ -265,7 +265,7 @@ void TagsDialog::refresh()
         if (name.isEmpty())
             problem = tr("The tag needs a name.");
         else if (std::count_if(m_tags.begin(), m_tags.end(), isSame) > 1)
-            problem = tr("There is another tag of this name.");
+            problem = tr("A tag with this name already exists.");
         m_swatches->setExclusive(false); // none of them may be its colour
         for (QAbstractButton *swatch : m_swatches->buttons())
             swatch->setChecked(static_cast<Swatch *>(swatch)->colour() == m_tags[size_t(row)].colour);

@@ -174,7 +174,7 @@ TailPanel::TailPanel(const QString &settingsName, const QStringList &columns, in
     , m_model(new TailModel(columns, messageColumn, this))
     , m_proxy(new TailProxy(this))
     , m_header(new QHBoxLayout)
-    , m_filter(new FilterEdit(QStringLiteral("filter"), tr("Filter these lines"), this))
+    , m_filter(new FilterEdit(QStringLiteral("filter"), tr("Filter rows"), this))
     , m_view(new QTableView(this))
     , m_empty(makeDockNotice(this))
     , m_follow(new QToolButton(this))
@@ -197,7 +197,7 @@ TailPanel::TailPanel(const QString &settingsName, const QStringList &columns, in
     clear->setIcon(icon(QStringLiteral("trash")));
     clear->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     clear->setFocusPolicy(Qt::TabFocus);
-    clear->setToolTip(tr("Empty this panel; the log file keeps its lines"));
+    clear->setToolTip(tr("Clear this panel; the log file is not changed"));
 
     m_header->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
     m_header->setSpacing(scaled(8, this));
@@ -310,10 +310,10 @@ LogPanel::LogPanel(const ChannelList &channels, QWidget *parent)
     setEmptyText(tr("Nothing has been logged yet."));
     m_levels->setObjectName(QStringLiteral("logLevels"));
     const LogLevel levels[] = {LogLevel::Error, LogLevel::Warning, LogLevel::Info, LogLevel::Debug};
-    m_levels->addSegment(tr("Error"), QStringLiteral("error"), tr("Someone must act"));
-    m_levels->addSegment(tr("Warn"), QStringLiteral("warning"), tr("Something was handled"));
-    m_levels->addSegment(tr("Info"), QStringLiteral("info"), tr("What starts and stops"));
-    m_levels->addSegment(tr("Debug"), {}, tr("Each message; logged only while this is on"));
+    m_levels->addSegment(tr("Error"), QStringLiteral("error"), tr("Failures that need attention"));
+    m_levels->addSegment(tr("Warn"), QStringLiteral("warning"), tr("Problems that were handled"));
+    m_levels->addSegment(tr("Info"), QStringLiteral("info"), tr("Start and stop events"));
+    m_levels->addSegment(tr("Debug"), {}, tr("Per-message details, logged only while this is on"));
     for (int at : {0, 1, 2})
         m_levels->setOn(at, true);
     proxy()->setLevel(LogLevel::Debug, false);
@@ -361,12 +361,12 @@ void LogPanel::rowsAdded()
 // --- ConnectionsPanel --------------------------------------------------------------------------------------------------
 
 ConnectionsPanel::ConnectionsPanel(const Engine &engine, QWidget *parent)
-    : TailPanel(QStringLiteral("connections"), {tr("Time"), tr("State"), tr("Channel"), tr("Connector"), tr("What")}, -1,
+    : TailPanel(QStringLiteral("connections"), {tr("Time"), tr("State"), tr("Channel"), tr("Connector"), tr("Info")}, -1,
                 {104, 148, 148, 148}, parent)
     , m_engine(engine)
 {
     view()->setAccessibleName(tr("Connections"));
-    setEmptyText(tr("No connection has come or gone since the start."));
+    setEmptyText(tr("No connection events since startup."));
     start();
 }
 

@@ -55,9 +55,9 @@ WorkspacePane::WorkspacePane(ChannelList &channels, ChannelCommands &commands, Q
     m_view->setModel(m_proxy);
     m_filter->setObjectName(QStringLiteral("workspaceFilter"));
     m_newGroup->setObjectName(QStringLiteral("workspace.newGroup"));
-    m_newGroup->setToolTip(tr("A group for channels that belong together"));
+    m_newGroup->setToolTip(tr("Create a channel group"));
     m_editTags->setObjectName(QStringLiteral("workspace.editTags"));
-    m_editTags->setToolTip(tr("Names and colours of the tags"));
+    m_editTags->setToolTip(tr("Edit tag names and colors"));
     connect(m_editTags, &QAction::triggered, this, &WorkspacePane::editTags);
     connect(m_newGroup, &QAction::triggered, this, [this] { newGroup({}); });
 
@@ -300,7 +300,7 @@ void WorkspacePane::askForTag(const std::vector<ChannelId> &channels)
     dialog->setObjectName(QStringLiteral("newTag"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("New tag"));
-    dialog->setLabelText(tr("Name of the tag:"));
+    dialog->setLabelText(tr("Tag name:"));
     connect(dialog, &QInputDialog::textValueSelected, this, [this, channels](const QString &text) {
         std::vector<ChannelTag> tags = m_channels.tags();
         if (!text.trimmed().isEmpty()) {

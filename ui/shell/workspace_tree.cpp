@@ -92,7 +92,7 @@ public:
     {
         QWidget *editor = TextDelegate::createEditor(parent, option, index);
         editor->setObjectName(QStringLiteral("groupName"));
-        editor->setAccessibleName(WorkspaceModel::tr("Name of the group"));
+        editor->setAccessibleName(WorkspaceModel::tr("Group name"));
         if (auto *line = qobject_cast<QLineEdit *>(editor))
             line->setFrame(true); // the style paints no ground without one, and the name is under it
         return editor;
@@ -278,7 +278,7 @@ void WorkspaceModel::fill(QStandardItem *item, const ChannelSnapshot &channel) c
     if (channel.isChangedSinceDeployed())
         toolTip << changeText(channel);
     if (!channel.enabled)
-        toolTip << tr("Disabled: left out when all are deployed");
+        toolTip << tr("Disabled: excluded from deployment");
     if (!tags.isEmpty())
         toolTip << tr("Tags: %1").arg(tags.join(QStringLiteral(", ")));
     item->setToolTip(toolTip.join(QLatin1Char('\n')));

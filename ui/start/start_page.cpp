@@ -79,7 +79,7 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
     layout->setSpacing(0);
     layout->addWidget(m_title);
     layout->addSpacing(scaled(4, this));
-    QLabel *lead = secondary(tr("The engine already runs in this workspace, so a channel receives as soon as it is deployed."), column);
+    QLabel *lead = secondary(tr("The engine is running, so a channel can receive messages as soon as it is deployed."), column);
     lead->setWordWrap(true);
     layout->addWidget(lead);
     layout->addSpacing(scaled(24, this));
@@ -119,13 +119,13 @@ QWidget *StartPage::makeChoices()
         return choice;
     };
     m_example = add("startExample", QStringLiteral("star"), tr("Open the example"),
-                    tr("An admissions channel on this computer, running at once, with five messages to read."), {});
+                    tr("Starts a local admissions channel with five sample messages."), {});
     m_template = add("startTemplate", QStringLiteral("plus"), tr("New channel from a template"),
-                     tr("Source and destination filled in and deployed as soon as it has a name, or blank."), tr("Ctrl+N"));
+                     tr("Deploy a ready-made channel from a template, or start with a blank one."), tr("Ctrl+N"));
     StartChoice *import = add("startImport", QStringLiteral("import"), tr("Import channels from OIE or Mirth Connect"),
                               tr("Channel, channel group or backup, as XML."), tr("Ctrl+I"));
     StartChoice *open = add("startOpen", QStringLiteral("folder"), tr("Open another workspace"),
-                            tr("A folder made by Millrace, or an empty one."), tr("Ctrl+O"));
+                            tr("An existing workspace or an empty folder."), tr("Ctrl+O"));
 
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(scaled(8, this));
@@ -205,7 +205,7 @@ QBoxLayout *StartPage::makeFacts()
     facts->setVerticalSpacing(scaled(5, this));
     facts->setColumnMinimumWidth(0, scaled(96, this));
     facts->addWidget(heading(tr("This workspace")), 0, 0, 1, 2);
-    facts->addWidget(secondary(tr("Folder"), parent), 1, 0);
+    facts->addWidget(secondary(tr("Directory"), parent), 1, 0);
     auto *folderRow = new QHBoxLayout;
     folderRow->setSpacing(scaled(8, this));
     auto *folder = new QLabel(fontMetrics().elidedText(withHome(m_folder), Qt::ElideMiddle, scaled(180, this)), parent);
@@ -228,11 +228,11 @@ QBoxLayout *StartPage::makeFacts()
     keys->setHorizontalSpacing(scaled(16, this));
     keys->setVerticalSpacing(scaled(5, this));
     keys->setColumnMinimumWidth(0, scaled(80, this));
-    keys->addWidget(heading(tr("Worth knowing")), 0, 0, 1, 2);
+    keys->addWidget(heading(tr("Shortcuts")), 0, 0, 1, 2);
     const std::pair<QString, QString> rows[] = {{tr("F9"), tr("Deploy the selected channel")},
-                                                {tr("Ctrl+M"), tr("Its messages, every stage side by side")},
-                                                {tr("Ctrl+K"), tr("Go to anything by its name")},
-                                                {tr("F6"), tr("Walk from pane to pane")}};
+                                                {tr("Ctrl+M"), tr("View its messages, stages side by side")},
+                                                {tr("Ctrl+K"), tr("Go to anything by name")},
+                                                {tr("F6"), tr("Move to the next pane")}};
     for (int at = 0; at < int(std::size(rows)); ++at) {
         keys->addWidget(new KeyCap(rows[at].first, parent), at + 1, 0, Qt::AlignLeft);
         auto *what = new QLabel(rows[at].second, parent);
@@ -313,7 +313,7 @@ void StartPage::askForName(int templateIndex)
         facts << tr("listens on 127.0.0.1:%1").arg(m_values.port);
     if (chosen.writesFiles)
         facts << tr("writes to %1").arg(withHome(m_values.folder));
-    m_formText->setText(chosen.isBlank ? tr("It is opened in the editor, to be built.") : tr("It %1.").arg(facts.join(tr(" and "))));
+    m_formText->setText(chosen.isBlank ? tr("The channel opens in the editor.") : tr("The channel %1.").arg(facts.join(tr(" and "))));
     m_create->setText(chosen.isBlank ? tr("Create") : tr("Create and deploy"));
     m_create->setAccessibleName(m_create->text());
     setNameProblem({});
@@ -340,7 +340,7 @@ void StartPage::create()
     if (m_values.name.isEmpty())
         return;
     if (!m_channels.idOf(m_values.name).isEmpty()) {
-        setNameProblem(tr("There is a channel of this name. Choose another."));
+        setNameProblem(tr("A channel with this name already exists."));
         m_name->setFocus(Qt::OtherFocusReason);
         return;
     }

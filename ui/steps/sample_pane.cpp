@@ -163,10 +163,10 @@ QWidget *SamplePane::makeHeader()
     m_sides->addSegment(tr("Outbound"), {}, tr("The outbound message template: tmp in scripts"));
     m_take = new QToolButton(header);
     m_take->setObjectName(QStringLiteral("sampleTake"));
-    m_take->setText(tr("Take"));
+    m_take->setText(tr("Load"));
     m_take->setIcon(icon(QStringLiteral("flask")));
     m_take->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_take->setToolTip(tr("Take a message as the sample"));
+    m_take->setToolTip(tr("Load a message as the sample"));
     m_take->setAccessibleName(m_take->toolTip());
     m_take->setPopupMode(QToolButton::InstantPopup);
     m_take->setFocusPolicy(Qt::TabFocus);
@@ -176,7 +176,7 @@ QWidget *SamplePane::makeHeader()
     connect(m_storedMenu, &QMenu::aboutToShow, this, &SamplePane::fillStoredMenu);
     auto *samples = menu->addMenu(tr("A synthetic HL7 v2 message"));
     for (const SampleMessage &sample : sampleMessages())
-        samples->addAction(sample.name, this, [this, sample] { take(sample.content, tr("Take %1 as the sample").arg(sample.name)); });
+        samples->addAction(sample.name, this, [this, sample] { take(sample.content, tr("Load %1 as the sample").arg(sample.name)); });
     menu->addAction(tr("A file…"), this, &SamplePane::openFile);
     m_take->setMenu(menu);
     auto *title = new QLabel(tr("Template"), header);
@@ -224,7 +224,7 @@ QWidget *SamplePane::makeTree()
     m_stateText->setWordWrap(true);
     m_stateText->setForegroundRole(QPalette::PlaceholderText);
     m_state->hide();
-    m_stateLink = new LinkButton(tr("Take a stored message"), m_state);
+    m_stateLink = new LinkButton(tr("Load a stored message"), m_state);
     m_stateLink->setObjectName(QStringLiteral("sampleStateLink"));
     auto *stateLayout = new QVBoxLayout(m_state);
     stateLayout->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this), scaled(8, this));
@@ -391,8 +391,8 @@ void SamplePane::parse()
     const QByteArray bytes = content();
     const int round = ++m_round;
     if (bytes.trimmed().isEmpty()) {
-        const QString script = m_side == TemplateSide::Inbound ? QString() : tr(" Without it scripts have no tmp, and msg goes on.");
-        showState(tr("No template yet: with a sample message its fields are listed here, to be dragged into scripts and onto the list.") + script);
+        const QString script = m_side == TemplateSide::Inbound ? QString() : tr(" Without one, tmp is undefined and msg is the output.");
+        showState(tr("No template yet. Load a sample message to list its fields, then drag them into scripts or the list.") + script);
         m_stateLink->show();
         return;
     }
@@ -421,7 +421,7 @@ void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
     }
     if (tree.nodes.size() < 2) {
         const bool isText = !serialized->trimmed().startsWith('<') && !serialized->trimmed().startsWith('{') && !serialized->trimmed().startsWith('[');
-        showState(isText ? tr("Messages of this data type are a text in scripts; they have no fields.") : tr("There are no fields in the template."));
+        showState(isText ? tr("Scripts see messages of this data type as strings; they have no fields.") : tr("There are no fields in the template."));
         return;
     }
     m_state->hide();
@@ -469,7 +469,7 @@ void SamplePane::showTreeMenu(const QPoint &position)
     const FieldDrag field = currentField();
     QMenu menu(this);
     menu.addAction(tr("Insert into the script or field"), this, [this, field] { Q_EMIT insertRequested(field); });
-    menu.addAction(m_list.part == StepPart::Filter ? tr("Add a rule for it") : m_side == TemplateSide::Inbound ? tr("Add a Mapper of it") : tr("Add a Message Builder for it"), this,
+    menu.addAction(m_list.part == StepPart::Filter ? tr("Add a rule for this field") : m_side == TemplateSide::Inbound ? tr("Add a Mapper step") : tr("Add a Message Builder step"), this,
                    [this, field] { Q_EMIT stepRequested(field); });
     menu.addAction(tr("Copy as JavaScript"), this, [field] { QApplication::clipboard()->setText(field.isText ? field.expression() : field.path); });
     menu.exec(m_tree->viewport()->mapToGlobal(position));
@@ -478,7 +478,7 @@ void SamplePane::showTreeMenu(const QPoint &position)
 void SamplePane::fillStoredMenu()
 {
     m_storedMenu->clear();
-    m_storedMenu->addAction(tr("Looking…"))->setEnabled(false);
+    m_storedMenu->addAction(tr("Loading…"))->setEnabled(false);
     MessageQuery query;
     query.channelId = m_document.id();
     query.limit = storedShown;
@@ -533,16 +533,16 @@ void SamplePane::takeStored(MessageId messageId)
             return; // one has gone on to another template
         const QByteArray bytes = message ? contentFor(*message, m_list, m_side) : QByteArray();
         if (bytes.isEmpty())
-            m_notice->show(MessageBar::Kind::Warning, tr("Message %1 was not taken.").arg(grouped(messageId)),
-                           message ? tr("It has no content here: the connector did not get it, or the storage mode did not keep it.") : message.error().message);
+            m_notice->show(MessageBar::Kind::Warning, tr("Message %1 could not be loaded.").arg(grouped(messageId)),
+                           message ? tr("The connector did not receive the message, or its content was not stored.") : message.error().message);
         else
-            take(bytes, tr("Take message %1 as the sample").arg(grouped(messageId)));
+            take(bytes, tr("Load message %1 as the sample").arg(grouped(messageId)));
     });
 }
 
 void SamplePane::openFile()
 {
-    auto *dialog = new QFileDialog(this, tr("Take a file as the sample"));
+    auto *dialog = new QFileDialog(this, tr("Load a file as the sample"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this, list = m_list, side = m_side](const QString &fileName) {
@@ -550,7 +550,7 @@ void SamplePane::openFile()
             return;
         QFile file(fileName);
         if (file.open(QIODevice::ReadOnly))
-            take(file.readAll(), tr("Take a file as the sample"));
+            take(file.readAll(), tr("Load a file as the sample"));
         else
             m_notice->show(MessageBar::Kind::Error, tr("%1 can't be read.").arg(fileName), file.errorString());
     });

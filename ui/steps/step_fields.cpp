@@ -24,29 +24,29 @@ const std::vector<QByteArray> comparing{"EQUALS", "NOT_EQUAL", "CONTAINS", "NOT_
 
 std::vector<StepField> conditionFields()
 {
-    return {{"field", Input::Expression, StepFieldsTr::tr("Field"), StepFieldsTr::tr("JavaScript that has the value to look at; drag it here from the sample."), {}, {}, {},
-             StepFieldsTr::tr("The field is missing: write or drag in what is to be looked at.")},
-            {"condition", Input::Choice, StepFieldsTr::tr("Condition"), StepFieldsTr::tr("Exists and Does not exist count characters, so they ask for a text: end the field with .toString()."),
+    return {{"field", Input::Expression, StepFieldsTr::tr("Field"), StepFieldsTr::tr("A JavaScript expression for the value to test. You can drag a field here from the sample."), {}, {}, {},
+             StepFieldsTr::tr("The field is missing: enter an expression or drag in a field.")},
+            {"condition", Input::Choice, StepFieldsTr::tr("Condition"), StepFieldsTr::tr("Exists and Does not exist test the length of a string, so end the field with .toString()."),
              {{"EXISTS", StepFieldsTr::tr("Exists")}, {"NOT_EXIST", StepFieldsTr::tr("Does not exist")}, {"EQUALS", StepFieldsTr::tr("Equals")}, {"NOT_EQUAL", StepFieldsTr::tr("Does not equal")},
               {"CONTAINS", StepFieldsTr::tr("Contains")}, {"NOT_CONTAIN", StepFieldsTr::tr("Does not contain")}}},
-            {"values", Input::Values, StepFieldsTr::tr("Values"), StepFieldsTr::tr("JavaScript each: a text stands in quotes, 'A01'. One of them is enough; for the negations none may fit."),
+            {"values", Input::Values, StepFieldsTr::tr("Values"), StepFieldsTr::tr("JavaScript expressions; quote strings, as in 'A01'. Any one must match, or none for a negated condition."),
              {}, "condition", comparing}};
 }
 
 std::vector<StepField> mappingFields()
 {
-    return {{"mapping", Input::Expression, StepFieldsTr::tr("Mapping"), StepFieldsTr::tr("JavaScript that has the value; drag it here from the sample.")},
-            {"defaultValue", Input::Expression, StepFieldsTr::tr("Default value"), StepFieldsTr::tr("JavaScript; taken where the mapping is empty. A text stands in quotes.")},
+    return {{"mapping", Input::Expression, StepFieldsTr::tr("Mapping"), StepFieldsTr::tr("A JavaScript expression for the value. You can drag a field here from the sample.")},
+            {"defaultValue", Input::Expression, StepFieldsTr::tr("Default value"), StepFieldsTr::tr("A JavaScript expression used when the mapping is empty. Strings need quotes.")},
             {"replacements", Input::Replacements, StepFieldsTr::tr("Replacements"),
-             StepFieldsTr::tr("Done one after the other on a text, with Java's regular expressions; both are JavaScript, a text stands in quotes.")}};
+             StepFieldsTr::tr("Java regular expression replacements, applied in order. Both columns are JavaScript, so strings need quotes.")}};
 }
 
 std::vector<StepField> mapperFields()
 {
     std::vector<StepField> fields{
-        {"variable", Input::Line, StepFieldsTr::tr("Variable"), StepFieldsTr::tr("The name it is read by: $('name') in scripts, ${name} in templates."), {}, {}, {},
-         StepFieldsTr::tr("The variable is missing: give it a name.")},
-        {"scope", Input::Choice, StepFieldsTr::tr("Add to"), StepFieldsTr::tr("How long the variable lives, and who can see it."),
+        {"variable", Input::Line, StepFieldsTr::tr("Variable"), StepFieldsTr::tr("Read the variable with $('name') in scripts or ${name} in templates."), {}, {}, {},
+         StepFieldsTr::tr("The variable is missing: enter a name.")},
+        {"scope", Input::Choice, StepFieldsTr::tr("Add to"), StepFieldsTr::tr("The map determines the scope and lifetime of the variable."),
          {{"CONNECTOR", StepFieldsTr::tr("Connector map")}, {"CHANNEL", StepFieldsTr::tr("Channel map")}, {"GLOBAL_CHANNEL", StepFieldsTr::tr("Global channel map")}, {"GLOBAL", StepFieldsTr::tr("Global map")},
           {"RESPONSE", StepFieldsTr::tr("Response map")}}}};
     for (StepField &field : mappingFields())
@@ -56,8 +56,8 @@ std::vector<StepField> mapperFields()
 
 std::vector<StepField> builderFields()
 {
-    std::vector<StepField> fields{{"messageSegment", Input::Expression, StepFieldsTr::tr("Message segment"), StepFieldsTr::tr("What is set: a field of tmp, or of msg where there is no outbound template."),
-                                   {}, {}, {}, StepFieldsTr::tr("The message segment is missing: write or drag in what is to be set.")}};
+    std::vector<StepField> fields{{"messageSegment", Input::Expression, StepFieldsTr::tr("Message segment"), StepFieldsTr::tr("The field to set: in tmp, or in msg if there is no outbound template."),
+                                   {}, {}, {}, StepFieldsTr::tr("The message segment is missing: enter or drag in the field to set.")}};
     for (StepField &field : mappingFields())
         fields.push_back(std::move(field));
     return fields;
@@ -66,13 +66,13 @@ std::vector<StepField> builderFields()
 std::vector<StepField> destinationSetFields()
 {
     std::vector<StepField> fields{
-        {"behavior", Input::Choice, StepFieldsTr::tr("What to do"), StepFieldsTr::tr("With the destinations that the message would go to."),
+        {"behavior", Input::Choice, StepFieldsTr::tr("Behavior"), StepFieldsTr::tr("Which destinations to remove from the destination set."),
          {{"REMOVE", StepFieldsTr::tr("Remove the following destinations")}, {"REMOVE_ALL_EXCEPT", StepFieldsTr::tr("Remove all destinations but the following")},
           {"REMOVE_ALL", StepFieldsTr::tr("Remove all destinations")}}},
         {"metaDataIds", Input::Destinations, StepFieldsTr::tr("Destinations"), {}, {}, "behavior", {"REMOVE", "REMOVE_ALL_EXCEPT"}}};
     for (StepField &field : conditionFields()) {
         if (field.path == "condition")
-            field.help = StepFieldsTr::tr("Exists is also right for elements of the message.");
+            field.help = StepFieldsTr::tr("Exists also works on message elements.");
         fields.push_back(std::move(field));
     }
     return fields;
@@ -81,27 +81,27 @@ std::vector<StepField> destinationSetFields()
 std::vector<StepField> iteratorFields(StepPart part)
 {
     std::vector<StepField> fields{
-        {"properties/target", Input::Expression, StepFieldsTr::tr("Iterate on"), StepFieldsTr::tr("What has several of a kind, as msg['OBX']; drag it here from the sample."), {}, {}, {},
-         StepFieldsTr::tr("Nothing to iterate on: write or drag in what there are several of.")},
-        {"properties/indexVariable", Input::Line, StepFieldsTr::tr("Index variable"), StepFieldsTr::tr("Counts the rounds from 0."), {}, {}, {},
-         StepFieldsTr::tr("The index variable is missing: it needs a name, as i.")},
+        {"properties/target", Input::Expression, StepFieldsTr::tr("Iterate on"), StepFieldsTr::tr("A repeating element, such as msg['OBX']. You can drag it here from the sample."), {}, {}, {},
+         StepFieldsTr::tr("Nothing to iterate on: enter or drag in a repeating element.")},
+        {"properties/indexVariable", Input::Line, StepFieldsTr::tr("Index variable"), StepFieldsTr::tr("Counts iterations from 0."), {}, {}, {},
+         StepFieldsTr::tr("The index variable is missing: enter a name, such as i.")},
         {"properties/prefixSubstitutions", Input::Values, StepFieldsTr::tr("Drag-and-drop substitutions"),
-         StepFieldsTr::tr("What is dragged into this Iterator and begins like one of these gets the index variable behind it.")}};
+         StepFieldsTr::tr("When a field dragged into this Iterator starts with one of these prefixes, the index variable is inserted after it.")}};
     if (part == StepPart::Filter) {
         fields.push_back({"properties/intersectIterations", Input::Choice, StepFieldsTr::tr("Accept"), {},
-                          {{"false", StepFieldsTr::tr("If one of the rounds accepts")}, {"true", StepFieldsTr::tr("Only if all rounds accept")}}});
-        fields.push_back({"properties/breakEarly", Input::Flag, StepFieldsTr::tr("Stop as soon as the result is certain"), {}});
+                          {{"false", StepFieldsTr::tr("If any iteration accepts")}, {"true", StepFieldsTr::tr("If all iterations accept")}}});
+        fields.push_back({"properties/breakEarly", Input::Flag, StepFieldsTr::tr("Break early"), {}});
     }
     return fields;
 }
 
 std::vector<StepField> xsltFields()
 {
-    return {{"sourceXml", Input::Expression, StepFieldsTr::tr("Source"), StepFieldsTr::tr("JavaScript that has the XML as a text, as msg.toXMLString()."), {}, {}, {}, StepFieldsTr::tr("The source is missing.")},
-            {"resultVariable", Input::Line, StepFieldsTr::tr("Result variable"), StepFieldsTr::tr("The channel map keeps the result by this name."), {}, {}, {}, StepFieldsTr::tr("The result variable is missing: give it a name.")},
-            {"template", Input::LongExpression, StepFieldsTr::tr("Template"), StepFieldsTr::tr("JavaScript that has the stylesheet as a text."), {}, {}, {}, StepFieldsTr::tr("The template is missing.")},
-            {"useCustomFactory", Input::Choice, StepFieldsTr::tr("Transformer factory"), StepFieldsTr::tr("Kept for the reference engine; here there is one XSLT processor."),
-             {{"false", StepFieldsTr::tr("The engine's")}, {"true", StepFieldsTr::tr("Custom")}}},
+    return {{"sourceXml", Input::Expression, StepFieldsTr::tr("Source"), StepFieldsTr::tr("A JavaScript expression for the XML string, such as msg.toXMLString()."), {}, {}, {}, StepFieldsTr::tr("The source is missing.")},
+            {"resultVariable", Input::Line, StepFieldsTr::tr("Result variable"), StepFieldsTr::tr("The channel map key under which the result is stored."), {}, {}, {}, StepFieldsTr::tr("The result variable is missing: enter a name.")},
+            {"template", Input::LongExpression, StepFieldsTr::tr("Template"), StepFieldsTr::tr("A JavaScript expression for the stylesheet text."), {}, {}, {}, StepFieldsTr::tr("The template is missing.")},
+            {"useCustomFactory", Input::Choice, StepFieldsTr::tr("Transformer factory"), StepFieldsTr::tr("Preserved for OIE. Millrace always uses its built-in XSLT processor."),
+             {{"false", StepFieldsTr::tr("Default")}, {"true", StepFieldsTr::tr("Custom")}}},
             {"customFactory", Input::Line, StepFieldsTr::tr("Factory class"), {}, {}, "useCustomFactory", {"true"}}};
 }
 
@@ -114,7 +114,7 @@ std::optional<StepProblem> expressionProblem(const QByteArray &expression)
     if (!problem)
         return std::nullopt;
     const QString where = expression.contains('\n') ? StepFieldsTr::tr("line %1: ").arg(problem->line) : QString();
-    return StepProblem{StepFieldsTr::tr("This is no JavaScript value: %1%2.").arg(where, problem->text)};
+    return StepProblem{StepFieldsTr::tr("Invalid JavaScript expression: %1%2.").arg(where, problem->text)};
 }
 
 std::optional<StepProblem> scriptProblem(const QByteArray &script)
@@ -199,7 +199,7 @@ std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTr
     case Input::Replacements: return listProblem(step.find(field.path));
     case Input::Line:
         if (field.path.endsWith("indexVariable") && !name.match(QString::fromUtf8(value.trimmed())).hasMatch())
-            return StepProblem{StepFieldsTr::tr("This is no name of a variable: letters, digits, _ and $ are allowed, no digit in front.")};
+            return StepProblem{StepFieldsTr::tr("Invalid variable name. Use letters, digits, _ and $, and do not start with a digit.")};
         break;
     default: break;
     }

@@ -76,7 +76,7 @@ StepForm::StepForm(ChannelDocument &document, QWidget *parent)
     m_script->setObjectName(QStringLiteral("stepScript"));
     m_script->setLabel(tr("Script"));
     m_unknown->setObjectName(QStringLiteral("stepUnknown"));
-    m_unknown->setAccessibleName(tr("The step as the channel's file has it"));
+    m_unknown->setAccessibleName(tr("XML of the step"));
     m_unknown->setReadOnly(true);
     m_unknown->setFont(editorFont());
     m_unknown->setFrameShape(QFrame::NoFrame);
@@ -218,7 +218,7 @@ void StepForm::refresh()
     if (m_kind == StepKind::JavaScript && !m_isScriptWaiting && m_script->text() != shown->string("script"))
         m_script->setText(shown->string("script"));
     if (m_kind == StepKind::Unknown) {
-        m_unknown->setPlainText(tr("A plugin that is not here makes steps of this kind. It is kept as it is, but a channel can't be deployed with it enabled.") + QStringLiteral("\n\n")
+        m_unknown->setPlainText(tr("This step type requires an unavailable plugin. The step is preserved, but the channel can't be deployed while it is enabled.") + QStringLiteral("\n\n")
                                 + QString::fromUtf8(writeProperties(*shown)));
     }
 }
@@ -276,7 +276,7 @@ void StepForm::showWarning(Row &row, const PropertyTree &step)
         return;
     row.help->hide();
     row.problem->setKind(ErrorLine::Kind::Warning);
-    row.problem->setText(tr("%1: a word in it stands for nothing here. A text stands in quotes.").arg(entryText(row.input->field(), step, *entries.begin())));
+    row.problem->setText(tr("%1 contains an undefined name. Literal text needs quotes.").arg(entryText(row.input->field(), step, *entries.begin())));
     row.problem->show();
     offerQuotes(row, step, entries);
 }

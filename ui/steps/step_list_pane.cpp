@@ -227,7 +227,7 @@ void StepListPane::setList(const StepList &list)
     m_list = list;
     const bool isFilter = list.part == StepPart::Filter;
     m_view->setAccessibleName(isFilter ? tr("Rules") : tr("Steps"));
-    m_emptyText->setText(isFilter ? tr("No rules: every message is accepted.") : tr("No steps: the message goes on as it is."));
+    m_emptyText->setText(isFilter ? tr("No rules: every message is accepted.") : tr("No steps: the message passes through unchanged."));
     m_emptyLink->setText(isFilter ? tr("Add a rule") : tr("Add a step"));
     m_emptyLink->setAccessibleName(m_emptyLink->text());
     m_join->setVisible(isFilter);
@@ -398,7 +398,7 @@ void StepListPane::takeXml(const QByteArray &xml, const StepPath &to, const QStr
     const Result<PropertyTree> element = Engine::readElement(xml);
     Result<std::vector<PropertyTree>> steps = element ? stepsIn(*element, m_list.part) : Result<std::vector<PropertyTree>>(element.error());
     if (!steps) {
-        const QString reason = element ? steps.error().message : tr("That is no XML of steps: %1.").arg(steps.error().message);
+        const QString reason = element ? steps.error().message : tr("Invalid step XML: %1.").arg(steps.error().message);
         m_notice->show(MessageBar::Kind::Error, failure, reason);
         return;
     }
@@ -409,7 +409,7 @@ void StepListPane::takeDrop(const QMimeData *data, const StepPath &to)
 {
     const std::optional<FieldDrag> field = draggedField(*data);
     if (!field) {
-        takeXml(data->text().toUtf8(), to, tr("Drop steps"), tr("Not taken."));
+        takeXml(data->text().toUtf8(), to, tr("Drop steps"), tr("Not added."));
         return;
     }
     addOfField(*field, to);
@@ -453,7 +453,7 @@ void StepListPane::chooseImport()
 
 void StepListPane::chooseExport()
 {
-    const QString fileName = QFileDialog::getSaveFileName(this, tr("Export all of the list"), {}, tr("XML files (*.xml)"));
+    const QString fileName = QFileDialog::getSaveFileName(this, tr("Export all"), {}, tr("XML files (*.xml)"));
     if (!fileName.isEmpty())
         exportFile(fileName);
 }

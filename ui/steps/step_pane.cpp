@@ -86,12 +86,12 @@ QWidget *StepPane::makeHeader()
     m_name->setMaximumWidth(scaled(360, this));
     m_kind = new QComboBox(m_header);
     m_kind->setObjectName(QStringLiteral("stepKind"));
-    m_kind->setAccessibleName(tr("Kind"));
+    m_kind->setAccessibleName(tr("Type"));
     m_kind->setMinimumWidth(scaled(120, this)); // gives way to the name
     m_view = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, m_header);
     m_view->setObjectName(QStringLiteral("stepView"));
     m_view->addSegment(tr("Step"));
-    m_view->addSegment(tr("Generated script"), {}, tr("The JavaScript that runs for it"));
+    m_view->addSegment(tr("Generated script"), {}, tr("The generated JavaScript"));
     auto *layout = new QHBoxLayout(m_header);
     layout->setContentsMargins(scaled(12, this), 0, scaled(12, this), 0);
     layout->setSpacing(scaled(8, this));
@@ -132,8 +132,8 @@ void StepPane::show(const StepList &list, const StepPath &path)
     m_path = path;
     const bool isFilter = list.part == StepPart::Filter;
     m_view->setText(Form, isFilter ? tr("Rule") : tr("Step"));
-    m_nothing->setText(isFilter ? tr("Rules decide which messages go on. The one that is selected is shown here.")
-                                : tr("Steps read and change the message, one after the other. The one that is selected is shown here."));
+    m_nothing->setText(isFilter ? tr("Rules decide which messages are accepted. Select a rule to edit it.")
+                                : tr("Steps read and change the message in order. Select a step to edit it."));
     fillKinds();
     m_form->show(list, path);
     refresh();
@@ -219,9 +219,9 @@ void StepPane::generate()
                   if (generation != m_generation)
                       return;
                   if (!script)
-                      m_generatedNote->setText(tr("Nothing can be generated: %1.").arg(script.error().message));
+                      m_generatedNote->setText(tr("The script can't be generated: %1.").arg(script.error().message));
                   else
-                      m_generatedNote->setText(isPart ? tr("It runs as a part of the Iterator around it: this is all of that.") : QString());
+                      m_generatedNote->setText(isPart ? tr("Showing the script of the enclosing Iterator.") : QString());
                   m_generatedNote->setVisible(!m_generatedNote->text().isEmpty());
                   m_generatedScript->setText(script ? QString::fromUtf8(*script) : QString());
               });

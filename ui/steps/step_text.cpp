@@ -94,7 +94,7 @@ QString builderText(const PropertyTree &step)
     const QString mapping = expressionAt(step, "mapping");
     if (target.isEmpty())
         return StepTextTr::tr("no message segment yet");
-    return mapping.isEmpty() ? StepTextTr::tr("empties %1").arg(target) : StepTextTr::tr("%1 from %2").arg(target, mapping);
+    return mapping.isEmpty() ? StepTextTr::tr("clears %1").arg(target) : StepTextTr::tr("%1 from %2").arg(target, mapping);
 }
 
 QString scriptText(const QString &script)

@@ -158,9 +158,9 @@ QWidget *StepsPage::makeHeader()
     m_connector->setMinimumWidth(scaled(110, this)); // gives way to what stands beside it
     m_part = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, header);
     m_part->setObjectName(QStringLiteral("stepsPart"));
-    m_part->addSegment(tr("Filter"), QStringLiteral("filter"), tr("Rules that decide which messages go on"));
+    m_part->addSegment(tr("Filter"), QStringLiteral("filter"), tr("Rules that decide which messages are accepted"));
     m_part->addSegment(tr("Transformer"), QStringLiteral("transform"), tr("Steps that change the message"));
-    m_part->addSegment(tr("Response"), QStringLiteral("transform"), tr("Steps that change the response to the destination"));
+    m_part->addSegment(tr("Response"), QStringLiteral("transform"), tr("Steps that change the destination's response"));
     m_dataTypes = new QLabel(header);
     m_dataTypes->setForegroundRole(QPalette::PlaceholderText);
     m_dataTypes->setObjectName(QStringLiteral("stepsDataTypes"));
@@ -214,8 +214,8 @@ void StepsPage::connectPanes()
     });
     connect(m_document.get(), &ChannelDocument::saved, m_notice, &MessageBar::dismiss);
     connect(m_document.get(), &ChannelDocument::changedElsewhere, this, [this] {
-        m_notice->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."), tr("Saving puts this in its place."),
-                       {{tr("Take the other"), [this] {
+        m_notice->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."), tr("Saving overwrites those changes."),
+                       {{tr("Reload"), [this] {
                              m_notice->dismiss();
                              m_document->reload();
                          }}});
@@ -386,7 +386,7 @@ void StepsPage::showWhetherDeployable()
     const QString why = m_problems.blockedBecause(m_document->id());
     m_deploy->setEnabled(why.isEmpty());
     m_deploy->setIcon(icon(QStringLiteral("deploy"), why.isEmpty() ? Token::OnAccent : Token::Disabled));
-    m_deploy->setToolTip(why.isEmpty() ? tr("Save the channel and put it into service") : why);
+    m_deploy->setToolTip(why.isEmpty() ? tr("Save and deploy the channel") : why);
     m_deploy->setAccessibleDescription(m_deploy->toolTip());
 }
 

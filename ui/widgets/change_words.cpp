@@ -17,8 +17,8 @@ struct ChangeWordsTr
 QString codeSentence(const QStringList &changed)
 {
     const QString names = changed.first(std::min(changed.size(), mostNames)).join(QStringLiteral(", "));
-    return changed.size() > mostNames ? ChangeWordsTr::tr("Code was changed since it was deployed: %1 and %2 more.").arg(names).arg(changed.size() - mostNames)
-                                      : ChangeWordsTr::tr("Code was changed since it was deployed: %1.").arg(names);
+    return changed.size() > mostNames ? ChangeWordsTr::tr("Code changed since deployment: %1 and %2 more.").arg(names).arg(changed.size() - mostNames)
+                                      : ChangeWordsTr::tr("Code changed since deployment: %1.").arg(names);
 }
 
 } // namespace

@@ -18,8 +18,8 @@ PropertySpec schemeSpec(const QString &label)
             .kind = PropertyKind::Choice,
             .fallback = "FILE",
             .label = label,
-            .help = QStringLiteral("Only files of this machine so far."),
-            .choices = {{"FILE", QStringLiteral("This machine")}}};
+            .help = QStringLiteral("Only local files are supported."),
+            .choices = {{"FILE", QStringLiteral("Local file")}}};
 }
 
 std::vector<PropertySpec> accountSpecs()
@@ -34,7 +34,7 @@ std::vector<PropertySpec> accountSpecs()
          .shownWhenValues = remoteSchemes()},
         {.key = "username",
          .fallback = "anonymous",
-         .label = QStringLiteral("User name"),
+         .label = QStringLiteral("Username"),
          .help = QStringLiteral("The account on the server."),
          .use = PropertyUse::Template,
          .shownWhenKey = "scheme",
@@ -64,7 +64,7 @@ std::vector<PropertySpec> protocolSpecs()
         {.key = "secure",
          .kind = PropertyKind::Flag,
          .fallback = "true",
-         .label = QStringLiteral("Encrypted"),
+         .label = QStringLiteral("Secure mode"),
          .help = QStringLiteral("Uses the encrypted form of the protocol."),
          .shownWhenKey = "scheme",
          .shownWhenValues = {"WEBDAV"}},
@@ -72,14 +72,14 @@ std::vector<PropertySpec> protocolSpecs()
          .kind = PropertyKind::Flag,
          .fallback = "true",
          .label = QStringLiteral("Passive mode"),
-         .help = QStringLiteral("The server names the port for the data."),
+         .help = QStringLiteral("The server chooses the port for the data connection."),
          .shownWhenKey = "scheme",
          .shownWhenValues = {"FTP"}},
         {.key = "validateConnection",
          .kind = PropertyKind::Flag,
          .fallback = "true",
-         .label = QStringLiteral("Check the connection"),
-         .help = QStringLiteral("Asks the server for a sign of life before a connection is used again."),
+         .label = QStringLiteral("Validate connection"),
+         .help = QStringLiteral("Tests a connection before reusing it."),
          .shownWhenKey = "scheme",
          .shownWhenValues = {"FTP"}},
     };

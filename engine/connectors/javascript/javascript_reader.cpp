@@ -12,7 +12,7 @@ std::vector<PropertySpec> JavaScriptReader::propertySpecs()
          .kind = PropertyKind::Script,
          .fallback = "",
          .label = QStringLiteral("Script"),
-         .help = QStringLiteral("Returns the messages of a poll: a text, a RawMessage, or a list of them; nothing for none.")},
+         .help = QStringLiteral("Returns a string, a RawMessage, or a list of them. Return nothing if there are no messages.")},
     };
     return joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(), own});
 }

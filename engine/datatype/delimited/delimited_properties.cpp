@@ -75,35 +75,35 @@ std::vector<PropertySpec> formatSpecs(const QByteArray &group)
 {
     return {
         textSpec(group + "columnDelimiter", ",", QStringLiteral("Column delimiter"),
-                 QStringLiteral("What separates columns. Escapes such as \\t and 0x1F are understood.")),
+                 QStringLiteral("The characters that separate columns. Escapes such as \\t and 0x1F are supported.")),
         textSpec(group + "recordDelimiter", "\\n", QStringLiteral("Record delimiter"),
-                 QStringLiteral("What ends a record. Escapes such as \\n and 0x1E are understood.")),
+                 QStringLiteral("The characters that end a record. Escapes such as \\n and 0x1E are supported.")),
         {.key = group + "columnWidths", .kind = PropertyKind::NumberList, .fallback = "", .label = QStringLiteral("Column widths"),
-         .help = QStringLiteral("One number of characters for each column, for records of fixed width. Empty: columns are delimited.")},
+         .help = QStringLiteral("The width of each column in characters, for fixed-width records. Leave empty for delimited columns.")},
         textSpec(group + "quoteToken", "\"", QStringLiteral("Quote token"),
-                 QStringLiteral("What stands around a value that holds a delimiter.")),
+                 QStringLiteral("The characters that enclose a value containing a delimiter.")),
         flagSpec(group + "escapeWithDoubleQuote", "true", QStringLiteral("Double quote escaping"),
-                 QStringLiteral("Two quotes within a quoted value mean one. Off: the quote escape token comes before a quote.")),
+                 QStringLiteral("Two consecutive quotes in a quoted value represent one quote. If off, the quote escape token is used.")),
         textSpec(group + "quoteEscapeToken", "\\", QStringLiteral("Quote escape token"),
-                 QStringLiteral("What comes before a quote within a quoted value.")),
+                 QStringLiteral("The characters that escape a quote within a quoted value.")),
     };
 }
 
 std::vector<PropertySpec> batchSpecs()
 {
     PropertySpec split{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .fallback = "Record", .label = QStringLiteral("Split batch by"),
-                       .help = QStringLiteral("What of a batch makes a message of its own.")};
+                       .help = QStringLiteral("How a batch is split into messages.")};
     split.choices = {{"Record", QStringLiteral("Record")}, {"Delimiter", QStringLiteral("Delimiter")},
                      {"Grouping_Column", QStringLiteral("Grouping column")}, {"JavaScript", QStringLiteral("JavaScript")}};
     return {
         split,
         {.key = "batchProperties/batchSkipRecords", .kind = PropertyKind::Number, .fallback = "0", .label = QStringLiteral("Header records"),
-         .help = QStringLiteral("So many records at the beginning of a batch belong to no message.")},
+         .help = QStringLiteral("The number of records to skip at the beginning of a batch.")},
         shownForSplitType(textSpec("batchProperties/batchMessageDelimiter", "", QStringLiteral("Batch delimiter"),
                                    QStringLiteral("A message ends where this text begins a record.")),
                           "Delimiter"),
         shownForSplitType(flagSpec("batchProperties/batchMessageDelimiterIncluded", "false", QStringLiteral("Include batch delimiter"),
-                                   QStringLiteral("The delimiter is the end of the message before it. Off: it belongs to no message.")),
+                                   QStringLiteral("Includes the delimiter at the end of the preceding message. If off, it is discarded.")),
                           "Delimiter"),
         shownForSplitType(textSpec("batchProperties/batchGroupingColumn", "", QStringLiteral("Grouping column"),
                                    QStringLiteral("A message ends where the value of this column changes.")),
@@ -140,11 +140,11 @@ std::vector<PropertySpec> DelimitedProperties::specs()
 {
     std::vector<PropertySpec> specs = formatSpecs("serializationProperties/");
     specs.push_back({.key = "serializationProperties/columnNames", .kind = PropertyKind::TextList, .fallback = "", .label = QStringLiteral("Column names"),
-                     .help = QStringLiteral("The elements of the columns in their order; columns without a name are column1, column2 and so on.")});
+                     .help = QStringLiteral("Element names for the columns, in order. Unnamed columns are column1, column2 and so on.")});
     specs.push_back(flagSpec("serializationProperties/numberedRows", "false", QStringLiteral("Numbered rows"),
-                             QStringLiteral("The elements of the records are row1, row2 and so on.")));
+                             QStringLiteral("Names the record elements row1, row2 and so on.")));
     specs.push_back(flagSpec("serializationProperties/ignoreCR", "true", QStringLiteral("Ignore carriage returns"),
-                             QStringLiteral("Carriage returns of an inbound message are read over, wherever they stand.")));
+                             QStringLiteral("Ignores all carriage returns in an inbound message.")));
     for (const auto &group : {formatSpecs("deserializationProperties/"), batchSpecs()})
         specs.insert(specs.end(), group.begin(), group.end());
     return specs;

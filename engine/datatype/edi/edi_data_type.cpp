@@ -11,16 +11,16 @@ namespace {
 std::vector<PropertySpec> specs()
 {
     const auto delimiterHelp = [](const char *what) {
-        return QStringLiteral("%1 Escapes such as \\n and 0x1E are understood.").arg(QLatin1String(what));
+        return QStringLiteral("%1 Escapes such as \\n and 0x1E are supported.").arg(QLatin1String(what));
     };
     return {
         textSpec("serializationProperties/segmentDelimiter", "~", QStringLiteral("Segment delimiter"),
                  delimiterHelp("Each of these characters ends a segment.")),
-        textSpec("serializationProperties/elementDelimiter", "*", QStringLiteral("Element delimiter"), delimiterHelp("What separates elements.")),
+        textSpec("serializationProperties/elementDelimiter", "*", QStringLiteral("Element delimiter"), delimiterHelp("The characters that separate elements.")),
         textSpec("serializationProperties/subelementDelimiter", ":", QStringLiteral("Subelement delimiter"),
-                 delimiterHelp("What separates the parts of an element.")),
+                 delimiterHelp("The characters that separate subelements.")),
         flagSpec("serializationProperties/inferX12Delimiters", "true", QStringLiteral("Infer X12 delimiters"),
-                 QStringLiteral("A message that begins with an ISA segment says its delimiters itself.")),
+                 QStringLiteral("Reads the delimiters from the ISA segment if the message begins with one.")),
         batchScriptSpec(),
     };
 }

@@ -57,17 +57,17 @@ std::vector<PropertySpec> readingSpecs()
 {
     return {
         flagSpec("serializationProperties/handleRepetitions", "true", QStringLiteral("Parse field repetitions"),
-                 QStringLiteral("Each repetition of a field becomes an element of its own. Off: the repetition separator stays in the text.")),
+                 QStringLiteral("Creates an element for each repetition of a field. If off, the repetition separator stays in the text.")),
         flagSpec("serializationProperties/handleSubcomponents", "true", QStringLiteral("Parse subcomponents"),
-                 QStringLiteral("A component with subcomponents gets an element for each. Off: the subcomponent separator stays in the text.")),
+                 QStringLiteral("Creates an element for each subcomponent. If off, the subcomponent separator stays in the text.")),
         flagSpec("serializationProperties/useStrictParser", "false", QStringLiteral("Use strict parser"),
-                 QStringLiteral("Not supported: a channel that needs it is refused when it is deployed.")),
+                 QStringLiteral("Not supported. A channel that requires this setting can't be deployed.")),
         flagSpec("serializationProperties/useStrictValidation", "false", QStringLiteral("Validate in strict parser"),
-                 QStringLiteral("Has a meaning for the strict parser only.")),
+                 QStringLiteral("Applies only to the strict parser.")),
         flagSpec("serializationProperties/stripNamespaces", "false", QStringLiteral("Strip namespaces"),
-                 QStringLiteral("Has a meaning for the strict parser only.")),
+                 QStringLiteral("Applies only to the strict parser.")),
         textSpec("serializationProperties/segmentDelimiter", "\\r", QStringLiteral("Segment delimiter"),
-                 QStringLiteral("What ends a segment of an inbound message. Escapes such as \\r, \\n and 0x0D are understood.")),
+                 QStringLiteral("The characters that end a segment of an inbound message. Escapes such as \\r, \\n and 0x0D are supported.")),
         flagSpec("serializationProperties/convertLineBreaks", "true", QStringLiteral("Convert line breaks"),
                  QStringLiteral("Each CR, LF and CRLF of an inbound message counts as the segment delimiter.")),
     };
@@ -77,11 +77,11 @@ std::vector<PropertySpec> writingSpecs()
 {
     return {
         flagSpec("deserializationProperties/useStrictParser", "false", QStringLiteral("Use strict parser"),
-                 QStringLiteral("Not supported: a channel that needs it is refused when it is deployed.")),
+                 QStringLiteral("Not supported. A channel that requires this setting can't be deployed.")),
         flagSpec("deserializationProperties/useStrictValidation", "false", QStringLiteral("Validate in strict parser"),
-                 QStringLiteral("Has a meaning for the strict parser only.")),
+                 QStringLiteral("Applies only to the strict parser.")),
         textSpec("deserializationProperties/segmentDelimiter", "\\r", QStringLiteral("Segment delimiter"),
-                 QStringLiteral("What is written after each segment of an outbound message.")),
+                 QStringLiteral("The characters written after each segment of an outbound message.")),
     };
 }
 
@@ -89,7 +89,7 @@ std::vector<PropertySpec> batchSpecs()
 {
     PropertySpec splitType{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .fallback = "MSH_Segment",
                            .label = QStringLiteral("Split batch by"),
-                           .help = QStringLiteral("How a batch is taken apart: a message begins at each MSH segment, or a script decides.")};
+                           .help = QStringLiteral("How a batch is split: at each MSH segment, or by a script.")};
     splitType.choices = {{"MSH_Segment", QStringLiteral("MSH segment")}, {"JavaScript", QStringLiteral("JavaScript")}};
     return {splitType, shownForSplitType(batchScriptSpec(), "JavaScript")};
 }
@@ -99,11 +99,11 @@ std::vector<PropertySpec> acknowledgementSpecs()
     constexpr auto asTemplate = PropertyUse::Template;
     std::vector<PropertySpec> specs{
         textSpec("responseGenerationProperties/segmentDelimiter", "\\r", QStringLiteral("Segment delimiter"),
-                 QStringLiteral("What ends each segment of a generated acknowledgement.")),
+                 QStringLiteral("The characters that end each segment of a generated acknowledgment.")),
         textSpec("responseGenerationProperties/successfulACKCode", "AA", QStringLiteral("Successful ACK code"),
                  QStringLiteral("MSA-1 for a message that was processed."), asTemplate),
         textSpec("responseGenerationProperties/successfulACKMessage", "", QStringLiteral("Successful ACK message"),
-                 QStringLiteral("MSA-3 for a message that was processed; nothing is written where it is empty."), asTemplate),
+                 QStringLiteral("MSA-3 for a message that was processed. Omitted if empty."), asTemplate),
         textSpec("responseGenerationProperties/errorACKCode", "AE", QStringLiteral("Error ACK code"),
                  QStringLiteral("MSA-1 for a message that ended in an error."), asTemplate),
         textSpec("responseGenerationProperties/errorACKMessage", "An Error Occurred Processing Message.", QStringLiteral("Error ACK message"),
@@ -112,12 +112,11 @@ std::vector<PropertySpec> acknowledgementSpecs()
                  QStringLiteral("MSA-1 for a message that was filtered."), asTemplate),
         textSpec("responseGenerationProperties/rejectedACKMessage", "Message Rejected.", QStringLiteral("Rejected ACK message"),
                  QStringLiteral("MSA-3 for a message that was filtered."), asTemplate),
-        flagSpec("responseGenerationProperties/msh15ACKAccept", "false", QStringLiteral("Obey MSH-15"),
-                 QStringLiteral("The sender's accept acknowledgement type decides whether there is a reply: AL always, NE never, ER for "
-                                "errors and rejections only, SU for successes only.")),
+        flagSpec("responseGenerationProperties/msh15ACKAccept", "false", QStringLiteral("MSH-15 ACK accept"),
+                 QStringLiteral("MSH-15 of the message determines when an acknowledgment is sent: AL always, NE never, ER on error or rejection, SU on success.")),
     };
     PropertySpec dateFormat = textSpec("responseGenerationProperties/dateFormat", "yyyyMMddHHmmss.SSS", QStringLiteral("Date format"),
-                                       QStringLiteral("Form of the time in MSH-7 and MSH-10 of an acknowledgement, in Java's letters."));
+                                       QStringLiteral("Java date pattern for the timestamp in MSH-7 and MSH-10 of an acknowledgment."));
     dateFormat.validate = dateFormatProblem;
     specs.push_back(dateFormat);
     return specs;
@@ -127,8 +126,8 @@ std::vector<PropertySpec> validationSpecs()
 {
     constexpr auto asTemplate = PropertyUse::Template;
     PropertySpec origin{.key = "responseValidationProperties/originalMessageControlId", .kind = PropertyKind::Choice,
-                        .fallback = "Destination_Encoded", .label = QStringLiteral("Original control id"),
-                        .help = QStringLiteral("Where the control id that the reply must name is taken from.")};
+                        .fallback = "Destination_Encoded", .label = QStringLiteral("Original control ID"),
+                        .help = QStringLiteral("The source of the control ID that the response must match.")};
     origin.choices = {{"Destination_Encoded", QStringLiteral("MSH-10 of the encoded message")}, {"Map_Variable", QStringLiteral("A map variable")}};
     PropertySpec variable = textSpec("responseValidationProperties/originalIdMapVariable", "", QStringLiteral("Map variable"),
                                      QStringLiteral("Looked up in the connector map, then in the channel map."));
@@ -141,8 +140,8 @@ std::vector<PropertySpec> validationSpecs()
                  QStringLiteral("Replies with one of these codes mean an error at the receiver."), asTemplate),
         textSpec("responseValidationProperties/rejectedACKCode", "AR,CR", QStringLiteral("Rejected ACK codes"),
                  QStringLiteral("Replies with one of these codes mean the receiver rejected the message."), asTemplate),
-        flagSpec("responseValidationProperties/validateMessageControlId", "true", QStringLiteral("Check message control id"),
-                 QStringLiteral("MSA-2 of the reply must be the control id of the message that was sent.")),
+        flagSpec("responseValidationProperties/validateMessageControlId", "true", QStringLiteral("Validate message control ID"),
+                 QStringLiteral("MSA-2 of the response must match the control ID of the sent message.")),
         origin,
         variable,
     };

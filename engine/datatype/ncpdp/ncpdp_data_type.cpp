@@ -12,9 +12,9 @@ namespace {
 std::vector<PropertySpec> delimiterSpecs(const QByteArray &group)
 {
     return {
-        textSpec(group + "segmentDelimiter", "0x1E", QStringLiteral("Segment delimiter"), QStringLiteral("What stands before a segment.")),
-        textSpec(group + "groupDelimiter", "0x1D", QStringLiteral("Group delimiter"), QStringLiteral("What stands before a transaction.")),
-        textSpec(group + "fieldDelimiter", "0x1C", QStringLiteral("Field delimiter"), QStringLiteral("What stands before a field.")),
+        textSpec(group + "segmentDelimiter", "0x1E", QStringLiteral("Segment delimiter"), QStringLiteral("The characters that precede a segment.")),
+        textSpec(group + "groupDelimiter", "0x1D", QStringLiteral("Group delimiter"), QStringLiteral("The characters that precede a transaction.")),
+        textSpec(group + "fieldDelimiter", "0x1C", QStringLiteral("Field delimiter"), QStringLiteral("The characters that precede a field.")),
     };
 }
 
@@ -24,7 +24,7 @@ std::vector<PropertySpec> specs()
     for (const PropertySpec &spec : delimiterSpecs("deserializationProperties/"))
         specs.push_back(spec);
     specs.push_back(flagSpec("deserializationProperties/useStrictValidation", "false", QStringLiteral("Use strict validation"),
-                             QStringLiteral("Not supported: a channel that needs it is refused when it is deployed.")));
+                             QStringLiteral("Not supported. A channel that requires this setting can't be deployed.")));
     specs.push_back(batchScriptSpec());
     return specs;
 }

@@ -12,7 +12,7 @@ namespace {
 std::vector<PropertySpec> specs()
 {
     PropertySpec split{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .fallback = "Element_Name",
-                       .label = QStringLiteral("Split batch by"), .help = QStringLiteral("What of a batch makes a message of its own.")};
+                       .label = QStringLiteral("Split batch by"), .help = QStringLiteral("How a batch is split into messages.")};
     split.choices = {{"Element_Name", QStringLiteral("Element name")}, {"Level", QStringLiteral("Level")},
                      {"XPath_Query", QStringLiteral("XPath query")}, {"JavaScript", QStringLiteral("JavaScript")}};
     PropertySpec level{.key = "batchProperties/level", .kind = PropertyKind::Number, .fallback = "1", .label = QStringLiteral("Level"),
@@ -72,7 +72,7 @@ MessageMetaData XmlDataType::describe(const QByteArray &) const
 PropertySpec stripNamespacesSpec()
 {
     return flagSpec("serializationProperties/stripNamespaces", "false", QStringLiteral("Strip namespaces"),
-                    QStringLiteral("Removes namespace declarations from an inbound message. Prefixes stay."));
+                    QStringLiteral("Removes namespace declarations from an inbound message. Prefixes are kept."));
 }
 
 Namespaces namespacesFrom(const PropertyTree &properties)

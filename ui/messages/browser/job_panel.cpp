@@ -174,7 +174,7 @@ void JobPanel::addScope()
     const QString selected = count == 1 ? tr("Message %1").arg(grouped(m_scope.selected.front())) : tr("The %1 selected messages").arg(grouped(count));
     const QString number = m_scope.isCounted ? grouped(m_scope.found) : tr("more than %1").arg(grouped(m_scope.found));
     const QString all = m_scope.filter.isEmpty() ? tr("All messages of the channel") : tr("All that match %1 (%2)").arg(m_scope.filter.left(60), number);
-    m_which = addChoices(tr("Which"), QStringLiteral("which"), {selected, all});
+    m_which = addChoices(tr("Scope"), QStringLiteral("which"), {selected, all});
     if (count == 0) {
         m_which->button(Selected)->hide();
         m_which->button(Matching)->setChecked(true);
@@ -183,7 +183,7 @@ void JobPanel::addScope()
 
 void JobPanel::addReprocess()
 {
-    m_how = addChoices(tr("As"), QStringLiteral("how"), {tr("New messages, linked to these"), tr("In their place")});
+    m_how = addChoices(tr("As"), QStringLiteral("how"), {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
     if (m_channel.destinations.empty())
         return;
     // In columns that scroll where there are many: the panel must not take the messages' room, nor push the page wider.
@@ -220,7 +220,7 @@ void JobPanel::addReprocess()
 
 void JobPanel::addDelete()
 {
-    m_clearCounters = new QCheckBox(tr("Set the current counters to zero too"));
+    m_clearCounters = new QCheckBox(tr("Also clear current statistics"));
     m_clearCounters->setObjectName(QStringLiteral("clearCounters"));
     m_clearCounters->setAccessibleName(m_clearCounters->text());
     addRow({}, m_clearCounters);
@@ -241,7 +241,7 @@ void JobPanel::addPath(const QString &label)
 
 void JobPanel::addExport()
 {
-    m_how = addChoices(tr("What"), QStringLiteral("how"), {tr("Whole messages, for importing them again"), tr("One content, a file a message")});
+    m_how = addChoices(tr("Format"), QStringLiteral("how"), {tr("Complete messages (can be imported)"), tr("One content type, one file per message")});
     m_content = new QComboBox;
     m_content->setObjectName(QStringLiteral("jobContent"));
     m_content->setAccessibleName(tr("Content"));
@@ -254,15 +254,15 @@ void JobPanel::addExport()
     }
     m_fileName = new QLineEdit(QStringLiteral("${messageId}.txt"));
     m_fileName->setObjectName(QStringLiteral("jobFileName"));
-    m_fileName->setAccessibleName(tr("Name of each file"));
-    m_fileName->setToolTip(tr("May name ${messageId}, ${connector}, ${channelId} and ${channelName}"));
+    m_fileName->setAccessibleName(tr("File name pattern"));
+    m_fileName->setToolTip(tr("May contain ${messageId}, ${connector}, ${channelId} and ${channelName}"));
     connect(m_fileName, &QLineEdit::textChanged, this, &JobPanel::describe);
     auto *one = new QWidget;
     auto *layout = new QHBoxLayout(one);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(8, this));
     layout->addWidget(m_content);
-    auto *called = new QLabel(tr("in files called"));
+    auto *called = new QLabel(tr("File pattern"));
     called->setForegroundRole(QPalette::PlaceholderText);
     layout->addWidget(called);
     layout->addWidget(m_fileName, 1);
@@ -280,7 +280,7 @@ void JobPanel::addExport()
 void JobPanel::addImport()
 {
     addPath(tr("From"));
-    m_path->setPlaceholderText(tr("Files that an export made"));
+    m_path->setPlaceholderText(tr("Exported message files"));
 }
 
 void JobPanel::addButtons()
@@ -362,13 +362,13 @@ QString JobPanel::describeReprocess()
     m_start->setText(tr("Reprocess %1").arg(messagesText()));
     if (!m_destinations.empty() && chosenDestinations().empty()) {
         m_start->setEnabled(false);
-        return tr("No destination is chosen: tick at least one.");
+        return tr("Select at least one destination.");
     }
     QString text = m_how->checkedId() == Overwrite
-        ? tr("Each raw content runs through the channel again under its own number; what came of it before is replaced, and can't be had back.")
-        : tr("Each raw content runs through the channel again as a new message that knows its original; the originals stay as they are.");
+        ? tr("Each message is reprocessed under its existing ID. Its previous results are permanently replaced.")
+        : tr("Each message is reprocessed as a new message linked to the original. The originals are not changed.");
     if (!m_destinations.empty())
-        text += QLatin1Char(' ') + tr("It goes to %1.").arg(destinationsText());
+        text += QLatin1Char(' ') + tr("Sends to %1.").arg(destinationsText());
     if (!m_scope.isRunning)
         text += QLatin1Char('\n') + tr("The channel is not started: deploy it first.");
     return text;
@@ -380,10 +380,10 @@ QString JobPanel::describeDelete()
     m_start->setText(tr("Delete %1").arg(messagesText()));
     m_clearCounters->setVisible(isAll);
     if (isAll)
-        return m_scope.isRunning ? tr("Everything that is stored of the channel's messages goes for good. The channel is stopped for it and started again.")
-                                 : tr("Everything that is stored of the channel's messages goes for good.");
-    return m_scope.isRunning ? tr("They go for good, with contents, attachments and columns; counters stay. What is still under way is left.")
-                             : tr("They go for good, with contents, attachments and columns; counters stay.");
+        return m_scope.isRunning ? tr("All stored messages of the channel are permanently deleted. The channel is stopped and restarted.")
+                                 : tr("All stored messages of the channel are permanently deleted.");
+    return m_scope.isRunning ? tr("The messages are permanently deleted with their content, attachments and metadata. Statistics and unfinished messages are kept.")
+                             : tr("The messages are permanently deleted with their content, attachments and metadata. Statistics are kept.");
 }
 
 QString JobPanel::describeExport()
@@ -395,14 +395,14 @@ QString JobPanel::describeExport()
     const bool isWrong = isOneContent ? target.isFile() || m_fileName->text().trimmed().isEmpty() : target.isDir();
     m_start->setEnabled(!path.isEmpty() && !isWrong);
     if (path.isEmpty())
-        return isOneContent ? tr("Say which folder the files go to.") : tr("Say which file they go to.");
+        return isOneContent ? tr("Choose a folder to export to.") : tr("Choose a file to export to.");
     if (isOneContent)
         return target.isFile() ? tr("%1 is a file: a folder is needed.").arg(path)
-                               : tr("The bytes as they are stored, a file a message, in the order of their numbers. Files of the same name are replaced.");
+                               : tr("Writes the stored bytes, one file per message, in ID order. Existing files with the same name are replaced.");
     if (target.isDir())
         return tr("%1 is a folder: a file is needed.").arg(path);
-    return target.isFile() ? tr("The file is there already and will be replaced.")
-                           : tr("One file with everything of each message, attachments too, in the order of their numbers.");
+    return target.isFile() ? tr("The file already exists and will be replaced.")
+                           : tr("Writes complete messages, including attachments, to one file in ID order.");
 }
 
 QString JobPanel::describeImport()
@@ -410,7 +410,7 @@ QString JobPanel::describeImport()
     m_start->setText(tr("Import"));
     const QString path = m_path->text().trimmed();
     m_start->setEnabled(!path.isEmpty());
-    return tr("Each message gets a new number and knows the one it had. What was not finished comes in as an error.");
+    return tr("Each message gets a new ID and records its previous one. Unfinished messages are imported as errors.");
 }
 
 void JobPanel::setPath(const QString &path)

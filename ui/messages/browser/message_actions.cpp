@@ -37,9 +37,9 @@ MessageActions::MessageActions(Engine &engine, const ChannelId &channel, std::fu
     addAction(Command::Export, tr("&Export…"), QStringLiteral("export"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X),
               tr("Write messages or their contents to files"));
     addAction(Command::Import, tr("&Import…"), QStringLiteral("import"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I),
-              tr("Take in messages that were exported"));
+              tr("Import exported messages"));
     addAction(Command::Delete, tr("De&lete…"), QStringLiteral("trash"), QKeySequence(Qt::CTRL | Qt::Key_Delete),
-              tr("Remove messages for good"));
+              tr("Delete messages permanently"));
     connect(m_panel, &JobPanel::reprocessWanted, this, &MessageActions::reprocess);
     connect(m_panel, &JobPanel::deleteWanted, this, &MessageActions::deleteMessages);
     connect(m_panel, &JobPanel::deleteAllWanted, this, &MessageActions::deleteAll);
@@ -98,7 +98,7 @@ void MessageActions::browse(JobPanel::Job job, bool isFolder)
 template<typename T>
 void MessageActions::run(const QString &running, const QFuture<Result<T>> &job, std::function<void(const T &)> succeeded, const QString &whenCancelled)
 {
-    m_bar->show(MessageBar::Kind::Info, running, tr("It goes on when this page is closed."), {{tr("Cancel"), [job] { QFuture<Result<T>>(job).cancel(); }}});
+    m_bar->show(MessageBar::Kind::Info, running, tr("The job continues if you close this page."), {{tr("Cancel"), [job] { QFuture<Result<T>>(job).cancel(); }}});
     auto *progress = new QFutureWatcher<Result<T>>(this);
     connect(progress, &QFutureWatcherBase::progressValueChanged, this, [this, progress, running](int value) {
         if (progress->progressMaximum() > 0 && m_bar->text().startsWith(running)) // it may say something else by now
@@ -114,7 +114,7 @@ void MessageActions::run(const QString &running, const QFuture<Result<T>> &job, 
         Q_EMIT done();
     };
     const auto cancelled = [this, whenCancelled] {
-        m_bar->show(MessageBar::Kind::Info, tr("Cancelled."), whenCancelled);
+        m_bar->show(MessageBar::Kind::Info, tr("Canceled."), whenCancelled);
         Q_EMIT done();
     };
     whenReady(this, job, ended, cancelled);
@@ -134,7 +134,7 @@ void MessageActions::showFailure(const Error &error)
                                      m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."), result.error().message);
                              });
                          }});
-    m_bar->show(MessageBar::Kind::Error, tr("That did not work."), error.message, std::move(links));
+    m_bar->show(MessageBar::Kind::Error, tr("The operation failed."), error.message, std::move(links));
 }
 
 void MessageActions::showOutcome(const QString &doneText, const JobOutcome &outcome)
@@ -149,9 +149,9 @@ void MessageActions::showOutcome(const QString &doneText, const JobOutcome &outc
     for (size_t i = 0; i < std::min(shown, outcome.failures.size()); ++i)
         reasons += tr("Message %1: %2").arg(grouped(outcome.failures[i].messageId), outcome.failures[i].reason);
     if (outcome.failed > qint64(shown))
-        reasons += tr("and %1 more; the log has them all.").arg(grouped(outcome.failed - qint64(shown)));
+        reasons += tr("and %1 more; see the log.").arg(grouped(outcome.failed - qint64(shown)));
     if (!outcome.endedBecause.isEmpty())
-        reasons.prepend(tr("It ended early: %1").arg(outcome.endedBecause));
+        reasons.prepend(tr("Stopped early: %1").arg(outcome.endedBecause));
     m_bar->show(MessageBar::Kind::Error, tr("%1 %2 failed.").arg(doneText, counted(outcome.failed)), reasons.join(QLatin1Char('\n')));
 }
 
@@ -181,7 +181,7 @@ void MessageActions::runAgain(const ReprocessRequest &request, const QString &ne
         if (newOnes.isEmpty() || outcome.failed > 0 || outcome.done == 0 || !outcome.endedBecause.isEmpty())
             showOutcome(done, outcome);
         else
-            m_bar->show(MessageBar::Kind::Good, done, {}, {{tr("Show the new ones"), [this, newOnes] { Q_EMIT filterWanted(newOnes); }}});
+            m_bar->show(MessageBar::Kind::Good, done, {}, {{tr("Show new messages"), [this, newOnes] { Q_EMIT filterWanted(newOnes); }}});
     });
 }
 
@@ -197,7 +197,7 @@ void MessageActions::deleteAll(const DeleteAllRequest &request)
     m_bar->show(MessageBar::Kind::Info, tr("Deleting…"));
     whenReady(this, m_engine.deleteAllMessages(request), [this](const Result<void> &result) {
         if (result)
-            m_bar->show(MessageBar::Kind::Good, tr("All messages of the channel are deleted."));
+            m_bar->show(MessageBar::Kind::Good, tr("All messages of the channel were deleted."));
         else
             showFailure(result.error());
         Q_EMIT done();
@@ -210,7 +210,7 @@ void MessageActions::exportMessages(const ExportRequest &request)
     run<qint64>(tr("Exporting…"), m_engine.exportMessages(request), [this, path = request.path, folder](const qint64 &count) {
         m_bar->show(MessageBar::Kind::Good, tr("%1 exported to %2.").arg(counted(count), path), {},
                     {{tr("Open the folder"), [folder] { QDesktopServices::openUrl(QUrl::fromLocalFile(folder)); }}});
-    }, request.content ? tr("The files written before stay.") : tr("The file was not written."));
+    }, request.content ? tr("Files already written are kept.") : tr("The file was not written."));
 }
 
 void MessageActions::importMessages(const QStringList &files)

@@ -55,7 +55,7 @@ private:
     // Tells that it runs, and then what came of it; `whenCancelled`: what is left of it then.
     template<typename T>
     void run(const QString &running, const QFuture<Result<T>> &job, std::function<void(const T &)> succeeded,
-             const QString &whenCancelled = tr("What was done before stays done."));
+             const QString &whenCancelled = tr("Completed changes are not undone."));
     void reprocess(const ReprocessRequest &request);
     void runAgain(const ReprocessRequest &request, const QString &newOnes); // `newOnes`: the terms that find them; empty: no link
     void deleteMessages(const DeleteRequest &request);

@@ -142,7 +142,7 @@ void MessageBrowser::connectActions()
     m_table->setActions(m_actions->actions());
     auto *more = new MenuButton(tr("More"));
     more->setObjectName(QStringLiteral("moreActions"));
-    more->setAccessibleName(tr("More to do with messages"));
+    more->setAccessibleName(tr("More message actions"));
     auto *menu = new QMenu(more);
     for (const Command command : {Command::Resend, Command::Export, Command::Import})
         menu->addAction(m_actions->action(command));
@@ -300,7 +300,7 @@ void MessageBrowser::loadChannel()
 {
     const Result<ChannelConfig> config = m_engine.channelConfig(m_channelId);
     if (!config) {
-        m_failedBar->show(MessageBar::Kind::Error, tr("The channel is not there any more."), config.error().message);
+        m_failedBar->show(MessageBar::Kind::Error, tr("The channel no longer exists."), config.error().message);
         return;
     }
     m_channel = *config;
@@ -411,8 +411,7 @@ void MessageBrowser::updateEmptyState()
     if (isFiltered)
         m_emptyText->setText(tr("No messages match: all are hidden by %1.").arg(m_filterLine->text().trimmed()));
     else if (keepsNothing)
-        m_emptyText->setText(tr("No messages: the channel's storage mode DISABLED keeps nothing. New messages are "
-                                "counted, but not stored."));
+        m_emptyText->setText(tr("No messages: message storage is DISABLED for this channel. New messages are counted, but not stored."));
     else
         m_emptyText->setText(tr("No messages yet. They appear here as soon as the channel receives one."));
     m_emptyAction->setText(tr("Clear the filter"));

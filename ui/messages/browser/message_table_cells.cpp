@@ -113,13 +113,13 @@ QVariant MessageTableModel::headerData(int section, Qt::Orientation orientation,
     if (role == Qt::TextAlignmentRole)
         return data(createIndex(0, section, messageRow), role);
     if (role == Qt::ToolTipRole && kindOf(section) == Column::Time)
-        return tr("From receipt to the last answer");
+        return tr("Time from receipt to the last response");
     if (role == Qt::ToolTipRole && kindOf(section) == Column::Size)
-        return tr("Bytes of the raw message");
+        return tr("Size of the raw message in bytes");
     if (role != Qt::DisplayRole)
         return {};
     switch (kindOf(section)) {
-    case Column::Id: return tr("Id");
+    case Column::Id: return tr("ID");
     case Column::Received: return tr("Received");
     case Column::MetaData: return m_metaDataColumns[size_t(section - 2)].name;
     case Column::Source: return tr("Source");

@@ -408,8 +408,8 @@ void MessageTableView::addFilterActions(QMenu *menu, const QModelIndex &index, c
         addFilterAction(menu, tr("Up to %1").arg(grouped(message->messageId)), QStringLiteral("id:..%1").arg(message->messageId));
         break;
     case Column::Received:
-        addFilterAction(menu, tr("Only from then on"), QLatin1String("after:") + time);
-        addFilterAction(menu, tr("Only before then"), QLatin1String("before:") + time);
+        addFilterAction(menu, tr("Only from this time"), QLatin1String("after:") + time);
+        addFilterAction(menu, tr("Only before this time"), QLatin1String("before:") + time);
         addFilterAction(menu, tr("Only on that day"), QLatin1String("on:") + received.date().toString(Qt::ISODate));
         break;
     case Column::MetaData: {
@@ -440,7 +440,7 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
     QMenu menu(this);
     menu.addAction(tr("Copy cell"), this, &MessageTableView::copyCell);
     menu.addAction(tr("Copy rows"), this, &MessageTableView::copyRows)->setShortcut(QKeySequence::Copy);
-    menu.addAction(tr("Copy id"), this, &MessageTableView::copyId);
+    menu.addAction(tr("Copy ID"), this, &MessageTableView::copyId);
     const ConnectorSummary *connector = chipAt(viewport()->mapFromGlobal(event->globalPos()));
     addFilterActions(&menu, index, connector ? connector : m_messages->connector(index));
     if (!m_actions.isEmpty()) {

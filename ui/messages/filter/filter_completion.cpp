@@ -62,7 +62,7 @@ std::vector<FilterChoice> valuesOfWord(const FilterKeyword &word, const ChannelC
         choices.push_back({QDate::currentDate().toString(Qt::ISODate), FilterCompletionTr::tr("a date, or \"date time\"")});
         break;
     case FilterKey::Has: choices = {{QStringLiteral("error"), {}}, {QStringLiteral("attachment"), {}}}; break;
-    case FilterKey::Processed: choices = {{QStringLiteral("yes"), {}}, {QStringLiteral("no"), FilterCompletionTr::tr("still under way")}}; break;
+    case FilterKey::Processed: choices = {{QStringLiteral("yes"), {}}, {QStringLiteral("no"), FilterCompletionTr::tr("still processing")}}; break;
     default: break;
     }
     return choices;

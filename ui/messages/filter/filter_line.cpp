@@ -46,7 +46,7 @@ public:
 
 FilterLine::FilterLine(QWidget *parent)
     : FilterEdit(QStringLiteral("filter"),
-                 tr("status:error  after:today  raw:…  or text to be found in any content; Down shows all words"), parent),
+                 tr("status:error  after:today  raw:…  or any text; press Down for keywords"), parent),
       m_completer(new QCompleter(this)), m_choices(new QStandardItemModel(this))
 {
     setObjectName(QStringLiteral("filterLine"));
@@ -57,7 +57,7 @@ FilterLine::FilterLine(QWidget *parent)
     m_completer->setMaxVisibleItems(12);
     m_completer->popup()->setItemDelegate(new ChoiceDelegate(m_completer->popup()));
     m_completer->popup()->setObjectName(QStringLiteral("filterChoices"));
-    m_completer->popup()->setAccessibleName(tr("What may come next"));
+    m_completer->popup()->setAccessibleName(tr("Suggestions"));
     connect(m_completer, QOverload<const QString &>::of(&QCompleter::activated), this, &FilterLine::insertCompletion);
     connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
         read();
@@ -135,7 +135,7 @@ void FilterLine::paintEvent(QPaintEvent *event)
     QPainter painter(this);
     painter.setFont(font());
     painter.setPen(ink);
-    const QString text = isValid ? tr("Valid") : tr("Not valid");
+    const QString text = isValid ? tr("Valid") : tr("Invalid");
     const int textLeft = right - fontMetrics().horizontalAdvance(text);
     painter.drawText(QRect(textLeft, 0, right - textLeft, height()), Qt::AlignVCenter, text);
     paintIcon(&painter, QRect(textLeft - side - scaled(3, this), (height() - side) / 2, side, side),

@@ -88,7 +88,7 @@ std::optional<TimeSpan> readTimeSpan(const QString &written, const QDateTime &no
 QString timeSpanExamples()
 {
     return QCoreApplication::translate("MessageFilter",
-                                       "today, yesterday, 2026-11-30, \"2026-11-30 10:15\", 10:15, or 30m, 2h, 7d for a time ago");
+                                       "today, yesterday, 2026-11-30, \"2026-11-30 10:15\", 10:15, or an age such as 30m, 2h, 7d");
 }
 
 } // namespace millrace::ui

@@ -65,7 +65,7 @@ private:
         using enum FilterKey;
         const bool takesNot = word.key == Status || word.key == Has || word.key == Processed || word.key == Content;
         if (m_term->isNegated && !takesNot)
-            return MessageFilterTr::tr("“-” turns status:, has:, processed:, columns and texts round, not %1:").arg(word.word());
+            return MessageFilterTr::tr("“-” negates status:, has:, processed:, columns and text, but not %1:").arg(word.word());
         const bool takesNumbers = word.key == Id || word.key == Original || word.key == Import || word.key == Attempts;
         const bool isPattern = m_term->op == FilterOperator::Matches || m_term->op == FilterOperator::MatchesNot;
         const bool fits = m_term->op == FilterOperator::Colon || (word.key == Content ? isPattern : takesNumbers && !isPattern);
@@ -93,13 +93,13 @@ private:
     {
         const QStringList names = value().split(QLatin1Char(','), Qt::SkipEmptyParts);
         if (names.isEmpty())
-            return MessageFilterTr::tr("status: wants letters or words, as in status:E,Q or status:error");
+            return MessageFilterTr::tr("status: expects letters or names, as in status:E,Q or status:error");
         for (const QString &name : names) {
             const QString upper = name.trimmed().toUpper();
             const auto status = upper.size() == 1 ? statusFromLetter(upper[0]) : statusFromName(upper);
             if (!status)
                 return MessageFilterTr::
-                    tr("“%1” is no status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending")
+                    tr("“%1” is not a status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending")
                         .arg(name);
             addOnce(m_term->isNegated ? m_query.withoutStatuses : m_query.statuses, *status);
         }
@@ -138,14 +138,14 @@ private:
         QStringList names{QStringLiteral("Source")};
         for (const ConnectorConfig &destination : m_channel.destinations)
             names += destination.name;
-        return MessageFilterTr::tr("“%1” is no connector of this channel: %2").arg(name, names.join(QLatin1String(", ")));
+        return MessageFilterTr::tr("“%1” is not a connector of this channel: %2").arg(name, names.join(QLatin1String(", ")));
     }
 
     QString readDate(FilterKey key)
     {
         const auto span = readTimeSpan(value(), m_now);
         if (!span)
-            return MessageFilterTr::tr("%1: wants a time: %2").arg(m_term->key.toLower(), timeSpanExamples());
+            return MessageFilterTr::tr("%1: expects a time: %2").arg(m_term->key.toLower(), timeSpanExamples());
         if (key != FilterKey::Before)
             m_query.receivedFrom = std::max(m_query.receivedFrom.value_or(span->start), span->start);
         if (key != FilterKey::After) {
@@ -158,7 +158,7 @@ private:
     QString readRange(NumberRange &range, qint64 least)
     {
         const QString key = m_term->key.toLower();
-        const QString wants = MessageFilterTr::tr("%1: wants a number or a range, as in %1:5 or %1:5..20").arg(key);
+        const QString wants = MessageFilterTr::tr("%1: expects a number or a range, as in %1:5 or %1:5..20").arg(key);
         const qsizetype dots = value().indexOf(QLatin1String(".."));
         const bool isRange = dots >= 0 && (m_term->op == FilterOperator::Colon || m_term->op == FilterOperator::Equal);
         const auto read = [&](const QString &text, std::optional<qint64> &number) {
@@ -210,7 +210,7 @@ private:
         else if (value().compare(QLatin1String("attachment"), Qt::CaseInsensitive) == 0)
             m_query.hasAttachment = has;
         else
-            return MessageFilterTr::tr("has: wants error or attachment");
+            return MessageFilterTr::tr("has: expects error or attachment");
         return {};
     }
 
@@ -218,7 +218,7 @@ private:
     {
         const QString answer = value().toLower();
         if (answer != QLatin1String("yes") && answer != QLatin1String("no"))
-            return MessageFilterTr::tr("processed: wants yes or no");
+            return MessageFilterTr::tr("processed: expects yes or no");
         m_query.isProcessed = (answer == QLatin1String("yes")) != m_term->isNegated;
         return {};
     }
@@ -227,7 +227,7 @@ private:
     {
         const QString key = m_term->key.toLower();
         if (value().isEmpty())
-            return MessageFilterTr::tr("%1: wants what to look for, as in %1:\"PV1|1\"").arg(key);
+            return MessageFilterTr::tr("%1: expects search text, as in %1:\"PV1|1\"").arg(key);
         const bool isPattern = m_term->op != FilterOperator::Colon;
         if (isPattern) {
             if (const QString problem = patternProblem(); !problem.isEmpty())
@@ -242,7 +242,7 @@ private:
     {
         const QRegularExpression pattern(value());
         return pattern.isValid() ? QString()
-                                 : MessageFilterTr::tr("“%1” is no regular expression: %2; put \\ before a sign that is meant as it is")
+                                 : MessageFilterTr::tr("“%1” is not a valid regular expression: %2; escape literal characters with \\")
                                        .arg(value(), pattern.errorString());
     }
 
@@ -258,14 +258,14 @@ private:
             || op == FilterOperator::NotEqual;
         if (value().isEmpty()) {
             if (!isEquality)
-                return MessageFilterTr::tr("%1 is to be compared with something, as in %1>5").arg(m_term->key);
+                return MessageFilterTr::tr("%1 needs a value to compare with, as in %1>5").arg(m_term->key);
             condition.comparison = Comparison::HasValue;
             condition.wanted = condition.wanted == Wanted::Present ? Wanted::Absent : Wanted::Present;
             if (column.type != MetaDataColumnType::String)
                 condition.value = Value();
         } else if (op == FilterOperator::Matches || op == FilterOperator::MatchesNot) {
             if (column.type != MetaDataColumnType::String)
-                return MessageFilterTr::tr("%1 is no text: compare it with =, !=, <, <=, > or >=").arg(m_term->key);
+                return MessageFilterTr::tr("%1 is not a text column: compare it with =, !=, <, <=, > or >=").arg(m_term->key);
             if (const QString problem = patternProblem(); !problem.isEmpty())
                 return problem;
             condition.comparison = Comparison::Pattern;
@@ -299,14 +299,14 @@ private:
         case MetaDataColumnType::Number: {
             bool ok = false;
             condition.value = value().toDouble(&ok);
-            return ok ? QString() : MessageFilterTr::tr("%1 is a number: “%2” is none").arg(m_term->key, value());
+            return ok ? QString() : MessageFilterTr::tr("%1 expects a number, not “%2”").arg(m_term->key, value());
         }
         case MetaDataColumnType::Boolean: {
             const QString lower = value().toLower();
             condition.value = lower == QLatin1String("true") || lower == QLatin1String("yes");
             const bool isTruth = lower == QLatin1String("true") || lower == QLatin1String("false") || lower == QLatin1String("yes")
                 || lower == QLatin1String("no");
-            return isTruth && condition.comparison == Comparison::Equal ? QString() : MessageFilterTr::tr("%1 is true or false").arg(m_term->key);
+            return isTruth && condition.comparison == Comparison::Equal ? QString() : MessageFilterTr::tr("%1 expects true or false").arg(m_term->key);
         }
         case MetaDataColumnType::Timestamp: return readTime(condition);
         }
@@ -319,7 +319,7 @@ private:
         using Comparison = ColumnCondition::Comparison;
         const auto span = readTimeSpan(value(), m_now);
         if (!span)
-            return MessageFilterTr::tr("%1 is a time: %2").arg(m_term->key, timeSpanExamples());
+            return MessageFilterTr::tr("%1 expects a time: %2").arg(m_term->key, timeSpanExamples());
         const bool atEnd = condition.comparison == Comparison::LessOrEqual || condition.comparison == Comparison::Greater;
         condition.value = DateValue{atEnd ? std::max(span->end, span->start + 1) : span->start};
         condition.end = DateValue{std::max(span->end, span->start + 1)};
@@ -337,12 +337,11 @@ private:
         QStringList columns;
         for (const MetaDataColumn &column : m_channel.metaDataColumns)
             columns += columnKey(column.name).toLower();
-        QString sentence = MessageFilterTr::tr("There is no word “%1”. Words are status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, "
-                                  "has:, processed:, error:, text:, raw:, sent: and their like")
+        QString sentence = MessageFilterTr::tr("Unknown keyword “%1”. Keywords include status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw: and sent:")
                                .arg(m_term->key);
         if (!columns.isEmpty())
             sentence += MessageFilterTr::tr("; columns are %1").arg(columns.join(QLatin1String(", ")));
-        return sentence + MessageFilterTr::tr("; put quotes round what is to be found in content");
+        return sentence + MessageFilterTr::tr("; use quotes to search the content");
     }
 
     const ChannelConfig &m_channel;
@@ -360,11 +359,11 @@ QString connectiveProblem(const std::vector<FilterTerm> &terms, size_t at)
         return {};
     const QString word = term.value.toLower();
     if (word == QLatin1String("or"))
-        return MessageFilterTr::tr("There is no “or”: a comma gives a choice, as in status:E,Q; in quotes it is looked for");
+        return MessageFilterTr::tr("“or” is not supported: list statuses with commas, as in status:E,Q; quote the word to search for it");
     if (word == QLatin1String("and"))
-        return MessageFilterTr::tr("“and” is not needed, for all has to be true; in quotes it is looked for");
+        return MessageFilterTr::tr("“and” is not needed because all terms must match; quote the word to search for it");
     if (word == QLatin1String("not"))
-        return MessageFilterTr::tr("“-” turns a term round, as in -status:F; in quotes “not” is looked for");
+        return MessageFilterTr::tr("Use “-” to negate a term, as in -status:F; quote “not” to search for it");
     return {};
 }
 

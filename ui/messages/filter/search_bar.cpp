@@ -27,7 +27,7 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
 {
     m_saved->setObjectName(QStringLiteral("savedSearches"));
     m_saved->setIcon(icon(QStringLiteral("star")));
-    m_saved->setToolTip(tr("Searches that are kept for this channel"));
+    m_saved->setToolTip(tr("Saved searches for this channel"));
     m_saved->setAccessibleName(tr("Saved searches"));
     m_saved->setMenu(m_savedMenu);
     m_savedMenu->setObjectName(QStringLiteral("savedMenu"));
@@ -38,9 +38,9 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     m_live->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_live->setCheckable(true);
     m_live->setChecked(true);
-    m_live->setToolTip(tr("New messages appear as they come"));
+    m_live->setToolTip(tr("Show new messages as they arrive"));
     m_progress->setObjectName(QStringLiteral("searchProgress"));
-    m_progress->setAccessibleName(tr("How much of the messages is looked at"));
+    m_progress->setAccessibleName(tr("Search progress"));
     m_progress->setTextVisible(false);
     m_progress->setFixedSize(scaled(56, this), scaled(6, this));
     m_text->setObjectName(QStringLiteral("searchResult"));
@@ -146,7 +146,7 @@ void SearchBar::fillSaved()
         use->setChecked(search.line == m_line->text().trimmed());
     }
     m_savedMenu->addSeparator();
-    QMenu *remove = m_savedMenu->addMenu(icon(QStringLiteral("trash")), tr("Forget"));
+    QMenu *remove = m_savedMenu->addMenu(icon(QStringLiteral("trash")), tr("Delete"));
     for (const SavedSearch &search : searches)
         remove->addAction(search.name, this, [this, name = search.name] { removeSavedSearch(m_channel, name); });
 }

@@ -42,7 +42,7 @@ AttachmentsPage::AttachmentsPage(QWidget *parent)
     setAutoFillBackground(true);
     m_list->setObjectName(QStringLiteral("attachments"));
     m_list->setAccessibleName(tr("Attachments"));
-    m_list->setHeaderLabels({tr("Type"), tr("Size"), tr("Id")});
+    m_list->setHeaderLabels({tr("Type"), tr("Size"), tr("ID")});
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setFrameShape(QFrame::NoFrame);
@@ -54,9 +54,9 @@ AttachmentsPage::AttachmentsPage(QWidget *parent)
     m_notice->setMargin(scaled(12, this));
     m_notice->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_notice->setForegroundRole(QPalette::PlaceholderText);
-    m_text->setAccessibleName(tr("Content of the attachment"));
+    m_text->setAccessibleName(tr("Attachment content"));
     m_picture->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    m_picture->setAccessibleName(tr("Picture"));
+    m_picture->setAccessibleName(tr("Image"));
     m_pictureArea->setWidget(m_picture);
     m_pdf->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // its row of buttons does not widen the window
     m_pictureArea->setFrameShape(QFrame::NoFrame);
@@ -116,7 +116,7 @@ void AttachmentsPage::setAttachments(MessageId message, const std::vector<Attach
     }
     m_list->setVisible(!attachments.empty());
     m_save->setVisible(!attachments.empty());
-    showNotice(attachments.empty() ? message ? tr("The message has no attachments.") : QString() : tr("Choose one to see it."));
+    showNotice(attachments.empty() ? message ? tr("The message has no attachments.") : QString() : tr("Select an attachment."));
 }
 
 void AttachmentsPage::choose()
@@ -139,7 +139,7 @@ void AttachmentsPage::showContent(MessageId message, const QString &id, const Re
     if (message != m_message || id != m_wanted)
         return; // another one was chosen meanwhile
     if (!attachment) {
-        showNotice(tr("It could not be read: %1").arg(attachment.error().message));
+        showNotice(tr("Could not read the attachment: %1").arg(attachment.error().message));
         return;
     }
     m_shown = *attachment;
@@ -155,7 +155,7 @@ void AttachmentsPage::showChosen()
     const bool isPdf = PdfFile::isPdf(bytes);
     const bool isPicture = !isPdf && m_pixmap.loadFromData(bytes);
     if (m_mask && (isPdf || isPicture)) {
-        showNotice(tr("Nothing can be masked in it, so it is not shown: switch the mask off to see it."));
+        showNotice(tr("This content can't be masked. Turn off Mask to view it."));
     } else if (isPdf) {
         m_pdf->setContent(bytes);
         m_view->setCurrentWidget(m_pdf);
@@ -166,7 +166,7 @@ void AttachmentsPage::showChosen()
     } else if (isReadableText(startOfText(bytes, mostText))) {
         showText();
     } else {
-        showNotice(tr("%1, %2: no text and no picture. Save it to open it elsewhere.").arg(m_shown->type, byteSize(bytes.size())));
+        showNotice(tr("%1, %2: no preview available. Save it to open it elsewhere.").arg(m_shown->type, byteSize(bytes.size())));
     }
 }
 

@@ -133,7 +133,7 @@ void ContentHeader::setStage(StageKey stage)
 void ContentHeader::showTitle()
 {
     m_title->setText(title());
-    m_title->setToolTip(tr("%1: choose another content").arg(title()));
+    m_title->setToolTip(tr("%1: choose other content").arg(title()));
     m_title->setAccessibleName(tr("Content of pane %1: %2").arg(m_number).arg(title()));
 }
 

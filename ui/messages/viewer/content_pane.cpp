@@ -70,7 +70,7 @@ void ContentPane::buildNotice()
     m_notice->setForegroundRole(QPalette::PlaceholderText);
     m_notice->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_notice->setMinimumWidth(0);
-    m_storageLink = new LinkButton(tr("Change what is kept"));
+    m_storageLink = new LinkButton(tr("Change storage settings"));
     m_storageLink->setObjectName(QStringLiteral("storageLink"));
     m_storageLink->hide();
     m_noticePage = new QWidget;
@@ -295,9 +295,9 @@ void ContentPane::showEmpty()
 {
     switch (m_stage.type) {
     case ContentType::Response:
-    case ContentType::ProcessedResponse: m_notice->setText(tr("The answer has no text.")); break;
-    case ContentType::Sent: m_notice->setText(tr("An empty text was sent.")); break;
-    default: m_notice->setText(tr("It is empty.")); break;
+    case ContentType::ProcessedResponse: m_notice->setText(tr("The response is empty.")); break;
+    case ContentType::Sent: m_notice->setText(tr("The sent content is empty.")); break;
+    default: m_notice->setText(tr("The content is empty.")); break;
     }
     m_storageLink->hide();
     setPage(m_noticePage);
@@ -342,8 +342,8 @@ void ContentPane::tellWhatIsShown()
     const QString first = tr("First %1 of %2 shown").arg(byteSize(m_shown), byteSize(all));
     m_bar->setDismissable(false);
     const QString told = m_hitsBehind == 0 ? first
-        : m_hitsBehind == 1                ? tr("%1, 1 hit in the rest").arg(first)
-                                           : tr("%1, %n hits in the rest", nullptr, int(m_hitsBehind)).arg(first);
+        : m_hitsBehind == 1                ? tr("%1, 1 more hit not shown").arg(first)
+                                           : tr("%1, %n more hits not shown", nullptr, int(m_hitsBehind)).arg(first);
     m_bar->show(MessageBar::Kind::Info, told, {},
                 {{tr("Show all"),
                   [this] {

@@ -39,8 +39,8 @@ MapsPage::MapsPage(QWidget *parent)
     m_tree->header()->setMinimumSectionSize(scaled(24, this));
     m_tree->header()->resizeSection(2, scaled(60, this));
     m_value->setObjectName(QStringLiteral("mapValue"));
-    m_value->setAccessibleName(tr("The chosen value"));
-    m_cut->setText(tr("Only its start is shown: Copy value takes all of it."));
+    m_value->setAccessibleName(tr("Selected value"));
+    m_cut->setText(tr("The value is truncated. Use Copy value to get all of it."));
     m_cut->setObjectName(QStringLiteral("mapValueCut"));
     m_cut->setWordWrap(true);
     m_cut->setMargin(scaled(8, this));

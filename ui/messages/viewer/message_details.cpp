@@ -52,14 +52,14 @@ QString errorOfResponse(const ConnectorMessage &connector)
         if (!text.trimmed().isEmpty())
             return text.left(4000);
     }
-    return MessageDetails::tr("Its status is %1.").arg(statusWord(response->status));
+    return MessageDetails::tr("The status is %1.").arg(statusWord(response->status));
 }
 
 } // namespace
 
 MessageDetails::MessageDetails(QWidget *parent)
     : QWidget(parent), m_tabs(new QTabBar(this)), m_pages(new QStackedWidget(this)), m_tree(new TreePage), m_maps(new MapsPage),
-      m_errors(new QTextBrowser), m_attachments(new AttachmentsPage), m_info(factTree(2, tr("Ids, times and attempts"), this)),
+      m_errors(new QTextBrowser), m_attachments(new AttachmentsPage), m_info(factTree(2, tr("IDs, times and attempts"), this)),
       m_errorBadge(new CountBadge(CountBadge::Kind::Error, this))
 {
     auto *layout = new QVBoxLayout(this);
@@ -72,7 +72,7 @@ MessageDetails::MessageDetails(QWidget *parent)
         m_tabs->addTab(name);
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
-    m_tabs->setAccessibleName(tr("More about the message"));
+    m_tabs->setAccessibleName(tr("Message details"));
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int page) {
         m_pages->setCurrentIndex(page);
         Q_EMIT pageChanged();
@@ -199,13 +199,13 @@ void MessageDetails::fillErrors()
             cursor.insertText(whole.left(mostOfError).trimmed().replace(QLatin1Char('\t'), QLatin1Char(' ')), body);
             if (whole.size() > mostOfError) { // a message within, say: breaking it into lines would take seconds
                 cursor.insertBlock(gap);
-                cursor.insertText(tr("… %1 characters in all.").arg(grouped(whole.size())) + QLatin1Char(' '), heading);
+                cursor.insertText(tr("… %1 characters in total.").arg(grouped(whole.size())) + QLatin1Char(' '), heading);
                 QTextCharFormat link;
                 link.setAnchor(true);
                 link.setAnchorHref(QStringLiteral("copy:%1").arg(m_wholeErrors.size()));
                 link.setForeground(tokens[Token::Accent]);
                 link.setFontUnderline(true);
-                cursor.insertText(tr("Copy the whole text"), link);
+                cursor.insertText(tr("Copy full text"), link);
                 m_wholeErrors.append(whole);
             }
         }
@@ -244,10 +244,10 @@ void MessageDetails::fillInfo()
         group->setFont(0, semibold(font()));
         setFact(group, 1, statusWord(connector.status));
         if (!connector.isSource())
-            add(group, tr("Chain, place"), tr("%1, %2").arg(connector.chainId).arg(connector.orderId));
+            add(group, tr("Chain, position"), tr("%1, %2").arg(connector.chainId).arg(connector.orderId));
         add(group, tr("Received"), time(connector.receivedDate));
         add(group, tr("Sent"), time(connector.sendDate));
-        add(group, tr("Answered"), time(connector.responseDate));
+        add(group, tr("Response date"), time(connector.responseDate));
         add(group, tr("Attempts"), QString::number(connector.sendAttempts));
         group->setExpanded(true);
     }

@@ -234,7 +234,7 @@ void MessagePanes::showMessage()
 void MessagePanes::fillPane(ContentPane *pane)
 {
     if (m_awaitsMask)
-        pane->setNotice(tr("Finding out what to hide…"));
+        pane->setNotice(tr("Masking…"));
     else if (m_message && m_channel)
         pane->setContent(stageContent(*m_message, *m_channel, pane->stage()), m_mask);
     else

@@ -43,11 +43,11 @@ std::vector<StageKey> stagesOfLayout(PaneLayout layout, MetaDataId destination)
 QString paneLayoutName(PaneLayout layout)
 {
     switch (layout) {
-    case PaneLayout::SourceStory: return PaneLayoutTr::tr("Source story");
-    case PaneLayout::DestinationStory: return PaneLayoutTr::tr("Destination story");
+    case PaneLayout::SourceStory: return PaneLayoutTr::tr("Source stages");
+    case PaneLayout::DestinationStory: return PaneLayoutTr::tr("Destination stages");
     case PaneLayout::BeforeAndAfter: return PaneLayoutTr::tr("Before and after");
     case PaneLayout::Everything: return PaneLayoutTr::tr("Everything");
-    case PaneLayout::Custom: return PaneLayoutTr::tr("My own");
+    case PaneLayout::Custom: return PaneLayoutTr::tr("Custom");
     }
     return {};
 }

@@ -63,7 +63,7 @@ void ChipLabel::paintEvent(QPaintEvent *)
 
 SentPanel::SentPanel(QWidget *parent)
     : QFrame(parent), m_addresses(new QGridLayout), m_allLink(new LinkButton({}, this)),
-      m_xmlLink(new LinkButton(tr("Whole XML"), this)), m_all(new QTreeWidget(this))
+      m_xmlLink(new LinkButton(tr("Full XML"), this)), m_all(new QTreeWidget(this))
 {
     const int gap = scaled(8, this);
     auto *layout = new QVBoxLayout(this);
@@ -90,7 +90,7 @@ SentPanel::SentPanel(QWidget *parent)
     connect(m_allLink, &QAbstractButton::clicked, this, [this] { m_all->setVisible(!m_all->isVisibleTo(this)); });
     connect(m_xmlLink, &QAbstractButton::clicked, this, [this] {
         m_shown = m_shown == Shown::Xml ? Shown::Payload : Shown::Xml;
-        m_xmlLink->setText(m_shown == Shown::Xml ? tr("Payload only") : tr("Whole XML"));
+        m_xmlLink->setText(m_shown == Shown::Xml ? tr("Payload only") : tr("Full XML"));
         m_xmlLink->updateGeometry();
         Q_EMIT shownChanged();
     });

@@ -19,12 +19,12 @@ PaneTools::PaneTools(QWidget *parent)
 {
     m_tools->setContentsMargins(scaled(8, this), scaled(3, this), scaled(12, this), scaled(3, this));
     m_tools->setSpacing(scaled(4, this));
-    addToggle(Toggle::Selection, tr("Selection"), QStringLiteral("link"), tr("Mark the field under the caret in all panes"));
+    addToggle(Toggle::Selection, tr("Selection"), QStringLiteral("link"), tr("Highlight the field at the cursor in all panes"));
     addToggle(Toggle::Differences, tr("Differences"), QStringLiteral("difference"), tr("Underline fields that differ from pane 1"));
     addToggle(Toggle::LineEnds, tr("Line ends"), QStringLiteral("pilcrow"), tr("Show how each line ends"));
-    addToggle(Toggle::Indent, tr("Indent"), QStringLiteral("braces"), tr("Indent XML and JSON; the stored content stays as it is"));
-    addToggle(Toggle::Mask, tr("Mask"), QStringLiteral("mask"), tr("Hide what tells who the patient is, also from copies"));
-    addToggle(Toggle::Details, tr("Details"), QStringLiteral("stack"), tr("Show tree, maps, errors, attachments and ids beside the panes"));
+    addToggle(Toggle::Indent, tr("Indent"), QStringLiteral("braces"), tr("Indent XML and JSON without changing the stored content"));
+    addToggle(Toggle::Mask, tr("Mask"), QStringLiteral("mask"), tr("Hide patient identifiers, including in copied text"));
+    addToggle(Toggle::Details, tr("Details"), QStringLiteral("stack"), tr("Show tree, maps, errors, attachments and IDs beside the panes"));
     setToggles(QList<QToolButton *>(m_toggles.begin(), m_toggles.end()));
     for (const Toggle toggle : {Toggle::Selection, Toggle::Differences, Toggle::Indent, Toggle::Details})
         setOn(toggle, true);
@@ -80,8 +80,8 @@ void PaneTools::addHits()
         m_hitActions.append(action);
     };
     add("messages.previousHit", tr("Pre&vious hit"), QStringLiteral("chevron-up"), QKeySequence(Qt::SHIFT | Qt::Key_F3),
-        tr("Go to the previous place that the search found"), -1);
-    add("messages.nextHit", tr("Ne&xt hit"), QStringLiteral("chevron-down"), QKeySequence(Qt::Key_F3), tr("Go to the next place that the search found"), +1);
+        tr("Go to the previous search hit"), -1);
+    add("messages.nextHit", tr("Ne&xt hit"), QStringLiteral("chevron-down"), QKeySequence(Qt::Key_F3), tr("Go to the next search hit"), +1);
     showHits(-1, 0, false);
 }
 
@@ -114,7 +114,7 @@ void PaneTools::showHits(int found, int current, bool isMore)
         action->setEnabled(found > 0);
     const QString all = isMore ? tr("more than %1").arg(grouped(found)) : grouped(found);
     if (found <= 0)
-        m_hitsLabel->setText(isMore ? tr("No hits in what is shown") : tr("No hits"));
+        m_hitsLabel->setText(isMore ? tr("No hits in these panes") : tr("No hits"));
     else if (current > 0)
         m_hitsLabel->setText(tr("Hit %1 of %2").arg(grouped(current), all));
     else if (isMore)

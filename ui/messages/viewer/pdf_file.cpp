@@ -56,10 +56,10 @@ Result<std::shared_ptr<PdfFile>> PdfFile::open(const QByteArray &content)
     if (!document)
         return invalid(PdfFileTr::tr("The PDF is damaged and can't be shown. Save it to open it elsewhere."));
     if (document->isLocked())
-        return invalid(PdfFileTr::tr("The PDF asks for a password. Save it to open it elsewhere."));
+        return invalid(PdfFileTr::tr("The PDF requires a password. Save it to open it elsewhere."));
     file->m_pageCount = document->numPages();
     if (file->m_pageCount < 1)
-        return invalid(PdfFileTr::tr("The PDF is damaged: it has no page that could be shown. Save it to open it elsewhere."));
+        return invalid(PdfFileTr::tr("The PDF is damaged and has no readable pages. Save it to open it elsewhere."));
     document->setRenderHint(Poppler::Document::Antialiasing);
     document->setRenderHint(Poppler::Document::TextAntialiasing);
     return file;

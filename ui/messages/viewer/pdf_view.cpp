@@ -30,8 +30,8 @@ constexpr int mostZoom = 8;
 PdfView::PdfView(QWidget *parent)
     : QWidget(parent), m_previous(addButton(QStringLiteral("pdfPrevious"), QStringLiteral("chevron-left"), tr("Previous page"), &PdfView::previous)),
       m_next(addButton(QStringLiteral("pdfNext"), QStringLiteral("chevron-right"), tr("Next page"), &PdfView::next)),
-      m_smaller(addButton(QStringLiteral("pdfSmaller"), QStringLiteral("minus"), tr("Smaller"), &PdfView::smaller)),
-      m_larger(addButton(QStringLiteral("pdfLarger"), QStringLiteral("plus"), tr("Larger"), &PdfView::larger)), m_number(new QSpinBox(this)),
+      m_smaller(addButton(QStringLiteral("pdfSmaller"), QStringLiteral("minus"), tr("Zoom out"), &PdfView::smaller)),
+      m_larger(addButton(QStringLiteral("pdfLarger"), QStringLiteral("plus"), tr("Zoom in"), &PdfView::larger)), m_number(new QSpinBox(this)),
       m_count(new QLabel(this)), m_area(new QScrollArea(this)), m_picture(new QLabel)
 {
     m_number->setObjectName(QStringLiteral("pdfPage"));

@@ -36,13 +36,13 @@ void offerEmbedded(const QByteArray &base64, MessageBar &bar, const std::functio
     const QByteArray decoded = decodedRun({{}, base64});
     std::vector<MessageBar::Link> links;
     if (!decoded.isEmpty()) {
-        links.push_back({SaveContentTr::tr("Save it decoded…"), [&bar, decoded] {
+        links.push_back({SaveContentTr::tr("Save decoded…"), [&bar, decoded] {
                              const QString path = QFileDialog::getSaveFileName(&bar, SaveContentTr::tr("Save the embedded document as"));
                              if (!path.isEmpty())
                                  saveContent(decoded, path, bar);
                          }});
     }
-    links.push_back({SaveContentTr::tr("Show it as text"), unfold});
+    links.push_back({SaveContentTr::tr("Show as text"), unfold});
     const QString type = decoded.isEmpty() ? QString() : QMimeDatabase().mimeTypeForData(decoded.left(4096)).comment();
     bar.setDismissable(true);
     bar.show(MessageBar::Kind::Info, SaveContentTr::tr("Embedded base64, %1").arg(byteSize(base64.size())),

@@ -46,7 +46,7 @@ QString notStoredReason(StorageMode mode, StageKey key)
     const bool isSource = key.connector == sourceMetaDataId;
     QString kept;
     switch (mode) {
-    case StorageMode::Disabled: kept = StageContentTr::tr("keeps nothing of a message"); break;
+    case StorageMode::Disabled: kept = StageContentTr::tr("stores no messages"); break;
     case StorageMode::Metadata: kept = StageContentTr::tr("keeps statuses and columns, no content"); break;
     case StorageMode::Raw: kept = StageContentTr::tr("keeps only Raw"); break;
     case StorageMode::Production: kept = StageContentTr::tr("keeps Raw, Encoded, Sent and Response"); break;
@@ -70,15 +70,15 @@ QString notMadeReason(const Message &message, const ConnectorMessage &connector,
     const bool isSource = connector.isSource();
     const bool processedBefore = !connector.processingError.isEmpty() && !comesAfterSending(type);
     if (processedBefore && connector.status == MessageStatus::Error)
-        return StageContentTr::tr("Not made: it failed before. %1").arg(firstLine(connector.processingError));
+        return StageContentTr::tr("Not available because of an earlier error. %1").arg(firstLine(connector.processingError));
     if (connector.status == MessageStatus::Filtered && type != ContentType::Raw
         && !(isSource && comesAfterSending(type)))
-        return StageContentTr::tr("Not made: the filter of %1 turned the message away.")
+        return StageContentTr::tr("Not available: the filter of %1 rejected the message.")
             .arg(connectorLabel(connector.metaDataId, connector.connectorName));
     if (connector.status == MessageStatus::Received)
-        return StageContentTr::tr("Not made yet: the message waits to be processed.");
+        return StageContentTr::tr("Not available yet: the message is waiting to be processed.");
     if (type == ContentType::ProcessedRaw)
-        return isSource ? StageContentTr::tr("The preprocessor left the message as it came: Processed is the same as Raw.")
+        return isSource ? StageContentTr::tr("The preprocessor did not change the message: Processed is the same as Raw.")
                         : StageContentTr::tr("Destinations have no preprocessor.");
     if (type == ContentType::Transformed && config && !config->transformer.hasEnabledStep()
         && !config->filter.hasEnabledRule())
@@ -88,18 +88,18 @@ QString notMadeReason(const Message &message, const ConnectorMessage &connector,
     if (connector.status == MessageStatus::Queued && connector.sendAttempts == 0)
         return StageContentTr::tr("Not sent yet: the message is in the queue.");
     if (comesAfterSending(type) && !connector.responseError.isEmpty())
-        return StageContentTr::tr("Not made: the response failed. %1").arg(firstLine(connector.responseError));
+        return StageContentTr::tr("Not available: response processing failed. %1").arg(firstLine(connector.responseError));
     if (comesAfterSending(type) && !connector.processingError.isEmpty())
-        return StageContentTr::tr("No answer: %1").arg(firstLine(connector.processingError));
+        return StageContentTr::tr("No response: %1").arg(firstLine(connector.processingError));
     if (type == ContentType::Response)
-        return isSource ? StageContentTr::tr("Nothing was answered to the sender.") : StageContentTr::tr("No answer was stored.");
+        return isSource ? StageContentTr::tr("No response was returned to the sender.") : StageContentTr::tr("No response was stored.");
     if (comesAfterSending(type) && connector.status == MessageStatus::Pending)
-        return StageContentTr::tr("Not made yet: the response transformer is still to run.");
+        return StageContentTr::tr("Not available yet: the response transformer has not run.");
     if (comesAfterSending(type) && config
         && (!config->responseTransformer || !config->responseTransformer->hasEnabledStep()))
-        return StageContentTr::tr("%1 has no response transformer steps: the Response was used as it came.")
+        return StageContentTr::tr("%1 has no response transformer steps: the response was used unchanged.")
             .arg(connectorLabel(connector.metaDataId, connector.connectorName));
-    return message.processed ? StageContentTr::tr("There is no such content for this message.") : StageContentTr::tr("Not made yet.");
+    return message.processed ? StageContentTr::tr("There is no such content for this message.") : StageContentTr::tr("Not available yet.");
 }
 
 bool isScriptsForm(ContentType type)
@@ -205,7 +205,7 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
         stage.reason = notStoredReason(channel.storageMode, key);
     else if (isRemoved)
         stage.reason =
-            StageContentTr::tr("Removed when the message was complete: the channel has “remove content on completion” on.");
+            StageContentTr::tr("Removed after processing because “remove content on completion” is enabled.");
     else
         stage.reason = notMadeReason(message, *connector, config, key.type);
     return stage;

@@ -133,7 +133,7 @@ DestinationButton::DestinationButton(QWidget *parent) : QAbstractButton(parent)
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    setToolTip(tr("The destination whose stages follow"));
+    setToolTip(tr("The destination whose stages are shown"));
 }
 
 void DestinationButton::setDestination(const QString &label, std::optional<MessageStatus> status)
