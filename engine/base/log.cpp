@@ -103,7 +103,7 @@ void Log::write(LogLevel level, const char *logger, const QString &text, std::in
         }
     } catch (const spdlog::spdlog_ex &failure) { // a full disk must not end the process
         s.file.reset();
-        std::fprintf(stderr, "millrace: the log file can't be written and is given up: %s\n", failure.what());
+        std::fprintf(stderr, "millrace: the log file can't be written; file logging is disabled: %s\n", failure.what());
     }
     entry.number = ++s.lastNumber;
     s.ring.push_back(std::move(entry));

@@ -149,7 +149,7 @@ Result<void> Channel::runReaderScript()
     }
     if (lost == 0)
         return {};
-    return Error{ErrorCode::Io, QStringLiteral("%1 of %2 messages were not taken and are lost: %3").arg(lost).arg(count).arg(why)};
+    return Error{ErrorCode::Io, QStringLiteral("%1 of %2 messages were not accepted and are lost: %3").arg(lost).arg(count).arg(why)};
 }
 
 Result<void> Channel::runDeployScript()
@@ -205,7 +205,7 @@ Result<void> Channel::startInside()
             return abandonStart({started.error().code, QStringLiteral("Source queue: ") + started.error().message});
     }
     if (haltToken().stop_requested())
-        return abandonStart({ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted while it started").arg(m_parts.config.name)});
+        return abandonStart({ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted while starting").arg(m_parts.config.name)});
     return {};
 }
 
@@ -380,7 +380,7 @@ Result<void> Channel::stopConnector(MetaDataId metaDataId)
     if (!destination)
         return destination.error();
     if (!(*destination)->queue()) {
-        return Error{ErrorCode::Invalid, QStringLiteral("Destination \"%1\" has no queue for the messages that come meanwhile, so it can't be stopped alone")
+        return Error{ErrorCode::Invalid, QStringLiteral("Destination \"%1\" has no queue, so it can't be stopped separately")
                                              .arg((*destination)->config().name)};
     }
     (*destination)->stop();
@@ -488,8 +488,7 @@ Result<FairSemaphore::Permit> Channel::admit(const RawMessage &raw, Admission ad
         if (auto permit = permits->tryAcquire())
             return std::move(*permit);
         leave();
-        return Error{ErrorCode::Busy, QStringLiteral("Channel \"%1\" is waiting for this message: sending to it from itself would wait for ever. "
-                                                     "Raise its Max Processing Threads or use another channel.").arg(m_parts.config.name)};
+        return Error{ErrorCode::Busy, QStringLiteral("Channel \"%1\" is waiting for this message: routing it back would deadlock. Raise its Max Processing Threads or use another channel.").arg(m_parts.config.name)};
     }
     if (auto permit = permits->acquire(halted))
         return std::move(*permit);
@@ -554,7 +553,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     const auto stored = m_sourceQueue ? path->enqueue(std::move(raw), enqueue) : path->run(std::move(raw));
     settleLate();
     if (!stored) {
-        Log::error("channel", QStringLiteral("A message could not be stored whole: ") + stored.error().message,
+        Log::error("channel", QStringLiteral("A message could not be stored completely: ") + stored.error().message,
                    {{"channel", m_parts.config.name}, {"message", QString::number(path->source().messageId)}});
         permit->release(); // as above
         return stored.error();

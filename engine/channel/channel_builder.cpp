@@ -18,15 +18,13 @@ void checkQueues(const ChannelConfig &config, const SourceSettings &source, cons
 {
     if (!source.respondAfterProcessing && !storage.allowsSourceQueue()) {
         report.error(ProblemKind::Storage, {sourceMetaDataId, ProblemPart::Storage}, connectorPlace(config.source),
-                     QStringLiteral("the source queue is on, but the message storage mode %1 does not keep what it needs, the raw message. Choose RAW, "
-                                    "PRODUCTION or DEVELOPMENT, or switch the source queue off.")
+                     QStringLiteral("the source queue is on, but the message storage mode %1 does not store the raw message. Choose RAW, PRODUCTION or DEVELOPMENT, or switch the source queue off.")
                          .arg(storageModeName(storage.mode)));
     }
     for (const ConnectorConfig &destination : config.destinations) {
         if (destination.enabled && DestinationSettings::from(destination.properties).queueEnabled && !storage.allowsDestinationQueue()) {
             report.error(ProblemKind::Storage, {destination.metaDataId, ProblemPart::Storage}, connectorPlace(destination),
-                         QStringLiteral("the destination queue is on, but the message storage mode %1 does not keep what it needs, what was to be sent "
-                                        "and the maps. Choose PRODUCTION or DEVELOPMENT, or switch the queue off.")
+                         QStringLiteral("the destination queue is on, but the message storage mode %1 does not store the sent content and maps. Choose PRODUCTION or DEVELOPMENT, or switch the queue off.")
                              .arg(storageModeName(storage.mode)));
         }
     }
@@ -38,8 +36,7 @@ void checkEncryption(const ChannelConfig &config, ProblemReport &report)
     for (const char *option : {"encryptData", "encryptAttachments", "encryptCustomMetaData"}) {
         if (config.document.flag(QByteArray("properties/") + option, false)) {
             report.error(ProblemKind::Encryption, {{}, ProblemPart::Storage, QLatin1String(option)}, {},
-                         QStringLiteral("The channel asks for encryption (%1 is true). This version stores messages in plain; switch the option off to "
-                                        "deploy the channel.").arg(QLatin1String(option)));
+                         QStringLiteral("The channel requires encryption (%1 is true), which is not supported yet. To store messages unencrypted, set it to false in the channel file.").arg(QLatin1String(option)));
         }
     }
 }
@@ -51,7 +48,7 @@ void checkNames(const ChannelConfig &config, ProblemReport &report)
     for (const ConnectorConfig &destination : config.destinations) {
         const ProblemPlace place{destination.metaDataId, ProblemPart::Properties, QStringLiteral("name")};
         if (!names.insert(destination.name).second)
-            report.error(ProblemKind::Name, place, {}, QStringLiteral("Two destinations are named \"%1\"; names must differ.").arg(destination.name));
+            report.error(ProblemKind::Name, place, {}, QStringLiteral("Two destinations are named \"%1\"; names must be unique.").arg(destination.name));
         if (!ids.insert(destination.metaDataId).second)
             report.error(ProblemKind::Name, place, {}, QStringLiteral("Two destinations have the metaDataId %1.").arg(destination.metaDataId));
     }
@@ -216,8 +213,7 @@ private:
             return;
         m_report.warning(ProblemKind::Response, {sourceMetaDataId, ProblemPart::Properties, QStringLiteral("sourceConnectorProperties/responseVariable")},
                          connectorPlace(m_parts.config.source),
-                         QStringLiteral("the response \"%1\" is not possible with the source queue on, because the reply leaves before the message is "
-                                        "processed; it is taken as \"%2\".").arg(wanted, taken));
+                         QStringLiteral("the response \"%1\" is not possible with the source queue on, because the response is sent before processing; \"%2\" is used instead.").arg(wanted, taken));
     }
 
     void batching()

@@ -132,7 +132,7 @@ Result<PropertyTree> Destination::fromSent(const QByteArray &sent) const
 {
     auto properties = readXml(sent);
     if (!properties)
-        return Error{ErrorCode::Invalid, QStringLiteral("What was to be sent can't be read: ") + properties.error().message};
+        return Error{ErrorCode::Invalid, QStringLiteral("The stored Sent content can't be read: ") + properties.error().message};
     if (properties->name != m_propertiesClass) {
         return Error{ErrorCode::Invalid, QStringLiteral("Mismatched connector properties: the message was queued for another type of connector.\nFound: %1\nExpected: %2")
                                              .arg(QString::fromUtf8(properties->name), QString::fromUtf8(m_propertiesClass))};
@@ -152,7 +152,7 @@ std::optional<PropertyTree> Destination::withAttachments(const ChannelParts &par
             continue;
         auto content = reattacher.replaceTokens(text, m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens);
         if (!content) { // spec section 18: the send goes on without
-            Log::error("channel", QStringLiteral("Attachments can't be put back: ") + content.error().message,
+            Log::error("channel", QStringLiteral("Attachments can't be reattached: ") + content.error().message,
                        {{"channel", parts.config.name}, {"connector", m_config.name}, {"message", QString::number(message.messageId)}});
             content = QByteArray();
         }

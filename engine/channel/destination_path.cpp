@@ -374,7 +374,7 @@ DestinationQueue::Outcome attemptQueued(const ChannelParts &parts, Destination &
         return message.status == MessageStatus::Queued ? DestinationQueue::Outcome::Queued : DestinationQueue::Outcome::Ended;
     const bool isGone = settled.error().code == ErrorCode::NotFound;
     Log::write(isGone ? LogLevel::Info : LogLevel::Error, "channel",
-               isGone ? QStringLiteral("A queued message was deleted while it was sent") : QStringLiteral("What came of a queued message could not be stored"),
+               isGone ? QStringLiteral("A queued message was deleted while it was being sent") : QStringLiteral("The result of a queued message could not be stored"),
                {{"channel", parts.config.name}, {"message", QString::number(flight.messageId)},
                 {"connector", QString::number(message.metaDataId)}, {"reason", settled.error().message}});
     return isGone ? DestinationQueue::Outcome::Gone : DestinationQueue::Outcome::Failed;

@@ -71,7 +71,7 @@ void logFailure(const ChannelParts &parts, const ConnectorMessage &message, cons
 
 void logWaiting(const ChannelParts &parts, const ConnectorMessage &message, const QString &error)
 {
-    logLine(LogLevel::Warning, QStringLiteral("A message could not be sent and waits in the queue"), parts, message, error);
+    logLine(LogLevel::Warning, QStringLiteral("A message could not be sent and remains queued"), parts, message, error);
 }
 
 } // namespace millrace

@@ -54,7 +54,7 @@ Result<void> MessagePath::run(RawMessage raw)
     if (m_finished)
         reply();
     else
-        Log::warning("channel", QStringLiteral("A message was not finished and stays as it was last committed"),
+        Log::warning("channel", QStringLiteral("A message was not finished and remains in its last committed state"),
                      {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
     return m_pending.settle(); // the reply stands on all of it
 }
@@ -93,7 +93,7 @@ Result<void> MessagePath::finishPending(const Message &processed)
     takeStored(processed);
     resumeChains({}); // the chains have ended: this message's next destinations had their turn
     if (m_runs.empty())
-        return Error{ErrorCode::NotFound, QStringLiteral("the destination of its pending response is no longer there")};
+        return Error{ErrorCode::NotFound, QStringLiteral("the destination of its pending response no longer exists")};
     runChains();
     m_finished = std::all_of(m_runs.begin(), m_runs.end(), [](const ChainRun &run) { return run.complete; });
     submitRemoval(m_parts, m_flight, m_pending); // it may have been the last piece of a complete message
@@ -191,7 +191,7 @@ Result<void> MessagePath::extractAttachments(const RawMessage &raw)
     if (!extracted) {
         if (!halted()) {
             publishError(m_parts, m_source, ErrorEventType::AttachmentHandler, extracted.error().message);
-            Log::error("channel", QStringLiteral("A message was not taken, as its attachments could not be extracted"),
+            Log::error("channel", QStringLiteral("A message was rejected because its attachments could not be extracted"),
                        {{"channel", m_parts.config.name}, {"reason", extracted.error().message}});
         }
         return extracted.error();
@@ -448,7 +448,7 @@ Result<void> MessagePath::settleEnd()
         return {};
     if (halted())
         return Error{ErrorCode::Stopped, QStringLiteral("the channel was halted")};
-    return Error{ErrorCode::Io, QStringLiteral("a chain of destinations could not store what it did")};
+    return Error{ErrorCode::Io, QStringLiteral("a destination chain could not store its results")};
 }
 
 std::vector<const ConnectorMessage *> MessagePath::destinationMessages() const

@@ -105,7 +105,7 @@ void fillMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataCo
         if (auto cast = castMetaData(value, column.type)) {
             message.metaData.insert(column.name, *cast);
         } else {
-            Log::warning("channel", QStringLiteral("A custom metadata value does not fit its column's type and is left out"),
+            Log::warning("channel", QStringLiteral("A custom metadata value does not match its column's type and is not stored"),
                          {{"channel", message.channelName}, {"message", QString::number(message.messageId)},
                           {"connector", message.connectorName}, {"column", column.name}});
         }

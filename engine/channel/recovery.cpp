@@ -78,7 +78,7 @@ public:
         MessageId last = 0;
         for (;;) {
             if (m_halted.stop_requested())
-                return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted while it recovered messages").arg(m_parts.config.name)};
+                return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted during message recovery").arg(m_parts.config.name)};
             if (auto advanced = advance(last); !advanced)
                 return advanced;
             const bool olderOnesAreDone = m_unfinished.isExhausted() && m_pending.isExhausted();

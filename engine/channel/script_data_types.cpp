@@ -97,7 +97,7 @@ TextPairs RegistryDataTypes::metaData(const QString &dataType, const QByteArray 
 Result<QByteArray> RegistryDataTypes::acknowledge(const QByteArray &message, const Acknowledgement &answer) const
 {
     if (answer.dataType != QLatin1String("HL7V2"))
-        return Error{ErrorCode::Invalid, QStringLiteral("Acknowledgements are made for HL7V2, not for %1").arg(answer.dataType)};
+        return Error{ErrorCode::Invalid, QStringLiteral("Acknowledgments can be generated for HL7V2, not for %1").arg(answer.dataType)};
     AcknowledgementContent content;
     content.code = answer.code;
     content.text = answer.text;

@@ -219,7 +219,7 @@ std::optional<Error> ChannelReader::check(const PropertyTree &document)
     if (!document.child("sourceConnector"))
         return invalid(QStringLiteral("%1 has no <sourceConnector>").arg(named));
     if (QVersionNumber(version.majorVersion(), version.minorVersion()) > newestKnown)
-        warn(QStringLiteral("it is of version %1, which is newer than %2, the newest one known; it is read as if it were that")
+        warn(QStringLiteral("its version %1 is newer than %2, the latest supported; it is read as that version")
                  .arg(version.toString(), newestKnown.toString()));
     return std::nullopt;
 }
@@ -228,7 +228,7 @@ const PropertyTree *ChannelReader::wanted(const PropertyTree &tree, const char *
 {
     const PropertyTree *child = tree.child(name);
     if (!child)
-        warn(QStringLiteral("<%1> is missing in %2; defaults are taken").arg(QLatin1String(name), where));
+        warn(QStringLiteral("<%1> is missing in %2; using defaults").arg(QLatin1String(name), where));
     return child;
 }
 
@@ -250,7 +250,7 @@ std::optional<Error> ChannelReader::checkMetaDataIds() const
     std::set<MetaDataId> seen{sourceMetaDataId};
     for (const ConnectorConfig &destination : m_channel.destinations) {
         if (!seen.insert(destination.metaDataId).second || destination.metaDataId < 0) {
-            return invalid(QStringLiteral("Channel \"%1\": the metaDataId %2 of destination \"%3\" is not its own")
+            return invalid(QStringLiteral("Channel \"%1\": the metaDataId %2 of destination \"%3\" is not unique")
                                .arg(m_channel.name)
                                .arg(destination.metaDataId)
                                .arg(destination.name));
@@ -275,7 +275,7 @@ ConnectorConfig ChannelReader::readConnector(const PropertyTree &tree, Connector
     connector.transportName = tree.trimmed("transportName");
     if (connector.transportName.isEmpty()) {
         connector.transportName = transportOf(connector.properties.attribute("class"));
-        warn(QStringLiteral("<transportName> is missing in %1; it is \"%2\" by its properties").arg(where, connector.transportName));
+        warn(QStringLiteral("<transportName> is missing in %1; inferred \"%2\" from its properties").arg(where, connector.transportName));
     }
     connector.transformer = readTransformer(wanted(tree, "transformer", where), QStringLiteral("the transformer of ") + where);
     if (!connector.isSource()) {
@@ -312,7 +312,7 @@ DataTypeConfig ChannelReader::readDataType(const PropertyTree &transformer, cons
     if (dataType.name.isEmpty()) {
         const QString known = dataTypeOf(dataType.properties.attribute("class"));
         dataType.name = known.isEmpty() ? QStringLiteral("RAW") : known;
-        warn(QStringLiteral("<%1> is missing in %2; %3 is taken").arg(QLatin1String(typeName), where, dataType.name));
+        warn(QStringLiteral("<%1> is missing in %2; using %3").arg(QLatin1String(typeName), where, dataType.name));
     }
     return dataType;
 }
@@ -343,7 +343,7 @@ void ChannelReader::readProperties(const PropertyTree &properties)
     if (const auto storageMode = storageModeFromName(mode))
         m_channel.storageMode = *storageMode;
     else
-        warn(QStringLiteral("the message storage mode \"%1\" is not known; DEVELOPMENT is taken").arg(mode));
+        warn(QStringLiteral("the message storage mode \"%1\" is unknown; using DEVELOPMENT").arg(mode));
 
     const QString state = properties.trimmed("initialState", QStringLiteral("STARTED"));
     if (state == QLatin1String("PAUSED"))
@@ -351,14 +351,14 @@ void ChannelReader::readProperties(const PropertyTree &properties)
     else if (state == QLatin1String("STOPPED"))
         m_channel.initialState = InitialState::Stopped;
     else if (state != QLatin1String("STARTED"))
-        warn(QStringLiteral("the initial state \"%1\" is not known; STARTED is taken").arg(state));
+        warn(QStringLiteral("the initial state \"%1\" is unknown; using STARTED").arg(state));
 
     const PropertyTree *columns = properties.child("metaDataColumns");
     for (const PropertyTree &tree : columns ? columns->children : std::vector<PropertyTree>()) {
         MetaDataColumn column = readMetaDataColumn(tree);
         const QString type = tree.trimmed("type", QStringLiteral("STRING"));
         if (!metaDataColumnTypeFromName(type.toLatin1()))
-            warn(QStringLiteral("the type \"%1\" of metadata column %2 is not known; STRING is taken").arg(type, column.name));
+            warn(QStringLiteral("the type \"%1\" of metadata column %2 is unknown; using STRING").arg(type, column.name));
         m_channel.metaDataColumns.push_back(std::move(column));
     }
 }
@@ -435,7 +435,7 @@ bool FileReader::take(Result<T> item, std::vector<T> &items, const QString &what
         items.push_back(std::move(*item));
         return true;
     }
-    m_file.warnings += QStringLiteral("%1 was left out. %2").arg(what, item.error().message);
+    m_file.warnings += QStringLiteral("%1 was skipped. %2").arg(what, item.error().message);
     if (!m_firstError)
         m_firstError = item.error();
     return false;
@@ -455,7 +455,7 @@ void FileReader::readItem(const PropertyTree &tree)
         if (take(readAlert(tree), m_file.alerts, QStringLiteral("An alert")))
             m_file.warnings += alertProblems(m_file.alerts.back());
     } else {
-        m_file.warnings += QStringLiteral("<%1> is no channel and was left out").arg(text(tree.name));
+        m_file.warnings += QStringLiteral("<%1> is not a channel and was skipped").arg(text(tree.name));
     }
 }
 
@@ -468,7 +468,7 @@ void FileReader::readList(const PropertyTree &list)
 void FileReader::readChannelOf(const PropertyTree &tree)
 {
     if (!tree.child("sourceConnector")) {
-        m_file.warnings += QStringLiteral("The channel with the id \"%1\" is only named here, not contained; it was left out").arg(tree.trimmed("id"));
+        m_file.warnings += QStringLiteral("The channel with the id \"%1\" is referenced but not included in the file; it was skipped").arg(tree.trimmed("id"));
         return;
     }
     Result<ReadChannel> read = readChannel(tree);
@@ -506,12 +506,12 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
     if (const PropertyTree *scripts = configuration.child("globalScripts"); scripts && !scripts->children.empty()) {
         m_file.globalScripts = readGlobalScripts(*scripts);
         if (!m_file.globalScripts)
-            m_file.warnings += QStringLiteral("The global scripts can't be read and were left out");
+            m_file.warnings += QStringLiteral("The global scripts can't be read and were skipped");
     }
     if (const PropertyTree *map = configuration.child("configurationMap"); map && !map->children.empty()) {
         m_file.configurationMap = readConfigurationMap(*map);
         if (!m_file.configurationMap)
-            m_file.warnings += QStringLiteral("The configuration map can't be read and was left out");
+            m_file.warnings += QStringLiteral("The configuration map can't be read and was skipped");
     }
     if (const PropertyTree *dependencies = configuration.child("channelDependencies"))
         readChannelDependencies(*dependencies, m_file.channels);
@@ -531,7 +531,7 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
             leftOut += text(part.name);
     }
     if (!leftOut.isEmpty())
-        m_file.warnings += QStringLiteral("Of the server configuration these parts are not taken yet: %1").arg(leftOut.join(QLatin1String(", ")));
+        m_file.warnings += QStringLiteral("These parts of the server configuration are not supported yet: %1").arg(leftOut.join(QLatin1String(", ")));
 }
 
 } // namespace

@@ -97,7 +97,7 @@ StoredList<T> readAll(const QByteArray &xml, Result<T> (*readOne)(PropertyTree))
     for (size_t i = 0; i < root->children.size(); ++i) {
         PropertyTree &tree = root->children[i];
         if (tree.name == unreadDocument) {
-            isLeft(std::move(tree), QStringLiteral("An earlier document is no XML"));
+            isLeft(std::move(tree), QStringLiteral("An earlier document is not valid XML"));
             continue;
         }
         Result<T> item = readOne(tree);
@@ -122,7 +122,7 @@ QByteArray writeAll(const QByteArray &name, const StoredList<T> &stored, Propert
 Result<ConfigurationEntry> readConfigurationEntry(PropertyTree entry)
 {
     if (entry.name != "entry" || entry.children.size() != 2 || entry.children[1].name != configurationProperty)
-        return invalid(QStringLiteral("It is no entry of a configuration map"));
+        return invalid(QStringLiteral("Not a configuration map entry"));
     const PropertyTree &property = entry.children[1];
     return ConfigurationEntry{QString::fromUtf8(entry.children[0].text), property.string("value"), property.string("comment")};
 }

@@ -22,7 +22,7 @@ public:
 private:
     void startElement();
     void endElement();
-    Error problem(const QString &detail) const { return m_xml.errorHere(QStringLiteral("The XML can't be taken"), detail); }
+    Error problem(const QString &detail) const { return m_xml.errorHere(QStringLiteral("The XML is not supported"), detail); }
 
     XmlReader m_xml;
     PropertyTree m_root;
@@ -45,7 +45,7 @@ Result<PropertyTree> TreeReader::read()
             PropertyTree &element = m_open.back();
             if (!element.children.empty()) {
                 if (!element.text.trimmed().isEmpty())
-                    return problem(QStringLiteral("<%1> holds text beside elements").arg(QString::fromUtf8(element.name)));
+                    return problem(QStringLiteral("<%1> mixes text and elements").arg(QString::fromUtf8(element.name)));
                 element.text.clear(); // the indent
             }
             endElement();

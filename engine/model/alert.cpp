@@ -44,13 +44,13 @@ QStringList alertProblems(const Alert &alert)
     QStringList problems;
     const auto add = [&](const QString &problem) { problems << QStringLiteral("Alert \"%1\": %2").arg(alert.name, problem); };
     if (!alert.trigger.isSupported)
-        add(QStringLiteral("its trigger is a plugin's, which this version does not have; it never fires"));
+        add(QStringLiteral("its trigger requires an unavailable plugin; it never fires"));
     if (!alert.trigger.regex.isValid())
         add(QStringLiteral("its regular expression is wrong (%1); it never fires").arg(alert.trigger.regex.errorString()));
     for (const AlertActionGroup &group : alert.actionGroups) {
         for (const AlertAction &action : group.actions) {
             if (!canCarryOut(action)) {
-                add(QStringLiteral("the action %1 to \"%2\" is kept but not carried out: this version sends no mail yet, only messages to channels")
+                add(QStringLiteral("the action %1 to \"%2\" is preserved but not run: email alerts are not supported yet")
                         .arg(action.protocol, action.recipient));
             }
         }

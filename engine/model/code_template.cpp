@@ -153,7 +153,7 @@ std::vector<CodeTemplate> fittingTemplates(const CodeTemplateLibrary &bundled, c
         const CodeTemplate *const before = withId(all, codeTemplate.id);
         if (before && codeTemplate.revision < before->revision) {
             if (codeTemplate.name != before->name || !runsTheSame(codeTemplate, *before)) {
-                notes += QStringLiteral("The code template \"%1\" of the library \"%2\" stays as it is: it has revision %3, the one in the file only %4")
+                notes += QStringLiteral("The code template \"%1\" of the library \"%2\" was not replaced: it has revision %3, and the file has the older revision %4")
                              .arg(before->name, bundled.name).arg(before->revision).arg(codeTemplate.revision);
             }
             continue;
@@ -175,7 +175,7 @@ Result<void> checkTemplates(const CodeTemplateLibrary &library, std::set<QString
         if (codeTemplate.id.isEmpty() || codeTemplate.name.trimmed().isEmpty())
             return Error{ErrorCode::Invalid, QStringLiteral("A code template of the library \"%1\" needs a name").arg(library.name)};
         if (!ids.insert(codeTemplate.id).second)
-            return Error{ErrorCode::Invalid, QStringLiteral("The code template \"%1\" (id %2) is there twice").arg(codeTemplate.name, codeTemplate.id)};
+            return Error{ErrorCode::Invalid, QStringLiteral("The code template \"%1\" (id %2) occurs twice").arg(codeTemplate.name, codeTemplate.id)};
         if (!names.insert(codeTemplate.name.toCaseFolded()).second)
             return Error{ErrorCode::Invalid, QStringLiteral("The library \"%1\" has two code templates named \"%2\"").arg(library.name, codeTemplate.name)};
     }
@@ -275,7 +275,7 @@ QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries, c
         }
         if (known && other.revision < known->revision) {
             if (other.name != known->name || other.description != known->description) {
-                notes += QStringLiteral("The code template library \"%1\" keeps its name and description: it has revision %2, the one in the file only %3")
+                notes += QStringLiteral("The code template library \"%1\" keeps its name and description: it has revision %2, and the file has the older revision %3")
                              .arg(known->name).arg(known->revision).arg(other.revision);
             }
             other.name = known->name;
@@ -283,10 +283,10 @@ QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries, c
         }
         const QString name = freeName(libraries, other.id, other.name);
         if (changed) {
-            notes += QStringLiteral("The code template library \"%1\" is here beside ours as \"%2\", for its channel only: its code template \"%3\" has other code of the same revision")
+            notes += QStringLiteral("The code template library \"%1\" was imported separately as \"%2\", for its channel only: its code template \"%3\" has the same revision but different code")
                          .arg(bundled.name, name, *changed);
         } else if (name != other.name) {
-            notes += QStringLiteral("The code template library \"%1\" is named \"%2\" here: another one has its name").arg(other.name, name);
+            notes += QStringLiteral("The code template library \"%1\" was renamed to \"%2\" because its name is in use").arg(other.name, name);
         }
         other.name = name;
         other.templates = fittingTemplates(other, known, notes);

@@ -213,7 +213,7 @@ Result<MessageDocument> messageFromDocument(const QByteArray &line)
     if (version < 1)
         return Error{ErrorCode::Invalid, QStringLiteral("not a message: there is no %1").arg(versionKey)};
     if (version > documentVersion)
-        return Error{ErrorCode::Newer, QStringLiteral("the message was written by a newer version of Millrace (its form is %1, this one knows %2)")
+        return Error{ErrorCode::Newer, QStringLiteral("the message was written by a newer version of Millrace (format %1; this version supports %2)")
                                            .arg(version).arg(documentVersion)};
     MessageDocument document;
     Message &message = document.message;

@@ -154,7 +154,7 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
     std::set<QString> names;
     for (const MetaDataColumn &column : settings.newChannelColumns) {
         if (column.name.isEmpty() || !names.insert(column.name.toUpper()).second)
-            return invalid(QStringLiteral("A metadata column of new channels needs a name of its own, not \"%1\"").arg(column.name));
+            return invalid(QStringLiteral("A default metadata column needs a unique name, not \"%1\"").arg(column.name));
     }
     return {};
 }

@@ -144,7 +144,7 @@ Result<void> HttpClient::prepare(const HttpRequest &request, Transfer &transfer)
     transfer.timeout = request.timeout;
     for (const auto &[name, value] : request.headers) {
         if (!isToken(name))
-            return Error{ErrorCode::Invalid, QStringLiteral("\"%1\" is no name of a header").arg(QString::fromUtf8(name))};
+            return Error{ErrorCode::Invalid, QStringLiteral("\"%1\" is not a valid header name").arg(QString::fromUtf8(name))};
         if (framesBody(name))
             continue;
         // A line end in a value would begin another header.
@@ -193,7 +193,7 @@ Result<void> HttpClient::run(Transfer &transfer, std::stop_token stop)
             if (code == CURLE_OK)
                 return {};
             if (transfer.isTooLong)
-                return Error{ErrorCode::Io, QStringLiteral("the response is longer than %1 bytes, the limit").arg(transfer.maxBytes)};
+                return Error{ErrorCode::Io, QStringLiteral("the response exceeds the limit of %1 bytes").arg(transfer.maxBytes)};
             const char *const text = transfer.errorText[0] ? transfer.errorText : curl_easy_strerror(code);
             return Error{codeFor(code), QString::fromUtf8(text)};
         }
@@ -201,7 +201,7 @@ Result<void> HttpClient::run(Transfer &transfer, std::stop_token stop)
             return Error{ErrorCode::Stopped, QStringLiteral("the channel was halted")};
         const std::optional<std::chrono::milliseconds> wait = transfer.remaining();
         if (!wait)
-            return Error{ErrorCode::Timeout, QStringLiteral("the peer was silent for %1 ms").arg(transfer.timeout.count())};
+            return Error{ErrorCode::Timeout, QStringLiteral("the peer sent no data for %1 ms").arg(transfer.timeout.count())};
         curl_multi_poll(m_multi, nullptr, 0, int(wait->count()), nullptr);
     }
 }

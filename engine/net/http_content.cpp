@@ -196,7 +196,7 @@ Result<BinaryMimeTypes> BinaryMimeTypes::from(const QString &text, bool isRegex)
     if (isRegex) {
         types.m_pattern = QRegularExpression(QRegularExpression::anchoredPattern(text), QRegularExpression::CaseInsensitiveOption);
         if (!types.m_pattern.isValid())
-            return Error{ErrorCode::Invalid, QStringLiteral("responseBinaryMimeTypes is no regular expression: ") + types.m_pattern.errorString()};
+            return Error{ErrorCode::Invalid, QStringLiteral("responseBinaryMimeTypes is not a valid regular expression: ") + types.m_pattern.errorString()};
     } else {
         for (const QByteArray &start : text.toUtf8().toLower().split(',')) {
             if (const QByteArray trimmed = start.trimmed(); !trimmed.isEmpty())

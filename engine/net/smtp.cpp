@@ -99,7 +99,7 @@ Result<QByteArray> mailText(const Mail &mail, const QString &date)
     headers << mail.from << mail.subject;
     for (const QString &header : std::as_const(headers)) {
         if (header.contains(QLatin1Char('\r')) || header.contains(QLatin1Char('\n')))
-            return Error{ErrorCode::Invalid, QStringLiteral("A line break stands in an address or the subject")};
+            return Error{ErrorCode::Invalid, QStringLiteral("An address or the subject contains a line break")};
     }
     QStringEncoder encoder(mail.charset.toLatin1().constData());
     if (!encoder.isValid())
@@ -147,7 +147,7 @@ Result<void> sendMail(const SmtpServer &server, const Mail &mail, const std::fun
     curl_easy_setopt(curl.get(), CURLOPT_ERRORBUFFER, error);
     const CURLcode code = curl_easy_perform(curl.get());
     if (code == CURLE_ABORTED_BY_CALLBACK)
-        return Error{ErrorCode::Stopped, QStringLiteral("The mail was not sent: the script is to end")};
+        return Error{ErrorCode::Stopped, QStringLiteral("The mail was not sent: the script was stopped")};
     if (code != CURLE_OK)
         return Error{ErrorCode::Io, QStringLiteral("The mail was not sent: %1").arg(QString::fromUtf8(error[0] ? error : curl_easy_strerror(code)))};
     return {};

@@ -101,7 +101,7 @@ Error listenError(const QString &host, quint16 port, int error)
     case EADDRNOTAVAIL:
         return {ErrorCode::Invalid, QStringLiteral("cannot listen on %1:%2: this machine has no such address").arg(place).arg(port)};
     case EACCES:
-        return {ErrorCode::Io, QStringLiteral("cannot listen on %1:%2: ports below 1024 need special rights").arg(place).arg(port)};
+        return {ErrorCode::Io, QStringLiteral("cannot listen on %1:%2: ports below 1024 require privileges").arg(place).arg(port)};
     default:
         return {ErrorCode::Io, QStringLiteral("cannot listen on %1:%2: %3").arg(place).arg(port).arg(systemText(error))};
     }

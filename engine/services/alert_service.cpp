@@ -81,7 +81,7 @@ Result<void> AlertService::load()
         if (alert)
             alerts.push_back(std::move(*alert));
         else
-            Log::error("engine", QStringLiteral("A stored alert can't be read; it is not used, but kept as it is. ") + alert.error().message, {{"alert", id}});
+            Log::error("engine", QStringLiteral("A stored alert can't be read; it is preserved but not used. ") + alert.error().message, {{"alert", id}});
     }
     sortByName(alerts);
     const std::lock_guard lock(m_mutex);
@@ -189,7 +189,7 @@ void AlertService::answer(const Alert &alert, const ErrorEvent &error)
 Result<void> AlertService::send(const Alert &alert, const AlertAction &action, const QByteArray &text)
 {
     if (!canCarryOut(action))
-        return Error{ErrorCode::Invalid, QStringLiteral("%1 was not sent: this version sends no mail yet, only messages to channels").arg(action.protocol)};
+        return Error{ErrorCode::Invalid, QStringLiteral("%1 was not sent: email alerts are not supported yet").arg(action.protocol)};
     const ChannelId named = m_directory.channelIdByName(action.recipient);
     RawMessage message;
     message.content = text;

@@ -16,7 +16,7 @@ namespace {
 
 Error goesOnAsItIs(const ChannelConfig &config, const ChannelProblem &problem)
 {
-    return {ErrorCode::Invalid, QStringLiteral("Channel \"%1\" was not deployed; the version that runs goes on. %2").arg(config.name, problem.sentence())};
+    return {ErrorCode::Invalid, QStringLiteral("Channel \"%1\" was not deployed; the previous version keeps running. %2").arg(config.name, problem.sentence())};
 }
 
 // A channel seldom has libraries of its own: then those of the workspace need no copy.

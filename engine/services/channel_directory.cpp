@@ -102,7 +102,7 @@ Result<void> ChannelDirectory::load()
     for (const StoredChannel &row : *stored) {
         auto file = readChannels(row.xml);
         if (!file || file->channels.size() != 1) {
-            Log::error("engine", QStringLiteral("A stored channel can't be read; it is not used, but kept as it is. ")
+            Log::error("engine", QStringLiteral("A stored channel can't be read; it is preserved but not used. ")
                                      + (file ? QStringLiteral("It holds %1 channels").arg(file->channels.size()) : file.error().message),
                        {{"channel", row.name}});
             continue;
@@ -388,8 +388,8 @@ Error ChannelDirectory::leaveOut(const ChannelId &id, Task task, const ChannelId
         return entry ? view(*entry).config->name : channel;
     };
     const bool goesUp = task == Task::Deploy || task == Task::Start;
-    const Error error{ErrorCode::Stopped, goesUp ? QStringLiteral("Channel \"%1\" was left out: it depends on \"%2\", which did not start").arg(nameOf(id), nameOf(because))
-                                                 : QStringLiteral("Channel \"%1\" goes on: \"%2\", which depends on it, did not stop").arg(nameOf(id), nameOf(because))};
+    const Error error{ErrorCode::Stopped, goesUp ? QStringLiteral("Channel \"%1\" was skipped: it depends on \"%2\", which did not start").arg(nameOf(id), nameOf(because))
+                                                 : QStringLiteral("Channel \"%1\" keeps running: \"%2\", which depends on it, did not stop").arg(nameOf(id), nameOf(because))};
     if (const std::shared_ptr<Entry> entry = find(id); entry && goesUp) {
         const std::lock_guard lock(m_mutex);
         entry->problem = error.message;

@@ -17,7 +17,7 @@ std::optional<QString> whyNotReachable(const OutsideUse &use, const StopSignal &
     const Result<Socket> socket = Socket::connectTo(use.host, use.port, {}, 0, timeLimit, stop);
     if (socket || socket.error().code == ErrorCode::Stopped)
         return std::nullopt;
-    return QStringLiteral("nothing takes connections at %1 (%2). Start the receiver there, or correct the address.")
+    return QStringLiteral("cannot connect to %1 (%2). Start the receiver there, or correct the address.")
         .arg(SocketAddress{use.host, use.port}.text(), socket.error().message);
 }
 

@@ -122,7 +122,7 @@ Result<qint64> MessageJobs::exportMessages(const ExportRequest &request, const J
         return ids.error();
     QSaveFile file(request.path); // one that is there already is replaced when all is written
     if (request.content && !QDir().mkpath(request.path))
-        return Error{ErrorCode::Io, QStringLiteral("The folder %1 can't be made").arg(request.path)};
+        return Error{ErrorCode::Io, QStringLiteral("The folder %1 can't be created").arg(request.path)};
     if (!request.content && !file.open(QIODevice::WriteOnly))
         return ioError(file, QStringLiteral("written"));
 

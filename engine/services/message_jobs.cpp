@@ -152,7 +152,7 @@ Result<void> MessageJobs::deleteAll(const DeleteAllRequest &request)
     return m_channels.runJob(request.channelId, QStringLiteral("RemoveAllMessages"), [this, &request](Channel *channel) -> Result<void> {
         const bool restarts = runs(channel);
         if (restarts && request.whenRunning == DeleteAllRequest::WhenRunning::Refuse)
-            return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" runs; all its messages can be removed when it is stopped").arg(channel->config().name)};
+            return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" is running; stop it before removing all its messages").arg(channel->config().name)};
         const bool wasPaused = restarts && channel->state() == ChannelState::Paused;
         if (restarts)
             channel->stop();

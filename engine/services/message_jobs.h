@@ -32,7 +32,7 @@ struct JobControl
         report(done, total);
         return !isStopped();
     }
-    static QString reason() { return QStringLiteral("It was cancelled, or the engine is closing"); }
+    static QString reason() { return QStringLiteral("The job was canceled, or the engine is closing"); }
 };
 
 class MessageJobs

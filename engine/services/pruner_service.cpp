@@ -37,7 +37,7 @@ Result<void> check(const PrunerSettings &settings)
     if (const auto schedule = CronSchedule::parse(settings.schedule); !schedule)
         return Error{ErrorCode::Invalid, QStringLiteral("The pruner's schedule: ") + schedule.error().message};
     if (settings.blockSize < leastBlock || settings.blockSize > mostBlock)
-        return Error{ErrorCode::Invalid, QStringLiteral("The pruner's block size is from %1 to %2, not %3").arg(leastBlock).arg(mostBlock).arg(settings.blockSize)};
+        return Error{ErrorCode::Invalid, QStringLiteral("The pruner's block size must be from %1 to %2, not %3").arg(leastBlock).arg(mostBlock).arg(settings.blockSize)};
     if (settings.archives && settings.archiveFolder.isEmpty())
         return Error{ErrorCode::Invalid, QStringLiteral("The pruner's archive needs a folder")};
     if (settings.eventDays.value_or(0) < 0)
@@ -51,7 +51,7 @@ Result<void> writeArchive(MessageReader &reader, const ChannelId &channelId, con
 {
     const auto failed = [&path](const QString &reason) { return Error{ErrorCode::Io, QStringLiteral("The archive %1 can't be written: %2").arg(path, reason)}; };
     if (!QDir().mkpath(QFileInfo(path).path()))
-        return failed(QStringLiteral("its folder can't be made"));
+        return failed(QStringLiteral("its folder can't be created"));
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly))
         return failed(file.errorString());
@@ -291,7 +291,7 @@ void PrunerService::work(const std::stop_token &stop)
             continue; // other settings, or the end
         lock.unlock();
         if (const auto reports = run(); !reports)
-            Log::warning("pruner", QStringLiteral("A scheduled run was left out: ") + reports.error().message);
+            Log::warning("pruner", QStringLiteral("A scheduled run was skipped: ") + reports.error().message);
         lock.lock();
     }
 }

@@ -49,7 +49,7 @@ Result<void> DirectoryScriptChannels::operate(const ChannelId &channel, Operatio
         return config.error();
     m_directory.post(channel, taskOf(operation), ChannelDirectory::Scope::Alone, [](Result<void> done) {
         if (!done)
-            Log::warning("engine", QStringLiteral("What a script asked of a channel failed: %1").arg(done.error().message));
+            Log::warning("engine", QStringLiteral("A channel operation requested by a script failed: %1").arg(done.error().message));
     });
     return {};
 }

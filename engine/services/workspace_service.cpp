@@ -72,7 +72,7 @@ void WorkspaceService::loadPart(StoredList<T> Parts::*part, const std::map<QStri
         return;
     StoredList<T> list = read(found->second.toUtf8());
     for (const QString &problem : list.problems)
-        Log::error("engine", QStringLiteral("Some of what is stored as %1 can't be read; it is not used, but kept as it is. %2").arg(name, problem));
+        Log::error("engine", QStringLiteral("Part of the stored %1 can't be read; it is preserved but not used. %2").arg(name, problem));
     const std::lock_guard lock(m_mutex);
     m_parts.*part = std::move(list);
 }

@@ -29,7 +29,7 @@ Result<QRegularExpression> patternOf(const QString &text)
     // HL7's lines end in CR.
     QRegularExpression pattern(QStringLiteral("(*ANYCRLF)") + text, QRegularExpression::CaseInsensitiveOption | QRegularExpression::MultilineOption);
     if (!pattern.isValid())
-        return Error{ErrorCode::Invalid, QStringLiteral("\"%1\" is no regular expression: %2").arg(text, pattern.errorString())};
+        return Error{ErrorCode::Invalid, QStringLiteral("\"%1\" is not a valid regular expression: %2").arg(text, pattern.errorString())};
     return pattern;
 }
 
@@ -39,7 +39,7 @@ Result<bool> isFound(const QRegularExpression &pattern, const QString &written, 
 {
     const QRegularExpressionMatch match = pattern.match(text);
     if (!match.isValid())
-        return Error{ErrorCode::Invalid, QStringLiteral("the expression \"%1\" needs too much on this message; write it simpler").arg(written)};
+        return Error{ErrorCode::Invalid, QStringLiteral("the expression \"%1\" exceeds the match limit on this message; simplify it").arg(written)};
     return match.hasMatch();
 }
 

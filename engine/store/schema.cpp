@@ -108,7 +108,7 @@ Result<void> checkColumnNames(const std::vector<MetaDataColumn> &columns, const 
         if (!seen.insert(column.name.toUpper()).second)
             return Error{ErrorCode::Invalid, QStringLiteral("custom metadata column %1: the name is taken").arg(column.name)};
         if (dialect.longestName > 0 && column.name.toUpper().toUtf8().size() > dialect.longestName)
-            return Error{ErrorCode::Invalid, QStringLiteral("custom metadata column %1: the name is longer than the database can keep").arg(column.name)};
+            return Error{ErrorCode::Invalid, QStringLiteral("custom metadata column %1: the name is too long for the database").arg(column.name)};
     }
     return {};
 }
@@ -133,7 +133,7 @@ Result<void> checkVersion(SqlConnection &connection)
     if (!version->has_value())
         return Error{ErrorCode::Corrupt, QStringLiteral("%1 has no version").arg(connection.name())};
     if (**version > currentVersion)
-        return Error{ErrorCode::Newer, QStringLiteral("%1 was written by a newer version of Millrace (its tables are version %2, this one knows %3)")
+        return Error{ErrorCode::Newer, QStringLiteral("%1 was written by a newer version of Millrace (schema version %2; this version supports %3)")
                                            .arg(connection.name()).arg(**version).arg(currentVersion)};
     return {};
 }

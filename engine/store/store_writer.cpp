@@ -305,7 +305,7 @@ void StoreWriter::standStill(const Group &group)
     } else {
         job->pause->arrived.wait();
         if (m_connection && !m_connection->execute("SELECT 1"))
-            Log::warning("store", QStringLiteral("The database did not answer; connecting anew"), {{"database", m_connection->name()}});
+            Log::warning("store", QStringLiteral("The database did not respond; reconnecting"), {{"database", m_connection->name()}});
         job->result = connect(m_options.reconnect);
         if (job->result)
             job->result = m_connection->setDurability(Durability::Durable);
@@ -555,7 +555,7 @@ void StoreWriter::freeSlice()
     const Result<bool> freed = state ? Schema::freeRemovedSlice(*m_connection) : Result<bool>(state.error());
     m_isFreeing = freed && *freed;
     if (!freed)
-        Log::error("store", QStringLiteral("A removed channel's tables can't be freed; it is tried again at the next start"),
+        Log::error("store", QStringLiteral("A removed channel's tables can't be dropped; this will be retried at the next start"),
                    {{"reason", freed.error().message}});
 }
 

@@ -42,9 +42,9 @@ Result<QString> workspaceDatabase(const QString &folder, const QString &asked)
     if (!SqlConnection::isAddress(asked))
         return Error{ErrorCode::Invalid, QStringLiteral("a database is given as postgresql://user@host:port/name")};
     if (known->isEmpty() && QFileInfo::exists(file))
-        return Error{ErrorCode::Invalid, QStringLiteral("the workspace %1 keeps its messages in millrace.db already; take an empty folder").arg(folder)};
+        return Error{ErrorCode::Invalid, QStringLiteral("the workspace %1 already stores its messages in millrace.db; use an empty folder").arg(folder)};
     if (!known->isEmpty() && SqlConnection::nameOf(*known) != SqlConnection::nameOf(asked))
-        return Error{ErrorCode::Invalid, QStringLiteral("the workspace %1 is on %2 already (its file \"database\" says so)")
+        return Error{ErrorCode::Invalid, QStringLiteral("the workspace %1 already uses %2 (see its file \"database\")")
                                              .arg(folder, SqlConnection::nameOf(*known))};
     return asked;
 }

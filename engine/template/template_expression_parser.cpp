@@ -225,7 +225,7 @@ bool TemplateParser::parsePrimary(TemplateExpression &expression)
         return parseMap(expression);
     if (c == '$') {
         expression.kind = Kind::Reference;
-        return parseReference(expression.reference) == Found::Yes || fail(QStringLiteral("'$' begins no reference"));
+        return parseReference(expression.reference) == Found::Yes || fail(QStringLiteral("'$' is not followed by a reference"));
     }
     if (c == '(') {
         ++m_at;
@@ -305,7 +305,7 @@ bool TemplateParser::parseString(TemplateExpression &expression)
     for (;;) {
         const qsizetype end = m_text.indexOf(quote, start);
         if (end < 0)
-            return fail(QStringLiteral("a text has no closing quote"));
+            return fail(QStringLiteral("a string has no closing quote"));
         content += QByteArrayView(m_text).sliced(start, end - start);
         start = end + 1;
         if (peek(start) != quote)
@@ -321,7 +321,7 @@ bool TemplateParser::parseString(TemplateExpression &expression)
             return false;
         Result<TemplateTree> tree = TemplateParser(content, m_depth).parse();
         if (!tree)
-            return fail(QStringLiteral("in a text in quotes: ") + tree.error().message);
+            return fail(QStringLiteral("in a quoted string: ") + tree.error().message);
         expression.kind = Kind::Interpolated;
         expression.block = std::make_shared<const TemplateBlock>(std::move(tree->statements));
         for (TemplateMacro &macro : tree->macros)
@@ -365,7 +365,7 @@ bool TemplateParser::parseNumber(TemplateExpression &expression)
         return true;
     }
     expression.constant = written.toDouble(&ok);
-    return ok || fail(QStringLiteral("'%1' is no number").arg(QString::fromUtf8(written)));
+    return ok || fail(QStringLiteral("'%1' is not a number").arg(QString::fromUtf8(written)));
 }
 
 } // namespace millrace

@@ -51,7 +51,7 @@ Result<TemplateTree> TemplateParser::parse()
     TemplateTree tree;
     std::optional<Word> terminator;
     if (parseStatements(tree.statements, terminator) && terminator)
-        fail(QStringLiteral("#%1 belongs to no block").arg(QString::fromUtf8(terminator->name)));
+        fail(QStringLiteral("#%1 is outside a block").arg(QString::fromUtf8(terminator->name)));
     if (m_error)
         return *m_error;
     tree.macros = std::move(m_macros);
@@ -240,7 +240,7 @@ bool TemplateParser::parseIf(TemplateBlock &block, const Word &word)
         if (!next)
             return fail(QStringLiteral("#if has no #end"));
         if (next->name == "elseif" && part.name == "else")
-            return fail(QStringLiteral("#elseif stands behind #else"));
+            return fail(QStringLiteral("#elseif follows #else"));
         if (next->name == "end") {
             m_at = next->end;
             break;
@@ -314,7 +314,7 @@ bool TemplateParser::finishNamed(TemplateBlock &block, TemplateStatement stateme
     const QByteArray &name = word.name;
     const auto is = [&arguments](size_t i, Argument::Kind kind) { return i < arguments.size() && arguments[i].kind == kind; };
     if (statement.branches.size() > 1 && name != "foreach")
-        return fail(QStringLiteral("#else belongs to no #if"));
+        return fail(QStringLiteral("#else has no matching #if"));
     if (name == "macro")
         return addMacro(std::move(statement), std::move(arguments));
     if (name == "foreach") {

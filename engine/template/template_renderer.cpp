@@ -73,7 +73,7 @@ public:
     explicit Depth(TemplateRenderer &renderer) : m_renderer(renderer)
     {
         if (++renderer.m_depth > maxDepth)
-            renderer.fail(QStringLiteral("it calls itself too deep"));
+            renderer.fail(QStringLiteral("the recursion is too deep"));
     }
     ~Depth() { --m_renderer.m_depth; }
     Depth(const Depth &) = delete;
@@ -149,7 +149,7 @@ TemplateRenderer::Flow TemplateRenderer::renderStatement(const TemplateStatement
     case Kind::Define: assign(statement.target, TemplateValue(std::shared_ptr<TemplateObject>(std::make_shared<DefinedBlock>(statement.block)))); break;
     case Kind::Call: return renderCall(statement, out);
     case Kind::Evaluate: return renderEvaluate(statement, out);
-    case Kind::Include: fail(QStringLiteral("there are no files for #include and #parse")); break;
+    case Kind::Include: fail(QStringLiteral("#include and #parse are not supported")); break;
     case Kind::Break: return Flow::Break;
     case Kind::Stop: return Flow::Stop;
     }
@@ -220,7 +220,7 @@ TemplateRenderer::Flow TemplateRenderer::renderCall(const TemplateStatement &sta
         return Flow::Next;
     }
     if (statement.hasWordArguments) {
-        fail(QStringLiteral("an argument of #%1 is no value").arg(QString::fromUtf8(statement.name)));
+        fail(QStringLiteral("an argument of #%1 is not a value").arg(QString::fromUtf8(statement.name)));
         return Flow::Stop;
     }
     if (m_macroDepth >= maxMacroDepth) {
@@ -485,7 +485,7 @@ bool TemplateRenderer::spendBytes(qint64 bytes)
 {
     m_left.bytes -= bytes;
     if (m_left.bytes < 0)
-        fail(QStringLiteral("it makes too much text"));
+        fail(QStringLiteral("the output is too large"));
     return !hasFailed();
 }
 

@@ -40,7 +40,7 @@ TemplateCall stringIndexOutOfBounds(const QString &text, qint64 index)
 
 TemplateCall tooLarge()
 {
-    return TemplateCall::failed(QStringLiteral("what a method makes is too large"));
+    return TemplateCall::failed(QStringLiteral("the result of a method is too large"));
 }
 
 std::shared_ptr<TemplateList> listOf(const QStringList &texts)

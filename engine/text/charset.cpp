@@ -15,7 +15,7 @@ Result<Charset> Charset::named(const QString &name)
     }
     const QByteArray bytes = trimmed.toLatin1();
     if (!QStringDecoder(bytes.constData()).isValid())
-        return Error{ErrorCode::Invalid, QStringLiteral("charsetEncoding: no character set is called \"%1\"").arg(trimmed)};
+        return Error{ErrorCode::Invalid, QStringLiteral("charsetEncoding: unknown character set \"%1\"").arg(trimmed)};
     return Charset(bytes);
 }
 

@@ -117,7 +117,7 @@ XmlReader::Token XmlReader::readText(qsizetype end)
     }
     m_afterElement = false;
     if (!appendText(raw))
-        return fail("a reference that XML does not know");
+        return fail("an unknown entity reference");
     m_at = end;
     return Token::Text;
 }
@@ -283,7 +283,7 @@ bool XmlReader::readAttribute()
 {
     const auto bad = [this](const char *what) { return fail(what), false; };
     if (!is(peek(), XmlSpace))
-        return bad("a start tag holds a character that may not stand there");
+        return bad("a start tag contains an invalid character");
     skipWhiteSpace();
     if (peek() == '>' || peek() == '/')
         return true;
@@ -304,13 +304,13 @@ bool XmlReader::readAttribute()
     appendNormalized(value, rest().first(length), ' ');
     value.replace('\t', ' ');
     if (value.contains('<'))
-        return bad("an attribute's value holds a '<'");
+        return bad("an attribute's value contains '<'");
     clearText();
     if (!appendText(value))
-        return bad("a reference that XML does not know");
+        return bad("an unknown entity reference");
     for (const auto &[other, unused] : m_attributes) {
         if (other == name)
-            return bad("an attribute stands twice");
+            return bad("an attribute occurs twice");
     }
     m_attributes.emplace_back(name, m_text.toByteArray());
     m_at += length + 1;

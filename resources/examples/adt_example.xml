@@ -2,7 +2,7 @@
   <id>5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d01</id>
   <nextMetaDataId>4</nextMetaDataId>
   <name>ADT example</name>
-  <description>Admissions by MLLP, read by two chains of destinations. Made to be looked at and changed.</description>
+  <description>Receives admissions over MLLP and sends them through two destination chains. Edit it freely.</description>
   <revision>1</revision>
   <sourceConnector version="4.5.2">
     <metaDataId>0</metaDataId>
@@ -50,7 +50,7 @@
     <transformer version="4.5.2">
       <elements>
         <com.mirth.connect.plugins.javascriptstep.JavaScriptStep version="4.5.2">
-          <name>Remember who and what</name>
+          <name>Map patient and type</name>
           <sequenceNumber>0</sequenceNumber>
           <enabled>true</enabled>
           <script>channelMap.put('mrn', msg['PID']['PID.3'][0]['PID.3.1'].toString());
@@ -190,7 +190,7 @@ channelMap.put('contacts', contacts);</script>
           <queueBufferSize>0</queueBufferSize>
           <reattachAttachments>true</reattachAttachments>
         </destinationConnectorProperties>
-        <script>// Stands in for a laboratory system: answers as it would.
+        <script>// Simulates the response of a laboratory system.
 var ack = 'MSH|^~\\&amp;|LABSYS|LAB|MILLRACE|TESTHOSP|20260302101503||ACK^' + $('event') + '|ACK' + $('controlId') + '|P|2.5\r';
 ack += 'MSA|AA|' + $('controlId') + '\r';
 return ack;</script>
@@ -198,7 +198,7 @@ return ack;</script>
       <transformer version="4.5.2">
         <elements>
           <com.mirth.connect.plugins.javascriptstep.JavaScriptStep version="4.5.2">
-            <name>Address it to the lab</name>
+            <name>Set lab as receiver</name>
             <sequenceNumber>0</sequenceNumber>
             <enabled>true</enabled>
             <script>msg['MSH']['MSH.5']['MSH.5.1'] = 'LABSYS';
@@ -289,7 +289,7 @@ msg['MSH']['MSH.6']['MSH.6.1'] = 'LAB';</script>
       <responseTransformer version="4.5.2">
         <elements>
           <com.mirth.connect.plugins.javascriptstep.JavaScriptStep version="4.5.2">
-            <name>Keep the answer</name>
+            <name>Map the response</name>
             <sequenceNumber>0</sequenceNumber>
             <enabled>true</enabled>
             <script>channelMap.put('labAnswer', msg['MSA']['MSA.1']['MSA.1.1'].toString());</script>

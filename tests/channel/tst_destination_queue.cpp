@@ -299,7 +299,7 @@ void TestDestinationQueue::aQueueThatTriesAgainWarnsOnce()
     std::erase_if(lines, [](const LogEntry &line) { return line.level < LogLevel::Warning; });
     QCOMPARE(lines.size(), size_t(1));
     QCOMPARE(lines[0].level, LogLevel::Warning);
-    QCOMPARE(lines[0].text, QStringLiteral("A message could not be sent and waits in the queue"));
+    QCOMPARE(lines[0].text, QStringLiteral("A message could not be sent and remains queued"));
     QCOMPARE(lines[0].field(u"connector"), QStringLiteral("queue1"));
 }
 

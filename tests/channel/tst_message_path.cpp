@@ -530,7 +530,7 @@ void TestMessagePath::sendingToItselfIsRefusedNotBlocked()
     QVERIFY(h.deploy());
     const Message message = h.process("x");
     QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Error);
-    QVERIFY(h.connectorMessage(message, 1)->processingError.contains(QStringLiteral("for ever")));
+    QVERIFY(h.connectorMessage(message, 1)->processingError.contains(QStringLiteral("deadlock")));
 }
 
 void TestMessagePath::sendersAreServedInArrivalOrder()

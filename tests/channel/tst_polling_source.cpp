@@ -280,7 +280,7 @@ private Q_SLOTS:
         row("no day", never, "inactiveDays leaves no day of the week to poll on");
         PropertyTree cron = settings({{"pollingType", "CRON"}});
         addCronJob(cron, "0 0 25 * * ?");
-        row("cron", cron, "cronJobs has a mistake: the cron expression \"0 0 25 * * ?\": the field hours does not take \"25\" (0 to 23)");
+        row("cron", cron, "cronJobs is invalid: the cron expression \"0 0 25 * * ?\": the field hours does not take \"25\" (0 to 23)");
     }
 
     void wrongSettingsAreNamed()

@@ -107,7 +107,7 @@ private Q_SLOTS:
         QVERIFY(alike(f.returned("var l = new java.util.ArrayList(); l.add(getAttachment('a')); return DICOMUtil.mergeHeaderAttachments(connectorMessage, l);"), whole));
         QVERIFY(alike(f.returned("return DICOMUtil.mergeHeaderPixelData(FileUtil.decode(connectorMessage.getEncodedData()), [getAttachment('a').getContent()]);"), whole));
         QCOMPARE(f.returned("return DICOMUtil.getSliceCount(connectorMessage);"), QStringLiteral("1"));
-        QVERIFY(f.returned("var l = getAttachments(); return DICOMUtil.mergeHeaderAttachments(connectorMessage, l);").contains(QLatin1String("no fragments")));
+        QVERIFY(f.returned("var l = getAttachments(); return DICOMUtil.mergeHeaderAttachments(connectorMessage, l);").contains(QLatin1String("only one piece of pixel data")));
         QCOMPARE(f.returned("var x = new XML(SerializerFactory.getSerializer('DICOM').toXML(connectorMessage.getEncodedData())); return x.tag00100010.toString() + x.tag00400275.item.tag00400007;"),
                  QStringLiteral("DOE^JANEa<b & c"));
         f.message.encoded.reset();

@@ -309,7 +309,7 @@ void TestChannelReader::backup()
                                                  + "</channels><users><user/></users><alerts/><globalScripts><entry/></globalScripts></serverConfiguration>");
     QVERIFY(file.ok());
     QCOMPARE(file->channels.size(), size_t(1));
-    QVERIFY(mentions(file->warnings, "not taken yet: users"));
+    QVERIFY(mentions(file->warnings, "not supported yet: users"));
     QVERIFY(mentions(file->warnings, "global scripts can't be read"));
 }
 
@@ -338,7 +338,7 @@ void TestChannelReader::refuses_data()
     row("truncated", testFile("adt_mllp_basic.xml").left(5000), "ends too early");
     row("DOCTYPE", "<!DOCTYPE channel [<!ENTITY a \"aa\">]><channel>&a;</channel>", "DOCTYPE");
     row("too deep", deep, "deeper than 200");
-    row("mixed", "<channel version=\"4.5.2\"><id>a</id>text</channel>", "beside elements");
+    row("mixed", "<channel version=\"4.5.2\"><id>a</id>text</channel>", "mixes text and elements");
     row("wrong root", "<channels/>", "<channels>");
     row("code templates", "<codeTemplateLibrary/>", "no <id> or no <name>");
     row("version 1", "<com.webreach.mirth.model.Channel/>", "1.x");

@@ -317,7 +317,7 @@ private Q_SLOTS:
         const QByteArray xml = writeServerConfiguration(workspace, QStringLiteral("today"));
         const Result<ImportFile> read = readChannels(xml);
         QVERIFY2(read, xml);
-        QCOMPARE(read->warnings.filter(QStringLiteral("not taken")), QStringList());
+        QCOMPARE(read->warnings.filter(QStringLiteral("not supported")), QStringList());
         QCOMPARE(read->channels.size(), size_t(2));
         QCOMPARE(read->channels[1].document, workspace.channels[1].document);
         QCOMPARE(read->groups.size(), size_t(1));

@@ -539,7 +539,7 @@ private Q_SLOTS:
         write("blocked", "a file where a folder should be");
         write("in/a.txt", "x");
         start({"afterProcessingAction=MOVE", "moveToDirectory=" + path("blocked/done").toUtf8(), "moveToFileName=${pollSequenceId}.txt"});
-        QVERIFY(m_host->waitFor(ConnectionState::Failure, QStringLiteral("could not be put away"), 3));
+        QVERIFY(m_host->waitFor(ConnectionState::Failure, QStringLiteral("could not be moved or deleted"), 3));
         QCOMPARE(m_received->messages().size(), 1u);
         write("in/a.txt", "another"); // that one is new
         QVERIFY(m_received->waitFor(2));
@@ -593,13 +593,13 @@ private Q_SLOTS:
         };
         row("scheme", {"scheme=SFTP"}, "scheme is SFTP, but only FILE is supported");
         row("no folder", {"host= "}, "host (the folder) is empty");
-        row("no filter", {"fileFilter="}, "fileFilter is empty; * takes all files");
+        row("no filter", {"fileFilter="}, "fileFilter is empty; use * to match all files");
         row("expression", {"fileFilter=(", "regex=true"}, "fileFilter is not a regular expression: (");
-        row("charset", {"charsetEncoding=KOI-9"}, "charsetEncoding: no character set is called \"KOI-9\"");
+        row("charset", {"charsetEncoding=KOI-9"}, "charsetEncoding: unknown character set \"KOI-9\"");
         row("order", {"sortBy=colour"}, "sortBy is \"colour\", but it must be date, name or size");
         row("action", {"afterProcessingAction=EAT"}, "afterProcessingAction is \"EAT\", but it must be NONE, MOVE or DELETE");
         row("age", {"fileAge=soon"}, "fileAge is \"soon\", but it must be a whole number, 0 or more");
-        row("size", {"ignoreFileSizeMaximum=false"}, "fileSizeMaximum is empty, but it is to be kept (ignoreFileSizeMaximum is false)");
+        row("size", {"ignoreFileSizeMaximum=false"}, "fileSizeMaximum is empty, but it is required (ignoreFileSizeMaximum is false)");
         row("binary batch", {"binary=true", "sourceConnectorProperties/processBatch=true"}, "binary files cannot be split into messages (binary and processBatch are both true)");
         row("schedule", {"pollConnectorProperties/pollingFrequency=0"}, "pollingFrequency is \"0\", but it must be a whole number from 1 to 2147483647");
     }

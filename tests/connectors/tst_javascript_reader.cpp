@@ -181,7 +181,7 @@ private Q_SLOTS:
         QVERIFY(first.wait());
         m_pipeline->channel().interrupt();
         m_pipeline->channel().halt();
-        QCOMPARE(m_pipeline->events().filter(QStringLiteral("2 of 3 messages were not taken and are lost")).size(), 1);
+        QCOMPARE(m_pipeline->events().filter(QStringLiteral("2 of 3 messages were not accepted and are lost")).size(), 1);
     }
 
     void messagesAreSplit()

@@ -528,7 +528,7 @@ private Q_SLOTS:
         QTest::newRow("port is text") << QByteArrayList{"listenerConnectorProperties/port=abc"} << QStringLiteral("listenerConnectorProperties/port is \"abc\"");
         QTest::newRow("port is empty") << QByteArrayList{"listenerConnectorProperties/port="} << QStringLiteral("listenerConnectorProperties/port is empty");
         QTest::newRow("port too large") << QByteArrayList{"listenerConnectorProperties/port=70000"} << QStringLiteral("from 1 to 65535");
-        QTest::newRow("charset") << QByteArrayList{"charsetEncoding=KLINGON"} << QStringLiteral("charsetEncoding: no character set is called \"KLINGON\"");
+        QTest::newRow("charset") << QByteArrayList{"charsetEncoding=KLINGON"} << QStringLiteral("charsetEncoding: unknown character set \"KLINGON\"");
         QTest::newRow("start bytes") << QByteArrayList{"transmissionModeProperties/startOfMessageBytes=0x0B"} << QStringLiteral("startOfMessageBytes is \"0x0B\"");
         QTest::newRow("end bytes") << QByteArrayList{"transmissionModeProperties/endOfMessageBytes=1C0"} << QStringLiteral("endOfMessageBytes is \"1C0\"");
         QTest::newRow("mode") << QByteArrayList{"transmissionModeProperties/pluginPointName=ASTM"} << QStringLiteral("pluginPointName is \"ASTM\"");

@@ -290,7 +290,7 @@ private Q_SLOTS:
         row("<tag00090001>1</tag00090001>", "(0009,0001) is in no dictionary");
         row("<patient>1</patient>", "<patient> names no tag");
         row("<tag0010001>1</tag0010001>", "<tag0010001> names no tag");
-        row("<tag00100010 vr=\"PN\">a</tag00100010><tag00100010 vr=\"PN\">b</tag00100010>", "(0010,0010) is there twice");
+        row("<tag00100010 vr=\"PN\">a</tag00100010><tag00100010 vr=\"PN\">b</tag00100010>", "(0010,0010) occurs twice");
         row("<tag00100010 vr=\"PN\"><item/></tag00100010>", "(0010,0010) has items");
         row("<tag00100010 vr=\"PN\"><b/></tag00100010>", "<b> stands in (0010,0010)");
         row("<tag00400275 vr=\"SQ\">a<item/></tag00400275>", "(0040,0275) has text");
@@ -316,14 +316,14 @@ private Q_SLOTS:
             QTest::newRow(title) << dicomFile(syntax, data) << QByteArray(named);
         };
         const DicomBytes set;
-        row("a length of 4 GB", DicomBytes().head(0x00100010, "UN", 0xfffffff0).raw("abc").bytes, "(0010,0010) at byte 186 says that it is 4294967280 bytes long, where 3 are left");
+        row("a length of 4 GB", DicomBytes().head(0x00100010, "UN", 0xfffffff0).raw("abc").bytes, "(0010,0010) at byte 186 declares 4294967280 bytes, but only 3 remain");
         row("a length of 60 KB", DicomBytes().head(0x00100010, "PN", 60000).raw("abc").bytes, "60000 bytes long");
-        row("half a head", DicomBytes().element(0x00100010, "PN", "AB").raw("\x10\0\x20").bytes, "at byte 196 ends within its head");
-        row("no VR", QByteArray("\x10\0\x10\0??\2\0AB", 10), "(0010,0010) at byte 186 has no value representation");
+        row("half a head", DicomBytes().element(0x00100010, "PN", "AB").raw("\x10\0\x20").bytes, "at byte 196 has a truncated header");
+        row("no VR", QByteArray("\x10\0\x10\0??\2\0AB", 10), "(0010,0010) at byte 186 has an unknown value representation");
         row("twice", DicomBytes().element(0x00100010, "PN", "AB").element(0x00100010, "PN", "CD").bytes, "(0010,0010)");
         row("a stray delimiter", DicomBytes().endItem().bytes, "(FFFE,E00D)");
-        row("no item", DicomBytes().head(0x00400275, "SQ", DicomBytes::undefined).element(0x00400007, "LO", "AB").endSequence().bytes, "where an item of (0040,0275) should");
-        row("a sequence without end", DicomBytes().head(0x00400275, "SQ", DicomBytes::undefined).item().endItem().bytes, "ends within its head");
+        row("no item", DicomBytes().head(0x00400275, "SQ", DicomBytes::undefined).element(0x00400007, "LO", "AB").endSequence().bytes, "instead of an item of (0040,0275)");
+        row("a sequence without end", DicomBytes().head(0x00400275, "SQ", DicomBytes::undefined).item().endItem().bytes, "has a truncated header");
         row("an item larger than its sequence", DicomBytes().head(0x00400275, "SQ", 10).item(20).raw(QByteArray(30, 'x')).bytes, "20 bytes long");
         row("a length undefined", DicomBytes().head(0x00104000, "UT", DicomBytes::undefined).bytes, "(0010,4000) at byte 186 has no length");
         row("fragments", DicomBytes().head(0x7fe00010, "OB", DicomBytes::undefined).item(0).endSequence().bytes, "fragments");
@@ -343,9 +343,9 @@ private Q_SLOTS:
         row("deep, with lengths", inner, "nested too deep", DicomUid::implicit);
         row("deep, of unknown VR", DicomBytes().head(0x00091001, "UN", DicomBytes::undefined).item().raw(deepImplicit).bytes, "nested too deep");
         const QByteArray small = DicomBytes().item(8).head(0x00081150, "UI", 0).bytes;
-        row("too many", DicomBytes().head(0x00081140, "SQ", DicomBytes::undefined).raw(small.repeated(250000)).endSequence().bytes, "more than 500000 are not read");
+        row("exceeds the limit", DicomBytes().head(0x00081140, "SQ", DicomBytes::undefined).raw(small.repeated(250000)).endSequence().bytes, "more than 500000 are not read");
         QTest::newRow("text") << QByteArray("MSH|^~\\&|A|B\rPID|1") << QByteArray("broken");
-        QTest::newRow("empty") << QByteArray() << QByteArray("no DICOM");
+        QTest::newRow("empty") << QByteArray() << QByteArray("Invalid DICOM");
     }
     void refusesFiles()
     {
@@ -437,7 +437,7 @@ private Q_SLOTS:
         const QByteArray none = fileWith(0x00100010, "PN", "DOE^JANE");
         QCOMPARE(takePixelData(none)->header, none);
         QCOMPARE(valueOf(putPixelData(none, {})), none);
-        QVERIFY(valueOf(putPixelData(none, {"a", "b"})).contains("no fragments"));
+        QVERIFY(valueOf(putPixelData(none, {"a", "b"})).contains("only one piece of pixel data"));
     }
 
     void unpacksNoMoreThanItMay()

@@ -109,7 +109,7 @@ private Q_SLOTS:
         row("text as it stands", "<ST>x<ST.01>*~:</ST.01></ST>", "STx**~:~");
         row("deeper", "<ST><ST.01><ST.01.1>a<b>c</b>d</ST.01.1></ST.01></ST>", "ST*acd~");
         row("pretty printed", "\n <ST>\n  <ST.01>\n   <ST.01.1> a </ST.01.1>\n  </ST.01>\n </ST>\n", "ST* a ~");
-        row("too large", "<ST><ST.10000>x</ST.10000></ST>", "error: The XML is no EDI message at line 1, column 27: the number of <ST.10000> is larger than 9999");
+        row("too large", "<ST><ST.10000>x</ST.10000></ST>", "error: The XML is not an EDI message at line 1, column 27: the number of <ST.10000> is larger than 9999");
     }
     void ediWrites()
     {

@@ -148,8 +148,8 @@ private Q_SLOTS:
         const auto row = [](const Properties &properties, const char *problem) {
             QTest::newRow(problem) << properties << QStringLiteral("XML property batchProperties/") + QLatin1String(problem);
         };
-        row({}, "elementName: no element is named");
-        row(byLevel(-1), "level: it is to be from 0 to 999");
+        row({}, "elementName: no element name was set");
+        row(byLevel(-1), "level: it must be from 0 to 999");
         row({{"batchProperties/splitType", "Junk"}}, "splitType: \"Junk\" is not known");
         row(byQuery(""), "query: a name is missing, at character 1 of \"\"");
         row(byQuery("//a["), "query: a name is missing, at character 5 of \"//a[\"");

@@ -246,7 +246,7 @@ void TestE4xRuntime::functionsShowTheirSource()
     QCOMPARE(runtime.evaluate("new Function('a', E.script('return a.@b')) + ''"), QStringLiteral("function anonymous(a\n) {\nreturn a.@b\n}"));
     QCOMPARE(runtime.evaluate("Function('a', E.script('return a.@b'))(new XML('<x b=\"7\"/>'))"), QStringLiteral("7"));
     QCOMPARE(runtime.evaluate("E.script('<a>')"), QStringLiteral("threw SyntaxError: line 1: the XML literal is not closed"));
-    QCOMPARE(runtime.evaluate("E.nameAlone('@a')"), QStringLiteral("threw ReferenceError: @a is the name of nothing here"));
+    QCOMPARE(runtime.evaluate("E.nameAlone('@a')"), QStringLiteral("threw ReferenceError: @a is not defined"));
     resetE4xSettings(runtime.context());
     QVERIFY(runtime.evaluate("f + ''").contains(QLatin1String("__e4x"))); // the script that it was of is over
 }

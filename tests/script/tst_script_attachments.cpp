@@ -114,7 +114,7 @@ void TestScriptAttachments::expressions()
 void TestScriptAttachments::withoutAStore()
 {
     ScriptFixture f;
-    QCOMPARE(f.returned("return getAttachments();"), QStringLiteral("<TypeError: there are no attachments here>"));
+    QCOMPARE(f.returned("return getAttachments();"), QStringLiteral("<TypeError: attachments are not available in this context>"));
 }
 
 MILLRACE_TEST(TestScriptAttachments)

@@ -54,7 +54,7 @@ private Q_SLOTS:
         row("encrypt, never twice the same", "return /^\\{alg=AES\\/GCM\\/NoPadding,iv=.{16}\\}.{32}$/.test(EncryptionUtil.encrypt('secret')) && EncryptionUtil.encrypt('a') != EncryptionUtil.encrypt('a');", "true");
         row("encrypt bytes", "var e = EncryptionUtil.encrypt(new java.lang.String('ab').getBytes()); return EncryptionUtil.decrypt(e.getHeader(), e.getEncryptedData()).length + ',' + e.getEncryptedData().length;", "2,18");
         row("decrypt what is none", "try { return EncryptionUtil.decrypt('abc'); } catch (e) { return String(e); }",
-            "JavaException: com.mirth.commons.encryption.EncryptionException: The data was not encrypted here");
+            "JavaException: com.mirth.commons.encryption.EncryptionException: The data was not encrypted in this workspace");
         row("decrypt what was changed", "try { return EncryptionUtil.decrypt(String(EncryptionUtil.encrypt('secret')).replace(/..$/, 'AA')); } catch (e) { return String(e).split(':')[1]; }",
             " javax.crypto.AEADBadTagException");
         row("HTTP body", "return HTTPUtil.httpBodyToXml('a<b', 'text/plain; charset=UTF-8');", "<Content multipart=\"no\">a&lt;b</Content>\n");

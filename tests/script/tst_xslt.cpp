@@ -62,10 +62,10 @@ private Q_SLOTS:
     {
         XsltRequest request;
         request.source = "no xml";
-        QVERIFY(transformed(request).startsWith("[The source is no XML: line 1"));
+        QVERIFY(transformed(request).startsWith("[The source is not valid XML: line 1"));
         request.source = "<a/>";
         request.stylesheet = "<bad";
-        QVERIFY(transformed(request).startsWith("[The stylesheet is no XML"));
+        QVERIFY(transformed(request).startsWith("[The stylesheet is not valid XML"));
         request.stylesheet = sheet("<xsl:template match='/'><xsl:value-of select='1 +'/></xsl:template>");
         QVERIFY(transformed(request).startsWith("["));
         QVERIFY(!checkStylesheet("<no/>", XsltFiles::Readable));

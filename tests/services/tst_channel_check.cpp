@@ -208,7 +208,7 @@ void TestChannelCheck::finds_data()
         c.set("properties/messageStorageMode", "RAW");
         destination(c, 0).set("properties/destinationConnectorProperties/queueEnabled", "true");
     }, {"Error Storage 1 Storage :0"}, "Destination 1 \"to file\": the destination queue is on");
-    row("encryption", setting("properties/encryptData", "true"), {"Error Encryption - Storage encryptData:0"}, "asks for encryption");
+    row("encryption", setting("properties/encryptData", "true"), {"Error Encryption - Storage encryptData:0"}, "requires encryption");
     row("an unknown connector", destinationSetting(1, "transportName", "Fax Sender"), {"Error ConnectorType 2 Properties :0"}, "no connector named \"Fax Sender\"");
     row("an unknown data type", setting("sourceConnector/transformer/outboundDataType", "FHIR"), {"Error DataType 0 DataTypes :0"}, "Source, outbound data type: ");
     row("a port that is none", setting("sourceConnector/properties/listenerConnectorProperties/port", "99999"),
@@ -216,7 +216,7 @@ void TestChannelCheck::finds_data()
     row("a setting's own rule", setting("sourceConnector/properties/sourceConnectorProperties/processingThreads", "0"),
         {"Error Property 0 Properties sourceConnectorProperties/processingThreads:0"}, "Source (TCP Listener), Messages at once: this must be a whole number");
     row("a template that is none", destinationSetting(0, "properties/template", "#if($mrn)"), {"Warning Property 1 Properties template:0"},
-        "Destination 1 \"to file\" (File Writer), Template: this is no template");
+        "Destination 1 \"to file\" (File Writer), Template: the template is invalid");
     row("a setting that is not shown", destinationSetting(0, "properties/timeout", "0.5 s"), {}, "");
     row("no folder to write to", destinationSetting(0, folder, " "), {"Error Property 1 Properties host:0"},
         "Destination 1 \"to file\" (File Writer), Folder: this must not be empty.");
@@ -225,7 +225,7 @@ void TestChannelCheck::finds_data()
         std::erase_if(destination(c, 0).child("properties")->children, [](const PropertyTree &setting) { return setting.name == "outputPattern"; });
     }, {"Error Property 1 Properties outputPattern:0"}, "File name: this must not be empty.");
     row("empty files", destinationSetting(0, "properties/template", ""), {"Warning Property 1 Properties template:0"},
-        "Destination 1 \"to file\" (File Writer), Template: it is empty, so what is sent will be empty");
+        "Destination 1 \"to file\" (File Writer), Template: this setting is empty, so the destination will send empty content");
     row("no channel to write to", destinationSetting(1, "properties/channelId", ""), {"Error Property 2 Properties channelId:0"}, "Channel: this must not be empty.");
     row("a handler of attachments", setting("properties/attachmentProperties/type", "Custom"), {"Error Attachments - Attachments :0"}, "Attachment handler \"Custom\": ");
     row("a batch of what can't be split", [](PropertyTree &c) {
@@ -286,7 +286,7 @@ void TestChannelCheck::finds_data()
         add(*c.find("sourceConnector/transformer/elements"), filter);
     }, {"Warning Destination 0 Transformer 1:0"}, "there is no destination 7");
     row("a response that nobody gives", setting(responseVariable, "d9"), {"Warning Response 0 Properties sourceConnectorProperties/responseVariable:0"},
-        "the response is to come from \"d9\"");
+        "the response is set to \"d9\"");
     row("a response that a script puts", [=](PropertyTree &c) {
         c.set(responseVariable, "mine");
         c.set("postprocessingScript", "responseMap.put('mine', 'x');");
@@ -302,8 +302,8 @@ void TestChannelCheck::finds_data()
     row("variables with computed names", sourceStep(javaScript("for (var k in msg) channelMap.put(k, 1);\n$('anything');")), {}, "");
     row("a function", sourceStep(javaScript("toIso(1);\nparseInt('1');\nown();\nfunction own() { validate('', '', []); }")), {"Warning Function 0 Transformer 1:1"},
         "there is no function toIso()");
-    row("a value without quotes", rule({"'A08'", "ADT^A01"}), {"Warning Word 0 Filter 0:2"}, "Source, rule 1 'type', value 2: nothing here is named A01. A text stands in quotes.");
-    row("a default without quotes", sourceStep(mapper("msg['PID']['PID.3']", "unknown")), {"Warning Word 0 Transformer 1:0"}, "default value: nothing here is named unknown.");
+    row("a value without quotes", rule({"'A08'", "ADT^A01"}), {"Warning Word 0 Filter 0:2"}, "Source, rule 1 'type', value 2: A01 is not defined. Literal text needs quotes.");
+    row("a default without quotes", sourceStep(mapper("msg['PID']['PID.3']", "unknown")), {"Warning Word 0 Transformer 1:0"}, "default value: unknown is not defined.");
     row("a replacement without quotes", [](PropertyTree &c) {
         PropertyTree step = mapper("msg['PID']['PID.8']");
         step.set("replacements", {});
@@ -312,7 +312,7 @@ void TestChannelCheck::finds_data()
         pair.set("right", "Male");
         step.child("replacements")->children.push_back(pair);
         add(*c.find("sourceConnector/transformer/elements"), step);
-    }, {"Warning Word 0 Transformer 1:1"}, "replacement 1: nothing here is named Male.");
+    }, {"Warning Word 0 Transformer 1:1"}, "replacement 1: Male is not defined.");
     row("a value without quotes in an Iterator", [](PropertyTree &c) {
         PropertyTree iterator = step("com.mirth.connect.model.IteratorStep", "each", {});
         iterator.set("properties/target", "msg['OBX']");
@@ -322,7 +322,7 @@ void TestChannelCheck::finds_data()
         inner.set("sequenceNumber", "0");
         iterator.find("properties/children")->children.push_back(inner);
         add(*c.find("sourceConnector/transformer/elements"), iterator);
-    }, {"Warning Word 0 Transformer 0:0"}, "step 2 'each', 'map' in it, default value: nothing here is named none.");
+    }, {"Warning Word 0 Transformer 0:0"}, "step 2 'each', 'map' in it, default value: none is not defined.");
     row("values that are not compared", rule({"ADT"}, "EXISTS"), {}, "");
     row("values as people write them", [](PropertyTree &c) {
         for (const char *value : {"'ADT'", "\"A01\"", "1", "-2.5", "true", "null", "", "$('mrn')", "$c('mrn') + 'x'", "channelMap.get('mrn')", "msg['PID']['PID.3'].toString()",

@@ -348,11 +348,11 @@ void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
 
     const auto goesOn = [&] {
         const ChannelSnapshot now = snapshot(broken);
-        return now.state == ChannelState::Started && now.deployedRevision != now.revision && now.problem.contains(QStringLiteral("goes on")) && send(broken).ok();
+        return now.state == ChannelState::Started && now.deployedRevision != now.revision && now.problem.contains(QStringLiteral("keeps running")) && send(broken).ok();
     };
     const Result<void> deployed = m_engine->deploy(broken).result();
     QVERIFY(!deployed);
-    QVERIFY2(deployed.error().message.contains(QStringLiteral("the version that runs goes on")), qPrintable(deployed.error().message));
+    QVERIFY2(deployed.error().message.contains(QStringLiteral("the previous version keeps running")), qPrintable(deployed.error().message));
     QVERIFY(goesOn());
     QCOMPARE(said(), QString());
 
@@ -456,7 +456,7 @@ void tst_Operations::whatAnAlertCannotDoIsSaid()
     make({.name = QStringLiteral("a"), .needs = {}, .step = "alerts.sendAlert('look');"});
     const QStringList warnings = import(alertXml("mail", "Email", "x@y.test", "t")).warnings;
     QCOMPARE(warnings.size(), 1);
-    QVERIFY2(warnings[0].contains(QStringLiteral("no mail yet")), qPrintable(warnings[0]));
+    QVERIFY2(warnings[0].contains(QStringLiteral("email alerts are not supported")), qPrintable(warnings[0]));
     import(alertXml("nowhere", "Channel", "gone", "t"));
     QVERIFY(m_engine->deployAll().result().empty());
     QVERIFY(send(QStringLiteral("a")));

@@ -215,7 +215,7 @@ private Q_SLOTS:
         QVERIFY(!part->segment(2)->isHidden());
         QTest::mouseClick(part->segment(2), Qt::LeftButton);
         QCOMPARE(m_page->title(), QStringLiteral("ADT example · Response"));
-        QCOMPARE(rows(), QStringLiteral("Keep the answer"));
+        QCOMPARE(rows(), QStringLiteral("Map the response"));
     }
 
     // In a window of 1440 the kind and the views had left room for half of it.
@@ -223,17 +223,17 @@ private Q_SLOTS:
     {
         m_page->resize(1200, 760);
         QVERIFY(m_document->edit(QStringLiteral("Rename"), [](PropertyTree &document) {
-            stepElement(document, sourceTransformer, {0})->set("name", "Remember who and what");
+            stepElement(document, sourceTransformer, {0})->set("name", "Map patient and type");
         }).ok());
         auto *name = m_page->findChild<QLineEdit *>(QStringLiteral("stepName"));
-        const int text = name->fontMetrics().horizontalAdvance(QStringLiteral("Remember who and what"));
+        const int text = name->fontMetrics().horizontalAdvance(QStringLiteral("Map patient and type"));
         QTRY_VERIFY2(name->width() >= text + 12, qPrintable(QStringLiteral("%1 of %2").arg(name->width()).arg(text)));
     }
 
     void leadsToAStepAndItsLine()
     {
         m_page->goTo(StepsPage::placeOf(m_id, {1, StepPart::Transformer}, QStringLiteral("0"), 1));
-        QCOMPARE(rows(), QStringLiteral("Address it to the lab"));
+        QCOMPARE(rows(), QStringLiteral("Set lab as receiver"));
         m_page->goTo(StepsPage::placeOf(m_id, sourceTransformer, QStringLiteral("2"), 3));
         QCOMPARE(view()->currentIndex(), row({2}));
         QCOMPARE(script()->line(), 3);

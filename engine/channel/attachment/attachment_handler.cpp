@@ -297,7 +297,7 @@ Result<std::unique_ptr<AttachmentHandler>> makeHandler(const AttachmentHandlerCo
     }
     if (config.type == QLatin1String("DICOM"))
         return Made(std::make_unique<DicomHandler>());
-    return Error{ErrorCode::Invalid, QStringLiteral("its class %1 is not part of this program").arg(config.className.isEmpty() ? QStringLiteral("(none)") : config.className)};
+    return Error{ErrorCode::Invalid, QStringLiteral("its class %1 is not supported").arg(config.className.isEmpty() ? QStringLiteral("(none)") : config.className)};
 }
 
 } // namespace

@@ -131,7 +131,7 @@ std::optional<QueueBuffer::Taken> DestinationQueue::next(int bucket, const Queue
     auto taken = m_buffer.acquire(bucket, read, stop, idleTime);
     if (taken)
         return std::move(*taken);
-    Log::error("channel", QStringLiteral("A queue can't be read; it is tried again in a second"),
+    Log::error("channel", QStringLiteral("A queue can't be read; retrying in one second"),
                {{"queue", m_options.place}, {"reason", taken.error().message}});
     sleepUnlessStopped(readErrorPause, stop);
     return std::nullopt;

@@ -74,7 +74,7 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
         const MessageId id = (*taken)->message.messageId;
         auto processed = MessagePath(m_parts, chains, halted).process(std::move((*taken)->message));
         while (!processed && !halted.stop_requested()) {
-            logFailure(QStringLiteral("A message of the source queue could not be processed and is tried again: "), processed.error(), id);
+            logFailure(QStringLiteral("A message in the source queue could not be processed and will be retried: "), processed.error(), id);
             sleepUnlessStopped(pauseAfterError, stop);
             if (stop.stop_requested())
                 break;

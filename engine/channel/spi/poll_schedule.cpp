@@ -129,7 +129,7 @@ Result<void> PollSchedule::readCronJobs(const PropertyTree &properties)
         for (const PropertyTree &job : jobs->children) {
             auto cron = CronSchedule::parse(job.trimmed("expression"));
             if (!cron)
-                return invalid("cronJobs", QStringLiteral("has a mistake: ") + cron.error().message);
+                return invalid("cronJobs", QStringLiteral("is invalid: ") + cron.error().message);
             m_times.push_back(std::move(*cron));
         }
     }

@@ -155,7 +155,7 @@ QByteArray TemplateText::render(const TemplateScope &scope) const
     Result<QByteArray> text = m_template->render(context, limitsFor(scope.message));
     if (text)
         return std::move(*text);
-    Log::debug("channel", QStringLiteral("A template stays as it is written: ") + text.error().message,
+    Log::debug("channel", QStringLiteral("A template failed and is used as literal text: ") + text.error().message,
                {{"channel", scope.message ? scope.message->channelName : QString()},
                 {"connector", scope.message ? scope.message->connectorName : QString()},
                 {"message", QString::number(scope.message ? scope.message->messageId : 0)}});

@@ -29,7 +29,7 @@ public:
         for (const NeighbourChannel &neighbour : m_around.neighbours) {
             if (neighbour.config->name == m_config.name) {
                 m_report.error(ProblemKind::Name, {{}, ProblemPart::Summary, QStringLiteral("name")}, {},
-                               QStringLiteral("There is another channel named \"%1\"; names must differ.").arg(m_config.name));
+                               QStringLiteral("There is another channel named \"%1\"; names must be unique.").arg(m_config.name));
             }
         }
     }
@@ -107,16 +107,16 @@ std::optional<QString> whyNotWritable(const QString &folder)
         place = QFileInfo(place.absolutePath());
     if (place.isDir() && place.isWritable())
         return std::nullopt;
-    return QStringLiteral("the folder %1 can't be written to. Choose one where this user may write.").arg(folder);
+    return QStringLiteral("the folder %1 can't be written to. Check its permissions, or choose another.").arg(folder);
 }
 
 std::optional<QString> whyNotReadable(const QString &folder)
 {
     const QFileInfo place(folder);
     if (!place.exists())
-        return QStringLiteral("the folder %1 does not exist. Make it, or choose another.").arg(folder);
+        return QStringLiteral("the folder %1 does not exist. Create it, or choose another.").arg(folder);
     if (!place.isDir() || !place.isReadable())
-        return QStringLiteral("%1 is no folder that can be read. Choose another.").arg(folder);
+        return QStringLiteral("%1 is not a readable folder. Choose another.").arg(folder);
     return std::nullopt;
 }
 

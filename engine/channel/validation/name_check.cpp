@@ -287,10 +287,9 @@ private:
         const QString where = piece.hasLines ? QStringLiteral("%1, line %2").arg(piece.where).arg(use.line) : piece.where;
         if (use.in == In::Functions) {
             m_report.warning(ProblemKind::Function, std::move(place), where,
-                             QStringLiteral("there is no function %1(), neither in this channel nor in its code templates. Write it, or switch on the library "
-                                            "that has it.").arg(use.name));
+                             QStringLiteral("there is no function %1() in this channel or its code templates. Define it, or enable its library.").arg(use.name));
         } else if (use.in == In::Destinations) {
-            m_report.warning(ProblemKind::Destination, std::move(place), where, QStringLiteral("no destination is named \"%1\". Names count letter by letter.").arg(use.name));
+            m_report.warning(ProblemKind::Destination, std::move(place), where, QStringLiteral("no destination is named \"%1\". Names must match exactly.").arg(use.name));
         } else {
             m_report.warning(ProblemKind::Variable, std::move(place), where,
                              QStringLiteral("nothing in this channel sets the variable \"%1\". Map it first, or correct the name.").arg(use.name));
@@ -308,7 +307,7 @@ private:
             const std::set<QString> mentioned = isInvolved ? std::set<QString>() : namesIn(value.text).mentioned;
             const auto unknown = std::find_if(mentioned.begin(), mentioned.end(), [this](const QString &word) { return !isKnownWord(word) && !m_words.contains(word); });
             if (unknown != mentioned.end())
-                m_report.warning(ProblemKind::Word, value.place, value.where, QStringLiteral("nothing here is named %1. A text stands in quotes.").arg(*unknown));
+                m_report.warning(ProblemKind::Word, value.place, value.where, QStringLiteral("%1 is not defined. Literal text needs quotes.").arg(*unknown));
         }
     }
 
@@ -321,8 +320,7 @@ private:
             return;
         m_report.warning(ProblemKind::Response, {sourceMetaDataId, ProblemPart::Properties, QStringLiteral("sourceConnectorProperties/responseVariable")},
                          connectorPlace(m_config.source),
-                         QStringLiteral("the response is to come from \"%1\", but there is no such destination and no script puts it into the response map. "
-                                        "Choose another response.").arg(wanted));
+                         QStringLiteral("the response is set to \"%1\", but there is no such destination and no script puts it into the response map. Choose another response.").arg(wanted));
     }
 
     // Destination Set Filter steps name destinations by their numbers.
@@ -337,7 +335,7 @@ private:
                     continue;
                 m_report.warning(ProblemKind::Destination, {sourceMetaDataId, ProblemPart::Transformer, steps[i].sequenceNumber},
                                  connectorPlace(m_config.source) + QLatin1String(", ") + elementName(ElementList::Steps, i, steps[i]),
-                                 QStringLiteral("there is no destination %1. Choose from those there are.").arg(number));
+                                 QStringLiteral("there is no destination %1. Choose an existing one.").arg(number));
             }
         }
     }

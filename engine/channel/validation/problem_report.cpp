@@ -131,12 +131,12 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
         const ProblemPlace place{config.metaDataId, ProblemPart::Properties, key};
         if (const QString problem = setting && spec.use == PropertyUse::Template ? templateProblem(*setting) : QString(); !problem.isEmpty()) {
             warning(ProblemKind::Property, place, field,
-                    QStringLiteral("this is no template and is used as it is written: %1.").arg(problem)); // as in the reference
+                    QStringLiteral("the template is invalid and is used as literal text: %1.").arg(problem)); // as in the reference
         }
         const QByteArray value = setting ? setting->text : spec.fallback;
         const bool isEmpty = value.trimmed().isEmpty();
         if (isEmpty && spec.key == messageKey) // which the reference allows
-            warning(ProblemKind::Property, place, field, QStringLiteral("it is empty, so what is sent will be empty, too."));
+            warning(ProblemKind::Property, place, field, QStringLiteral("this setting is empty, so the destination will send empty content."));
         // What differs by message can't be judged here.
         const bool isTemplate = spec.use == PropertyUse::Template && value.contains('$');
         if (!spec.validate || (isEmpty && hasDefaultWhenEmpty(spec)) || isTemplate || reported.contains(key))

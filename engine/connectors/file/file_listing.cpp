@@ -126,7 +126,7 @@ Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFil
         if (!entries && (current == folder || entries.error().code == ErrorCode::Stopped))
             return entries.error();
         if (!entries) { // gone again, or not for us: the others are read all the same
-            Log::warning("connector.file", QStringLiteral("A folder is left out: ") + entries.error().message);
+            Log::warning("connector.file", QStringLiteral("A folder was skipped: ") + entries.error().message);
             continue;
         }
         std::vector<FoundFile> files;

@@ -66,7 +66,7 @@ Result<ReadyCheck> readReadyCheck(const PropertyTree &properties)
     ready.leastSize = *least;
     if (!properties.flag("ignoreFileSizeMaximum", true)) {
         if (properties.trimmed("fileSizeMaximum").isEmpty())
-            return Error{ErrorCode::Invalid, QStringLiteral("fileSizeMaximum is empty, but it is to be kept (ignoreFileSizeMaximum is false)")};
+            return Error{ErrorCode::Invalid, QStringLiteral("fileSizeMaximum is empty, but it is required (ignoreFileSizeMaximum is false)")};
         const Result<qint64> largest = readNumber(properties, "fileSizeMaximum", 0, 0, most);
         if (!largest)
             return largest.error();
@@ -145,7 +145,7 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
         return Error{ErrorCode::Invalid, QStringLiteral("host (the folder) is empty")};
     s.folder = templateAt(properties, "host");
     if (properties.trimmed("fileFilter", QStringLiteral("*")).isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("fileFilter is empty; * takes all files")};
+        return Error{ErrorCode::Invalid, QStringLiteral("fileFilter is empty; use * to match all files")};
     s.filter = TemplateText(properties.value("fileFilter", "*").trimmed());
     s.filterIsExpression = properties.flag("regex", false);
     if (!s.filter.hasReferences()) {
@@ -431,7 +431,7 @@ Result<const PutAway *> FileReader::takeBatch(const FoundFile &file, const Value
     if (!result)
         return refused(file, result.error());
     if (result->messageId == 0)
-        Log::warning(logger, QStringLiteral("A file held no message"), {{"channel", channelName()}, {"file", QFile::decodeName(file.path())}});
+        Log::warning(logger, QStringLiteral("A file contained no message"), {{"channel", channelName()}, {"file", QFile::decodeName(file.path())}});
     return &m_settings.afterProcessing;
 }
 
@@ -491,7 +491,7 @@ void FileReader::putAway(const FoundFile &file, const PutAway &how, const ValueM
     const Result<void> done = how.action == FileAction::Delete ? deleteFile(path) : move(file, how, sourceMap);
     if (done)
         return;
-    failed(file, QStringLiteral("it could not be put away, which is tried again: ") + done.error().message);
+    failed(file, QStringLiteral("it could not be moved or deleted; this will be retried: ") + done.error().message);
     m_leftovers[path] = {file.state, &how, sourceMap};
 }
 

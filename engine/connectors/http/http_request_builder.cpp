@@ -143,7 +143,7 @@ Result<std::optional<Charset>> httpCharset(const PropertyTree &properties)
         return std::optional<Charset>();
     Result<Charset> charset = Charset::named(name);
     if (!charset)
-        return Error{ErrorCode::Invalid, QStringLiteral("charset: no character set is called \"%1\"").arg(name)};
+        return Error{ErrorCode::Invalid, QStringLiteral("charset: unknown character set \"%1\"").arg(name)};
     return std::optional(std::move(*charset));
 }
 

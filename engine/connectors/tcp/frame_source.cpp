@@ -31,7 +31,7 @@ std::optional<Error> FrameSource::fill()
     }
     switch (outcome) {
     case SocketOutcome::Done: return std::nullopt;
-    case SocketOutcome::TimedOut: return Error{ErrorCode::Timeout, QStringLiteral("nothing more came, in the middle of a frame")};
+    case SocketOutcome::TimedOut: return Error{ErrorCode::Timeout, QStringLiteral("timed out in the middle of a frame")};
     case SocketOutcome::Stopped: return Error{ErrorCode::Stopped, QStringLiteral("the channel was halted")};
     case SocketOutcome::Closed: return Error{ErrorCode::Io, QStringLiteral("the peer closed the connection in the middle of a frame")};
     case SocketOutcome::Failed: break;

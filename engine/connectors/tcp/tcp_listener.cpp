@@ -41,7 +41,7 @@ Result<TcpListenerSettings> TcpListenerSettings::from(const PropertyTree &proper
     if (s.mode == Mode::Client) {
         s.remoteHost = properties.trimmed("remoteAddress");
         if (s.remoteHost.isEmpty())
-            return Error{ErrorCode::Invalid, QStringLiteral("remoteAddress is empty, but the listener is to connect to it (serverMode is false)")};
+            return Error{ErrorCode::Invalid, QStringLiteral("remoteAddress is empty, but client mode requires it (serverMode is false)")};
         remotePort = readPort(properties, "remotePort");
     }
     const qint64 replyOn = properties.number("respondOnNewConnection", 0);
@@ -50,7 +50,7 @@ Result<TcpListenerSettings> TcpListenerSettings::from(const PropertyTree &proper
         s.replyOn = replyOn == 1 ? ReplyOn::NewConnection : ReplyOn::NewConnectionIfRecovered;
         s.replyHost = properties.trimmed("responseAddress");
         if (s.replyHost.isEmpty())
-            return Error{ErrorCode::Invalid, QStringLiteral("responseAddress is empty, but replies are to go there (respondOnNewConnection is %1)").arg(replyOn)};
+            return Error{ErrorCode::Invalid, QStringLiteral("responseAddress is empty, but responding on a new connection requires it (respondOnNewConnection is %1)").arg(replyOn)};
         replyPort = readPort(properties, "responsePort");
     } else if (replyOn != 0) {
         return Error{ErrorCode::Invalid, QStringLiteral("respondOnNewConnection is %1, but must be 0 (same connection), 1 (new connection) or 2 (new connection for recovered messages)").arg(replyOn)};
@@ -319,7 +319,7 @@ void TcpListener::acceptConnections()
         }
         if (m_connections >= m_settings.maxConnections) {
             failed(accepted->peerAddress().text(),
-                   QStringLiteral("there are %1 connections already, the most allowed; closed").arg(m_settings.maxConnections));
+                   QStringLiteral("the limit of %1 connections was reached; closed").arg(m_settings.maxConnections));
             continue;
         }
         ++m_connections;
@@ -553,7 +553,7 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
     else if (outcome == SocketOutcome::Failed)
         failed(peer, connection.socket.errorText());
     else if (outcome == SocketOutcome::TimedOut && reader.isInFrame())
-        failed(peer, QStringLiteral("nothing came for %1 ms ").arg(m_settings.receiveTimeout.count()) + unfinished);
+        failed(peer, QStringLiteral("no data received for %1 ms ").arg(m_settings.receiveTimeout.count()) + unfinished);
     else if (outcome == SocketOutcome::Closed && reader.isInFrame())
         failed(peer, QStringLiteral("the peer closed the connection ") + unfinished);
     connectionChanged(ConnectionState::Disconnected, peer);

@@ -298,7 +298,7 @@ Response TcpSender::exchange(Socket &socket, const QByteArray &frame, const Stop
     case SocketOutcome::Done:
         break;
     case SocketOutcome::TimedOut:
-        return failure(MessageStatus::Queued, peer, what, QStringLiteral("the peer did not take it within %1 ms").arg(m_settings.responseTimeout.count()));
+        return failure(MessageStatus::Queued, peer, what, QStringLiteral("the peer did not accept the data within %1 ms").arg(m_settings.responseTimeout.count()));
     case SocketOutcome::Stopped:
         return failure(MessageStatus::Queued, peer, what, QStringLiteral("the channel was halted"));
     case SocketOutcome::Closed:
@@ -342,7 +342,7 @@ Response TcpSender::receiveReply(Socket &socket, const StopSignal &stop, bool &i
     case SocketOutcome::TimedOut: {
         const MessageStatus status = m_settings.queueOnResponseTimeout ? MessageStatus::Queued : MessageStatus::Error;
         Response response = failure(status, peer, QStringLiteral("Timeout waiting for response"));
-        response.error += QStringLiteral(": nothing came for %1 ms").arg(m_settings.responseTimeout.count());
+        response.error += QStringLiteral(": no data received for %1 ms").arg(m_settings.responseTimeout.count());
         return response;
     }
     case SocketOutcome::Stopped:

@@ -27,7 +27,7 @@ qsizetype groupingColumnOf(const QByteArray &name, const QByteArrayList &columnN
     const int number = columnNames.isEmpty() ? name.last(digits).toInt() : 0;
     if (number > 0)
         return number - 1;
-    Log::warning("datatype", QStringLiteral("Batches are grouped by the first column, as no column has the name that is asked for"),
+    Log::warning("datatype", QStringLiteral("The grouping column was not found; batches are grouped by the first column"),
                  {{"column", QString::fromUtf8(name)}});
     return 0;
 }

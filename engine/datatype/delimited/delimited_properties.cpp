@@ -55,7 +55,7 @@ public:
             bool ok = false;
             const int width = text.trimmed().toInt(&ok);
             if (!ok || width < 1 || width > largestWidth) {
-                return Error{ErrorCode::Invalid, QStringLiteral("Delimited property %1/columnWidths: \"%2\" is no width from 1 to %3")
+                return Error{ErrorCode::Invalid, QStringLiteral("Delimited property %1/columnWidths: \"%2\" is not a width from 1 to %3")
                                                      .arg(QLatin1String(m_name), QString::fromUtf8(text)).arg(largestWidth)};
             }
             format.columnWidths.push_back(width);

@@ -43,7 +43,7 @@ Result<QByteArray> inflateDicom(QByteArrayView deflated, qsizetype largest)
     if (whole.size() > largest)
         return Error{ErrorCode::Invalid, QStringLiteral("The deflated DICOM file is larger than %1 MB when unpacked").arg(largest >> 20)};
     if (status != Z_STREAM_END)
-        return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file is broken: what is deflated ends or goes wrong at byte %1 of its data").arg(whole.size())};
+        return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file is broken: the deflated data is truncated or invalid at byte %1").arg(whole.size())};
     return whole;
 }
 

@@ -58,7 +58,7 @@ Result<QByteArray> putPixelData(const QByteArray &header, std::vector<QByteArray
             pixels.items.push_back({-1, -1, {}, std::move(piece)});
     } else {
         if (pieces.size() > 1)
-            return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file has one piece of pixel data, for its transfer syntax has no fragments; here are %1").arg(pieces.size())};
+            return Error{ErrorCode::Invalid, QStringLiteral("The transfer syntax of the DICOM file allows only one piece of pixel data, not %1").arg(pieces.size())};
         pixels.vr = nativeVr(file->data);
         if (!pieces.empty())
             pixels.value = std::move(pieces.front());
@@ -87,7 +87,7 @@ Result<QByteArray> dicomFromBase64(const QByteArray &text)
     digits.removeIf([](char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; });
     auto decoded = QByteArray::fromBase64Encoding(std::move(digits), QByteArray::AbortOnBase64DecodingErrors);
     if (!decoded || decoded.decoded.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("This is no DICOM: a message of this type is the Base64 of a DICOM file")};
+        return Error{ErrorCode::Invalid, QStringLiteral("Invalid DICOM message: expected a Base64-encoded DICOM file")};
     return std::move(decoded.decoded);
 }
 

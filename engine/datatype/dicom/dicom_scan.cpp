@@ -67,7 +67,7 @@ private:
     bool checkOrder(std::vector<quint32> &tags);
     bool count(const Head &head)
     {
-        return ++m_count <= mostElements || fail(head.tag, head.start, QStringLiteral("is one element too many: more than %1 are not read").arg(mostElements));
+        return ++m_count <= mostElements || fail(head.tag, head.start, QStringLiteral("exceeds the limit of %1 elements").arg(mostElements));
     }
 
     const QByteArrayView m_bytes;
@@ -87,7 +87,7 @@ bool Scanner::head(qsizetype end, DicomEncoding encoding, Head &head)
     head = {};
     head.start = m_at;
     if (end - m_at < 8)
-        return fail(0, m_at, QStringLiteral("ends within its head"));
+        return fail(0, m_at, QStringLiteral("has a truncated header"));
     const char *bytes = m_bytes.data() + m_at;
     const auto number16 = [encoding](const char *from) {
         return encoding == DicomEncoding::ExplicitBig ? qFromBigEndian<quint16>(from) : qFromLittleEndian<quint16>(from);
@@ -102,18 +102,18 @@ bool Scanner::head(qsizetype end, DicomEncoding encoding, Head &head)
     } else {
         head.vr = dicomVrNamed(QByteArrayView(bytes + 4, 2));
         if (!head.vr)
-            return fail(head.tag, m_at, QStringLiteral("has no value representation that is known"));
+            return fail(head.tag, m_at, QStringLiteral("has an unknown value representation"));
         if (!traitsOf(*head.vr).isLong) {
             head.length = number16(bytes + 6);
         } else {
             if (end - m_at < 12)
-                return fail(head.tag, m_at, QStringLiteral("ends within its head"));
+                return fail(head.tag, m_at, QStringLiteral("has a truncated header"));
             head.length = number32(bytes + 8);
             head.valueStart += 4;
         }
     }
     if (!head.isUndefined() && head.length > end - head.valueStart) {
-        return fail(head.tag, m_at, QStringLiteral("says that it is %1 bytes long, where %2 are left").arg(head.length).arg(end - head.valueStart));
+        return fail(head.tag, m_at, QStringLiteral("declares %1 bytes, but only %2 remain").arg(head.length).arg(end - head.valueStart));
     }
     m_at = head.valueStart;
     return count(head);
@@ -130,10 +130,10 @@ bool Scanner::elements(qsizetype end, End how, DicomEncoding encoding, int depth
         if (dicomGroup(element.tag) == 0xfffe) {
             if (how == End::Delimiter && element.tag == DicomTag::itemEnd && element.length == 0)
                 return checkOrder(tags);
-            return fail(element.tag, element.start, QStringLiteral("is a delimiter where none may be"));
+            return fail(element.tag, element.start, QStringLiteral("is an unexpected delimiter"));
         }
         if (dicomGroup(element.tag) <= 2) // commands, and meta information that is out of its place
-            return fail(element.tag, element.start, QStringLiteral("has no place in a data set"));
+            return fail(element.tag, element.start, QStringLiteral("is not allowed in a data set"));
         if (isPrivateCreator(element.tag) && !element.isUndefined())
             creators[element.tag >> 16 << 8 | (element.tag & 0xff)] = creatorName(m_bytes.sliced(m_at, qsizetype(element.length)));
         tags.push_back(element.tag);
@@ -178,7 +178,7 @@ bool Scanner::sequence(const Head &of, qsizetype end, DicomEncoding encoding, in
         if (of.isUndefined() && item.tag == DicomTag::sequenceEnd && item.length == 0)
             return true;
         if (item.tag != DicomTag::item)
-            return fail(item.tag, item.start, QStringLiteral("stands where an item of %1 should").arg(dicomTagText(of.tag)));
+            return fail(item.tag, item.start, QStringLiteral("was found instead of an item of %1").arg(dicomTagText(of.tag)));
         m_items.push_back(m_base + item.start);
         const bool isFixed = !item.isUndefined();
         if (!elements(isFixed ? m_at + qsizetype(item.length) : ownEnd, isFixed ? End::Fixed : End::Delimiter, encoding, depth))
@@ -196,7 +196,7 @@ bool Scanner::fragments(const Head &of, qsizetype end, DicomEncoding encoding)
         if (item.tag == DicomTag::sequenceEnd && item.length == 0)
             return true;
         if (item.tag != DicomTag::item || item.isUndefined())
-            return fail(item.tag, item.start, QStringLiteral("stands where a fragment of %1 should").arg(dicomTagText(of.tag)));
+            return fail(item.tag, item.start, QStringLiteral("was found instead of a fragment of %1").arg(dicomTagText(of.tag)));
         m_items.push_back(m_base + item.start);
         m_at += qsizetype(item.length);
     }
@@ -210,7 +210,7 @@ bool Scanner::checkOrder(std::vector<quint32> &tags)
     m_isOrdered = false;
     std::sort(tags.begin(), tags.end());
     const auto twice = std::adjacent_find(tags.begin(), tags.end());
-    return twice == tags.end() || fail(*twice, m_at, QStringLiteral("is there twice (this data set ends here)"));
+    return twice == tags.end() || fail(*twice, m_at, QStringLiteral("occurs twice (this data set ends here)"));
 }
 
 // Files from before PS3.10 begin with their first element.
@@ -237,7 +237,7 @@ Result<DicomStart> readDicomStart(QByteArrayView file)
         if (!scanner.head(file.size(), DicomEncoding::ExplicitLittle, head))
             return scanner.error();
         if (head.isUndefined() || head.vr == DicomVr::SQ) {
-            return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file is broken: %1 at byte %2 has no place in meta information")
+            return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file is broken: %1 at byte %2 is not allowed in meta information")
                                                  .arg(dicomTagText(head.tag)).arg(head.start)};
         }
         start.meta.push_back({head.tag, *head.vr, head.length, file.sliced(head.valueStart, qsizetype(head.length)).toByteArray(), {}, false});

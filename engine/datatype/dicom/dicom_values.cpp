@@ -168,7 +168,7 @@ Result<QByteArray> unknownFrom(QByteArrayView text)
             ++i;
         } else {
             if (i + 2 >= text.size() || !appendHexByte(value, text.sliced(i + 1, 2)))
-                return Error{ErrorCode::Invalid, QStringLiteral("has a backslash without two hexadecimal digits behind it")};
+                return Error{ErrorCode::Invalid, QStringLiteral("has a backslash that is not followed by two hexadecimal digits")};
             i += 2;
         }
     }

@@ -132,11 +132,11 @@ public:
 private:
     using Token = XmlReader::Token;
 
-    Error failedToRead() const { return m_reader.errorHere(QStringLiteral("This is no DICOM in XML"), QStringLiteral("an element <dicom> is expected")); }
+    Error failedToRead() const { return m_reader.errorHere(QStringLiteral("Invalid DICOM XML"), QStringLiteral("an element <dicom> is expected")); }
 
     bool fail(const QString &problem)
     {
-        m_problem = m_reader.errorHere(QStringLiteral("The XML can't be made a DICOM file"), problem);
+        m_problem = m_reader.errorHere(QStringLiteral("The XML can't be converted to DICOM"), problem);
         return false;
     }
     bool failRead()
@@ -177,7 +177,7 @@ private:
             case Token::Text: text += m_reader.text(); break;
             case Token::Start:
                 if (m_reader.name() != "item")
-                    return fail(QStringLiteral("<%1> stands in %2, where only items may").arg(QString::fromUtf8(m_reader.name()), dicomTagText(into.tag)));
+                    return fail(QStringLiteral("<%1> is in %2, where only items are allowed").arg(QString::fromUtf8(m_reader.name()), dicomTagText(into.tag)));
                 into.isFragmented = into.vr != DicomVr::SQ;
                 into.items.emplace_back();
                 if (!(into.isFragmented ? fragment(into.items.back(), into) : elements(into.items.back().elements, depth + 1)))
@@ -213,7 +213,7 @@ private:
         if (!isHex || digits.size() != 8)
             return fail(QStringLiteral("<%1> names no tag").arg(QString::fromUtf8(name)));
         if (dicomGroup(into.tag) < 2 || dicomGroup(into.tag) == 0xfffe)
-            return fail(QStringLiteral("%1 has no place in a file").arg(dicomTagText(into.tag)));
+            return fail(QStringLiteral("%1 is not allowed in a file").arg(dicomTagText(into.tag)));
         const std::optional<DicomVr> vr = letters ? dicomVrNamed(*letters) : dicomDictionaryVr(into.tag);
         if (!vr) {
             return fail(letters ? QStringLiteral("%1 has the unknown VR \"%2\"").arg(dicomTagText(into.tag), QString::fromUtf8(*letters))
@@ -244,7 +244,7 @@ private:
             switch (m_reader.next()) {
             case Token::Text: item.fragment += m_reader.text(); break;
             case Token::End: return true;
-            case Token::Start: return fail(QStringLiteral("<%1> stands in a fragment of pixel data").arg(QString::fromUtf8(m_reader.name())));
+            case Token::Start: return fail(QStringLiteral("<%1> is inside a fragment of pixel data").arg(QString::fromUtf8(m_reader.name())));
             default: return failRead();
             }
         }
@@ -256,7 +256,7 @@ private:
         std::stable_sort(all.begin(), all.end(), [](const DicomElement &a, const DicomElement &b) { return a.tag < b.tag; });
         const auto twice = std::adjacent_find(all.begin(), all.end(), [](const DicomElement &a, const DicomElement &b) { return a.tag == b.tag; });
         if (twice != all.end())
-            return failValue(twice->tag, QStringLiteral("is there twice"));
+            return failValue(twice->tag, QStringLiteral("occurs twice"));
         CharsetOf charset(all, &outer);
         for (DicomElement &element : all) {
             for (DicomItem &item : element.items) {
@@ -280,7 +280,7 @@ private:
 
     bool failValue(quint32 tag, const QString &problem)
     {
-        m_problem = Error{ErrorCode::Invalid, QStringLiteral("The XML can't be made a DICOM file: %1 %2").arg(dicomTagText(tag), problem)};
+        m_problem = Error{ErrorCode::Invalid, QStringLiteral("The XML can't be converted to DICOM: %1 %2").arg(dicomTagText(tag), problem)};
         return false;
     }
 

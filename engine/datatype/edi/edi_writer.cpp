@@ -45,7 +45,7 @@ Result<QByteArray> EdiWriter::write()
         switch (m_xml.next()) {
         case Token::Start:
             if (!startElement(m_xml.name())) {
-                return m_xml.errorHere(QStringLiteral("The XML is no EDI message"), QStringLiteral("the number of <%1> is larger than %2")
+                return m_xml.errorHere(QStringLiteral("The XML is not an EDI message"), QStringLiteral("the number of <%1> is larger than %2")
                                            .arg(QString::fromUtf8(m_xml.name())).arg(PartName::largestNumber));
             }
             break;

@@ -80,7 +80,7 @@ Result<QByteArray> Er7Writer::write()
         switch (m_xml.next()) {
         case Token::Start:
             if (!startElement(m_xml.name())) {
-                return m_xml.errorHere(QStringLiteral("The XML is no HL7 message"), QStringLiteral("<%1> has no number from 0 to %2 after its last dot")
+                return m_xml.errorHere(QStringLiteral("The XML is not an HL7 message"), QStringLiteral("<%1> has no number from 0 to %2 after its last dot")
                                            .arg(QString::fromUtf8(m_xml.name())).arg(PartName::largestNumber));
             }
             break;

@@ -153,7 +153,7 @@ Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
 {
     for (const char *key : {"serializationProperties/useStrictParser", "deserializationProperties/useStrictParser"}) {
         if (tree.flag(key, false))
-            return propertyError(key, QStringLiteral("the strict parser is out of scope; turn it off to deploy this channel"));
+            return propertyError(key, QStringLiteral("the strict parser is not supported yet; turn it off to deploy this channel"));
     }
     Hl7v2Properties p;
     p.reading.handleRepetitions = tree.flag("serializationProperties/handleRepetitions", true);

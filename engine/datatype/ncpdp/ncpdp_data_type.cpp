@@ -51,8 +51,7 @@ DataTypeInfo NcpdpDataType::info()
     info.properties = specs();
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
         if (tree.flag("deserializationProperties/useStrictValidation", false)) {
-            return Error{ErrorCode::Invalid, QStringLiteral("NCPDP property deserializationProperties/useStrictValidation: validation against "
-                                                            "the standard's schema is out of scope; turn it off to deploy this channel")};
+            return Error{ErrorCode::Invalid, QStringLiteral("NCPDP property deserializationProperties/useStrictValidation: schema validation is not supported; turn it off to deploy this channel")};
         }
         auto read = delimitersFrom(tree, "serializationProperties");
         if (!read)

@@ -16,14 +16,14 @@ Result<XmlBatchRule> ruleFrom(const PropertyTree &properties, const QString &spl
     if (splitType == QLatin1String("Element_Name")) {
         rule.elementName = properties.trimmed("batchProperties/elementName");
         if (rule.elementName.isEmpty())
-            return propertyError("elementName", QStringLiteral("no element is named"));
+            return propertyError("elementName", QStringLiteral("no element name was set"));
         return rule;
     }
     if (splitType == QLatin1String("Level")) {
         rule.kind = XmlBatchRule::Kind::Level;
         rule.level = int(properties.number("batchProperties/level", 1));
         if (rule.level < 0 || rule.level >= XmlTreeReader::maxDepth)
-            return propertyError("level", QStringLiteral("it is to be from 0 to %1").arg(XmlTreeReader::maxDepth - 1));
+            return propertyError("level", QStringLiteral("it must be from 0 to %1").arg(XmlTreeReader::maxDepth - 1));
         return rule;
     }
     if (splitType == QLatin1String("XPath_Query")) {

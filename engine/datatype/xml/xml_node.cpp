@@ -58,7 +58,7 @@ Result<QXmlStreamReader::TokenType> XmlTreeReader::endDocument()
         rest = trimmed(rest).toByteArray();
     }
     if (!rest.isEmpty() && !rest.startsWith("<!--") && !rest.startsWith("<?"))
-        return Error{ErrorCode::Invalid, QStringLiteral("The XML of the batch is not well formed: there is more behind its root element")};
+        return Error{ErrorCode::Invalid, QStringLiteral("The XML of the batch is not well formed: there is content after its root element")};
     return QXmlStreamReader::EndDocument;
 }
 

@@ -421,7 +421,7 @@ JSValue functionText(JSContext *ctx, JSValueConst self, int, JSValueConst *)
 JSValue nameAlone(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     const std::optional<std::string> name = argc ? toText(ctx, argv[0]) : std::nullopt;
-    return name ? JS_ThrowReferenceError(ctx, "%s is the name of nothing here", name->c_str()) : JS_EXCEPTION;
+    return name ? JS_ThrowReferenceError(ctx, "%s is not defined", name->c_str()) : JS_EXCEPTION;
 }
 
 struct OperatorRow

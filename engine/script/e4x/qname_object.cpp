@@ -95,7 +95,7 @@ JSValue constructNamespace(JSContext *ctx, JSValueConst newTarget, int argc, JSV
         if (!prefix)
             return JS_EXCEPTION;
         if (uri->empty() && !prefix->empty())
-            return throwType(ctx, "a prefix can't stand for no namespace");
+            return throwType(ctx, "a prefix can't be bound to the empty namespace");
         if (prefix->empty() || isXmlName(*prefix))
             ns.prefix = pool.intern(*prefix);
     } else if (uri->empty()) {

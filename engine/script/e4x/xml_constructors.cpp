@@ -41,7 +41,7 @@ JSValue constructXml(JSContext *ctx, JSValueConst newTarget, int argc, JSValueCo
     if (!std::holds_alternative<std::monostate>(targetOf(argv[0]))) {
         XmlNode *node = singleNodeOf(argv[0]);
         if (!node)
-            return throwType(ctx, "Only a list with one item can be made XML");
+            return throwType(ctx, "Only a list with one item can be converted to XML");
         if (JS_IsUndefined(newTarget))
             return wrapNode(ctx, node);
         XmlPool &pool = node->pool();

@@ -200,7 +200,7 @@ void XmlList::append(XmlList &other)
 Result<XmlNode *> XmlList::makeItem()
 {
     if (std::holds_alternative<std::monostate>(m_target) || m_key.isAttribute || !m_key.local)
-        return invalid("An empty XMLList can't be assigned to, it says no place");
+        return invalid("An empty XMLList without a target can't be assigned to");
     XmlNode *parent = nullptr;
     if (const XmlRef *node = std::get_if<XmlRef>(&m_target)) {
         parent = node->get();

@@ -49,7 +49,7 @@ JSValue callAsFunction(JSContext *ctx, JSValueConst self, int argc, JSValueConst
         return hasOwn(ctx, self, argv[0]);
     if (isPrototype(ctx, self))
         return callXmlMethod(ctx, number, XmlRef(E4xState::of(ctx).pool().newNode(XmlKind::Text, {}, std::string())), argc, argv);
-    return throwType(ctx, "XML.prototype." + name + " was called on what is no XML");
+    return throwType(ctx, "XML.prototype." + name + " was called on a value that is not XML");
 }
 
 } // namespace

@@ -26,7 +26,7 @@ std::optional<XmlKey> nameArgument(const XmlMethodCall &call)
 {
     if (call.argc == 0 || (!JS_IsNull(call.arg(0)) && !JS_IsUndefined(call.arg(0))))
         return keyArgument(call);
-    throwType(call.ctx, std::string(call.name) + ": null and undefined are no names");
+    throwType(call.ctx, std::string(call.name) + ": null and undefined are not valid names");
     return std::nullopt;
 }
 

@@ -330,7 +330,7 @@ bool Parser::parseInstruction()
     if (!parseName(target))
         return failAt(start, "processing instruction without a name");
     if (target.qualified.size() == 3 && qstrnicmp(target.qualified.data(), "xml", 3) == 0 && !(m_open.empty() && m_result.nodes.empty()))
-        return failAt(start, "an XML declaration stands at the start");
+        return failAt(start, "an XML declaration is only allowed at the start");
     skipBlanks();
     if (target.qualified != "xml" && !m_settings.ignoreInstructions) {
         const std::string_view data = m_at < end ? m_text.substr(m_at, end - m_at) : std::string_view();
@@ -470,7 +470,7 @@ bool Parser::declareNamespaces(size_t start)
             continue;
         const bool isDefault = name.prefix.empty();
         if (!isDefault && value.empty())
-            return failAt(start, "a prefix can't stand for no namespace");
+            return failAt(start, "a prefix can't be bound to the empty namespace");
         m_scope.push_back({isDefault ? m_pool.empty() : m_pool.intern(name.local), m_pool.intern(value)});
         if (isDefault)
             m_defaultUri = m_scope.back().uri;
@@ -488,7 +488,7 @@ bool Parser::addAttributes(XmlNode &element, size_t start)
         if (!resolve(raw, true, name))
             return false;
         if (!raw.prefix.empty() && element.attribute(name))
-            return failAt(start, "the attribute " + std::string(raw.qualified) + " stands twice, by another prefix");
+            return failAt(start, "the attribute " + std::string(raw.qualified) + " occurs twice, with different prefixes");
         element.insertAttribute(m_pool.newNode(XmlKind::Attribute, std::move(name), std::string(value)));
     }
     return true;

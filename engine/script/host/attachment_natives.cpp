@@ -26,7 +26,7 @@ ScriptAttachments *attachments(JSContext *context)
     const HostRun *run = Host::of(context).run();
     if (run && run->context->attachments)
         return run->context->attachments.get();
-    JS_ThrowTypeError(context, "there are no attachments here");
+    JS_ThrowTypeError(context, "attachments are not available in this context");
     return nullptr;
 }
 
@@ -149,7 +149,7 @@ JSValue reattach(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto replaced = store->reattached(messageId, text, Reattach(what));
     if (replaced)
         return bytesToScript(Host::of(context), *replaced);
-    Log::error("script", QStringLiteral("Attachments can't be put back: ") + replaced.error().message, {{"message", QString::number(messageId)}});
+    Log::error("script", QStringLiteral("Attachments can't be reattached: ") + replaced.error().message, {{"message", QString::number(messageId)}});
     return JS_NULL;
 }
 

@@ -17,7 +17,7 @@ std::optional<QByteArray> bytesArgument(JSContext *context, int argc, JSValueCon
 {
     std::optional<QByteArray> bytes = argc > 0 ? bytesFromScript(context, argv[0]) : std::nullopt;
     if (!bytes)
-        JS_ThrowTypeError(context, "a byte array is wanted");
+        JS_ThrowTypeError(context, "a byte array is expected");
     return bytes;
 }
 

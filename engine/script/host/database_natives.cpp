@@ -158,7 +158,7 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     HostRun *run = Host::of(context).run();
     ScriptDatabases *databases = run ? run->context->services.databases : nullptr;
     if (!databases)
-        return JS_ThrowTypeError(context, "databases are not to be had here");
+        return JS_ThrowTypeError(context, "databases are not available in this context");
     ScriptDatabases::Address address;
     std::optional<TextPairs> properties = argc < 5 ? std::nullopt : textPairsFromScript(context, argv[4]);
     if (!properties || !js::toQString(context, argv[0], address.driver) || !js::toQString(context, argv[1], address.url)

@@ -41,7 +41,7 @@
         getSliceCount: (message) => {
             const header = headerOf(message);
             if (header === undefined)
-                throw javaException('java.io.IOException', 'The message is no DICOM');
+                throw javaException('java.io.IOException', 'The message is not DICOM');
             return native.frameCount(String(header.getContent()));
         },
     });

@@ -403,7 +403,7 @@ JSValue shortForm(JSContext *context, JSValueConst, int argc, JSValueConst *argv
         QString key;
         if (!writableKey(context, argv[0], key))
             return JS_EXCEPTION;
-        return map.exists() ? map.put(key, argv[1]) : JS_ThrowReferenceError(context, "there is no such map here");
+        return map.exists() ? map.put(key, argv[1]) : JS_ThrowReferenceError(context, "this map is not available in this context");
     }
     if (argc < 1 || !isTextKey(argv[0]))
         return JS_NULL;

@@ -16,7 +16,7 @@ namespace {
 
 JSValue notHere(JSContext *context)
 {
-    return JS_ThrowTypeError(context, "this is not to be had here");
+    return JS_ThrowTypeError(context, "this function is not available in this context");
 }
 
 // A flat array: name, value, name, value …
@@ -177,7 +177,7 @@ JSValue operateChannel(JSContext *context, JSValueConst, int argc, JSValueConst 
         return JS_EXCEPTION;
     const auto found = std::find_if(operations.begin(), operations.end(), [&](const auto &row) { return name == row.first; });
     if (found == operations.end())
-        return JS_ThrowTypeError(context, "no operation of channels");
+        return JS_ThrowTypeError(context, "unknown channel operation");
     const Result<void> done = all->operate(id, found->second);
     return done ? JS_UNDEFINED : throwJava(context, "java.lang.Exception", done.error().message);
 }

@@ -57,7 +57,7 @@
     const decrypted = (header, bytes) => {
         const found = /^\{alg=([^,}]*),iv=([^,}]*)\}$/.exec(header);
         if (!found || found[1] !== cipherName)
-            encryptionError('The data was not encrypted here');
+            encryptionError('The data was not encrypted in this workspace');
         return native.cipher(false, cipherName, native.encryptionKey(), native.bytesOfBase64(found[2]), bytes);
     };
     const EncryptionUtil = Object.freeze({
@@ -70,7 +70,7 @@
         decrypt(data, bytes) {
             if (bytes !== undefined)
                 return decrypted(String(data), bytesOf(bytes));
-            const [, header, rest] = /^(\{[^}]*\})([A-Za-z0-9+/=]*)$/.exec(String(data)) || encryptionError('The data was not encrypted here');
+            const [, header, rest] = /^(\{[^}]*\})([A-Za-z0-9+/=]*)$/.exec(String(data)) || encryptionError('The data was not encrypted in this workspace');
             return javaString(native.textOfBytes(decrypted(header, native.bytesOfBase64(rest)), 'UTF-8'));
         },
     });
@@ -187,7 +187,7 @@
     Object.freeze(ContentType);
 
     // Java's class loaders mean nothing here: the names are there, and say so when they are used.
-    const noLoaders = () => { throw new TypeError('there are no Java class loaders here'); };
+    const noLoaders = () => { throw new TypeError('Java class loaders are not supported'); };
     const ContextFactory = Object.freeze({getClassLoader: noLoaders, getIsolatedClassLoader: noLoaders});
 
     return {contextFactory: ContextFactory, ContextFactory, EncryptionUtil, FileUtil, HashUtil, HTTPUtil, NCPDPUtil, MessageHeaders, MessageParameters, ContentType};

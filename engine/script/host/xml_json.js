@@ -140,7 +140,7 @@
     const parseXml = (source) => {
         const root = isXml(source) ? source : new XML(String(source));
         if (root.length() !== 1 || root.nodeKind() !== 'element')
-            throw javaException('javax.xml.stream.XMLStreamException', 'This is no XML document');
+            throw javaException('javax.xml.stream.XMLStreamException', 'Not an XML document');
         return root;
     };
 

@@ -139,15 +139,15 @@ Result<Owned<xsltStylesheet>> parseStylesheet(const QByteArray &text, XsltFiles 
 {
     Owned<xmlDoc> document = parseXml(text);
     if (!document)
-        return invalid(QStringLiteral("The stylesheet is no XML"), errors);
+        return invalid(QStringLiteral("The stylesheet is not valid XML"), errors);
     if (files == XsltFiles::Refused && includesFiles(xmlDocGetRootElement(document.get())))
         return Error{ErrorCode::Invalid, QStringLiteral("The stylesheet includes others, and scripts may not read files")};
     Owned<xsltStylesheet> stylesheet(xsltParseStylesheetDoc(document.get()));
     if (!stylesheet)
-        return invalid(QStringLiteral("This is no stylesheet"), errors);
+        return invalid(QStringLiteral("The document is not a stylesheet"), errors);
     document.release(); // NOLINT: the stylesheet owns it
     if (stylesheet->errors > 0)
-        return invalid(QStringLiteral("The stylesheet is wrong"), errors);
+        return invalid(QStringLiteral("The stylesheet is invalid"), errors);
     return stylesheet;
 }
 
@@ -217,7 +217,7 @@ Result<QByteArray> transformXml(const XsltRequest &request)
     const ErrorListener errors;
     const Owned<xmlDoc> source = parseXml(request.source);
     if (!source)
-        return invalid(QStringLiteral("The source is no XML"), errors);
+        return invalid(QStringLiteral("The source is not valid XML"), errors);
     if (request.stylesheet)
         return applyStylesheet(request, source.get(), errors);
     return writeXmlTree(source.get(), layoutFor(request, nullptr));

@@ -42,7 +42,7 @@ public:
     {
         std::optional<QByteArray> result = bytesFromScript(m_context, value(index));
         if (!result)
-            JS_ThrowTypeError(m_context, "a byte array is wanted");
+            JS_ThrowTypeError(m_context, "a byte array is expected");
         return result;
     }
     // A path that the script may use.

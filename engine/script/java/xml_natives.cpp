@@ -96,7 +96,7 @@ Owned<xmlDoc> parse(const QByteArray &text, const char *path, Problems &problems
 // Throws org.xml.sax.SAXParseException with the first of them.
 JSValue throwParseError(JSContext *context, const Problems &problems)
 {
-    const Problem first = problems.empty() ? Problem{0, "The text is no XML"} : problems.front();
+    const Problem first = problems.empty() ? Problem{0, "The text is not valid XML"} : problems.front();
     return throwJava(context, "org.xml.sax.SAXParseException", QStringLiteral("lineNumber: %1; %2").arg(first.line).arg(QString::fromUtf8(first.message)));
 }
 
