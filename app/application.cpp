@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::chrono::seconds closingPatience{10};
 
-// Before there is a window there is no place for a bar. The person chooses another folder, or nothing (an empty text).
+// Shows the error in a dialog, as there is no main window yet. Returns an empty string if canceled.
 QString askForAnotherFolder(const QString &folder, const QString &reason)
 {
     QMessageBox box(QMessageBox::Warning, QStringLiteral("Millrace"),
@@ -41,12 +41,12 @@ Application::~Application()
     close();
 }
 
-// The window goes at once; the channels end in order, in the event loop. What takes too long then is cut.
+// Closes the window, then undeploys the channels, interrupting them after a timeout.
 void Application::close()
 {
     m_window.reset();
     if (m_engine) {
-        // The last window is gone for a moment only when another workspace follows.
+        // Do not quit when switching to another workspace.
         const bool quits = QGuiApplication::quitOnLastWindowClosed();
         QGuiApplication::setQuitOnLastWindowClosed(false);
         QEventLoop loop;
@@ -75,14 +75,14 @@ Result<void> Application::openWorkspace(const QString &folder)
     Log::toFile(folder);
     m_control = std::make_unique<ControlServer>(*m_engine);
     if (const auto listening = m_control->listen(); !listening)
-        Log::warning("app", listening.error().message); // the window works without it; only the commands can't reach it
+        Log::warning("app", listening.error().message); // Only the command line needs the socket.
     showWindow();
     if (m_engine->workspaceSettings().deployAtStart)
-        m_engine->deployAll(); // what goes wrong is shown at the channel
+        m_engine->deployAll(); // Failures are shown on each channel.
     return {};
 }
 
-// A window, instead of the one there is; it remembers how that one stood.
+// Replaces the main window. The old one is destroyed first, so that it saves its layout.
 void Application::showWindow()
 {
     const bool quits = QGuiApplication::quitOnLastWindowClosed();
@@ -106,7 +106,7 @@ void Application::openAnother(const QString &folder)
 int runWindow(int argc, char **argv, const CommandLine &line)
 {
     QApplication qt(argc, argv);
-    // After the data folder is known: the organisation is for settings only.
+    // Set late, because the organization name must not affect the default data folder.
     QCoreApplication::setOrganizationName(QStringLiteral("Millrace"));
     Application application;
     QString folder = line.dataDir;

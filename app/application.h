@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The window's program: owns the engine and the main window, opens workspaces. runWindow is called by main() and needs a
-// display.
-
 #include "app/command_line.h"
 #include "app/control_server.h"
 #include "engine/services/engine.h"
@@ -18,8 +15,12 @@ namespace ui {
 class MainWindow;
 }
 
+/// Runs the desktop application and returns the process exit code. Requires a display. If the
+/// workspace cannot be opened, asks the user for another folder.
 int runWindow(int argc, char **argv, const CommandLine &line);
 
+/// Owns the engine, control server and main window of the open workspace. Closing a workspace
+/// undeploys its channels, interrupting them after 10 seconds. Main thread only.
 class Application : public QObject
 {
     Q_OBJECT
@@ -28,8 +29,9 @@ public:
     Application();
     ~Application() override;
 
-    // Opens the folder and shows a window on it; the one open before is closed once the new one stands. Error: as
-    // Engine::open, and nothing has changed.
+    /// Opens the workspace in `folder`, closes the previous one and shows the main window. On
+    /// failure, such as Busy if another engine is using the folder, the previous workspace stays
+    /// open.
     Result<void> openWorkspace(const QString &folder);
 
 private:

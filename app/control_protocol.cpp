@@ -21,7 +21,7 @@ constexpr std::array<std::pair<ErrorCode, const char *>, 9> codeNames{{
     {ErrorCode::Corrupt, "Corrupt"},   {ErrorCode::Script, "Script"},   {ErrorCode::Newer, "Newer"},
 }};
 
-// Ours alone: not a link, our own user's, nobody else may look in.
+// Returns true for a real directory that only the current user can access.
 bool isPrivateFolder(const QByteArray &path)
 {
     struct stat info = {};

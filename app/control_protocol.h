@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How commands reach a running engine: a local socket of the user's own, one JSON object a line each way.
-// Request {"command": …}; answer {"ok": true, "result": …} or {"ok": false, "code": "NotFound", "message": …}.
-// design.md section 7.
+/// \file
+/// The protocol between commands and a running engine: one JSON object per line over a local socket
+/// that only the same user can open.
+///
+/// A request is `{"command": ...}`. The response is `{"ok": true, "result": ...}` or `{"ok": false,
+/// "code": "NotFound", "message": ...}`.
 
 #include "engine/base/result.h"
 
@@ -12,18 +15,22 @@
 
 namespace millrace {
 
-// In the user's runtime folder (else one of mode 0700 in the temporary folder), named by a hash of the data folder's
-// canonical path: a path inside a deep data folder would be too long for a socket.
+/// Returns the socket path of a workspace, or an empty string if there is no private folder for it.
+/// Socket paths must be short, so it is a hash of `dataDir` in the user's runtime or temporary
+/// folder.
 QString controlSocketPath(const QString &dataDir);
 
+/// Returns the name of `code` in the protocol.
 QString errorCodeName(ErrorCode code);
+/// The inverse of errorCodeName(). An unknown name gives Invalid.
 ErrorCode errorCodeFromName(const QString &name);
 
 QJsonObject answerOk(const QJsonValue &result);
 QJsonObject answerError(const Error &error);
 
-// Asks the engine that runs on `dataDir` and waits for its answer. Error: Stopped where none runs; the inner Result is what
-// the engine answered.
+/// Sends a request to the engine running on `dataDir` and blocks until it responds. The outer
+/// result fails with Stopped if no engine is running. The inner result is the response, or Io if
+/// the engine exits first.
 Result<Result<QJsonValue>> askEngine(const QString &dataDir, const QJsonObject &request);
 
 } // namespace millrace

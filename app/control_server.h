@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The running engine's ear: answers the commands of control_protocol.h. Lives on the main thread of `serve` and of the
-// window; answers come when the engine's futures are done, so nothing waits here.
-
 #include "engine/services/engine.h"
 
 #include <QJsonObject>
@@ -13,6 +10,10 @@
 
 namespace millrace {
 
+/// Serves command line requests for a running engine; see control_protocol.h. A malformed or
+/// unknown request gets an Invalid response, and engine errors are passed on.
+///
+/// Runs in the main thread's event loop and never blocks it. The engine must outlive the server.
 class ControlServer : public QObject
 {
     Q_OBJECT
@@ -20,7 +21,7 @@ class ControlServer : public QObject
 public:
     explicit ControlServer(Engine &engine);
 
-    // Error: Io. A socket left behind by an engine that was killed is taken over (the folder lock says it is dead).
+    /// Starts listening, replacing any socket left by a killed engine. Fails with Io.
     Result<void> listen();
 
 private:
@@ -28,7 +29,7 @@ private:
     void accept();
     void answer(const QJsonObject &request, const Reply &reply);
     void send(const QJsonObject &request, const Reply &reply);
-    void tell(const QFuture<Result<void>> &future, const Reply &reply); // its outcome, when there is one
+    void tell(const QFuture<Result<void>> &future, const Reply &reply);
     void messageJob(const QString &command, const ChannelId &id, const QJsonObject &request, const Reply &reply);
     void prune(const Reply &reply);
     void prunerSettings(const QJsonObject &changes, const Reply &reply);
@@ -38,7 +39,7 @@ private:
     QLocalServer m_server;
 };
 
-// As `status` prints it.
+/// Returns the output of `millrace status`.
 QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels);
 
 } // namespace millrace

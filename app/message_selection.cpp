@@ -28,7 +28,7 @@ Result<std::vector<Number>> numbers(const CommandLine &line, const QString &opti
     return found;
 }
 
-// ISO 8601; without a zone it is the machine's.
+// Parses ISO 8601. A time without an offset is local time.
 Result<std::optional<Timestamp>> time(const CommandLine &line, const QString &option)
 {
     if (!line.has(option))

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Which messages a command works on: its options as a value, and as the JSON in which a command asks a running engine.
-//   --id N…  or  --since N  --status S…  --connector N  --from TIME  --before TIME  --text T ,  or  --all
+/// \file
+/// Converts the options that select messages (see docs/command_line.md) to values, and those to and
+/// from the JSON of a control request. A malformed option fails with Invalid and a message that
+/// names it.
 
 #include "app/command_line.h"
 #include "engine/model/message_jobs.h"
@@ -11,15 +13,20 @@
 
 namespace millrace {
 
-// Error: Invalid (exit code 2): an option's value, or nothing says which messages.
+/// Reads the selection options. Also fails unless there is either a filter or `--all`, but not
+/// both.
 Result<MessageSelection> messageSelection(const CommandLine &line);
-// --content TYPE with --name and one --connector; nothing without --content. Error: Invalid.
+/// Reads `--content`, `--name` and a single `--connector`. Returns std::nullopt without
+/// `--content`.
 Result<std::optional<ExportRequest::OneContent>> oneContent(const CommandLine &line);
-// All values of an option that takes a number. Error: Invalid.
+/// Returns all values of `option` as connector metadata IDs.
 Result<std::vector<MetaDataId>> connectorNumbers(const CommandLine &line, const QString &option);
+/// Returns all values of `--status`, ignoring case.
 Result<std::vector<MessageStatus>> statusNames(const CommandLine &line);
 
+/// Encodes the criteria that the command line can set, except for the channel.
 QJsonObject selectionToJson(const MessageSelection &selection);
+/// The inverse of selectionToJson(). Missing members leave their criteria unset.
 MessageSelection selectionFromJson(const ChannelId &channelId, const QJsonObject &json);
 
 } // namespace millrace

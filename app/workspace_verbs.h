@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What commands do to a workspace's alerts and settings, whether a running engine is asked or the command opens the workspace
-// itself; and the JSON they print. Main thread; see Engine.
+/// \file
+/// Changes to alerts and settings, shared by the control server and by commands that open the
+/// workspace themselves. Main thread only.
 
 #include "engine/services/engine.h"
 
@@ -10,11 +11,13 @@
 
 namespace millrace {
 
-// `verb`: "enable", "disable" or "remove". Error: NotFound.
+/// Applies "enable", "disable" or "remove" to the alert called `name`. Fails with NotFound.
 QFuture<Result<void>> changeAlert(Engine &engine, const QString &verb, const QString &name);
-// Settings by the names of settingsJson. Error: Invalid, for a name or a value that is none.
+/// Saves settings given as strings, with the keys of settingsJson(). Fails with Invalid, saving
+/// nothing, if a name or value is not valid.
 QFuture<Result<void>> changeSettings(Engine &engine, const QJsonObject &values);
 
+/// These return the output of `millrace settings`, `alerts` and `events`.
 QJsonObject settingsJson(const WorkspaceSettings &settings);
 QJsonObject alertJson(const Alert &alert);
 QJsonObject serverEventJson(const ServerEvent &event);

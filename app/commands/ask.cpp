@@ -11,7 +11,7 @@ namespace millrace::commands {
 
 namespace {
 
-// What --destination says, each; nothing, and a line on stderr, where one is no number.
+// Returns the values of --destination, or prints an error if one is not a number.
 std::optional<QJsonArray> destinations(const CommandLine &line)
 {
     QJsonArray numbers;

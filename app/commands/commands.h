@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The commands of design.md section 7, one function each, called from main() on the main thread with a QCoreApplication.
-// They print results on stdout and reasons on stderr.
+/// \file
+/// One function for each command in docs/command_line.md. Each prints its results to stdout and its
+/// errors to stderr, and returns the exit code. They block, run on the main thread and need a
+/// QCoreApplication.
 
 #include "app/command_line.h"
 
@@ -22,7 +24,7 @@ ExitCode importMessages(const CommandLine &line);
 ExitCode clearStatistics(const CommandLine &line);
 ExitCode prune(const CommandLine &line);
 ExitCode prunerSettings(const CommandLine &line);
-ExitCode lifecycle(const CommandLine &line); // deploy, undeploy, start, stop, pause, halt
+ExitCode lifecycle(const CommandLine &line); ///< deploy, undeploy, start, stop, pause and halt.
 ExitCode redeploy(const CommandLine &line);
 ExitCode events(const CommandLine &line);
 ExitCode alerts(const CommandLine &line);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the commands share: writing to the terminal, and asking the engine that runs.
+/// \file
+/// Input and output shared by the commands. The print functions do not report write errors; main()
+/// checks stdout before it exits.
 
 #include "app/command_line.h"
 
@@ -9,17 +11,21 @@
 
 namespace millrace::commands {
 
-void printOut(const QByteArray &text); // flushed, with a line end added
-// As one line, to any reader of lines: what Unicode has for line ends besides is escaped.
+/// Writes `text` and a newline to stdout, and flushes.
+void printOut(const QByteArray &text);
+/// Prints `object` on one line, escaping Unicode line separators too.
 void printJsonLine(const QJsonObject &object);
-// Bytes as they are. Error: Io (a full disk, a closed pipe).
+/// Writes `bytes` to stdout unchanged. Fails with Io.
 Result<void> writeOut(const QByteArray &bytes);
+/// Writes "millrace: " and `text` to stderr.
 void printError(const QString &text);
-ExitCode failed(const Error &error); // prints it
+/// Prints the error and returns ExitCode::Failed.
+ExitCode failed(const Error &error);
 
-// Asks and prints the result as JSON (nothing for null).
+/// Sends `request` to the running engine and prints the result, if any, as JSON. On failure, prints
+/// the error and returns NoEngine or Failed.
 ExitCode askAndPrint(const CommandLine &line, const QJsonObject &request);
-// "-" is stdin. Error: Io.
+/// Reads a whole file, or stdin for "-". Fails with Io.
 Result<QByteArray> readInput(const QString &name);
 
 } // namespace millrace::commands

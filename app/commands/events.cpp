@@ -13,7 +13,7 @@ namespace millrace::commands {
 
 namespace {
 
-// Has a running engine do it, or does it itself where none runs.
+// Sends the change to the running engine or, if there is none, opens the workspace and applies it.
 ExitCode changeWorkspace(const CommandLine &line, const QJsonObject &request, const std::function<QFuture<Result<void>>(Engine &)> &change)
 {
     if (const auto asked = askEngine(line.dataDir, request))

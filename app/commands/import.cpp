@@ -22,8 +22,8 @@ struct File
 
 struct Target
 {
-    std::map<ChannelId, QString> channels; // the names of those that are there
-    std::function<Result<QStringList>(const QByteArray &xml)> import; // what a person should know of it, a sentence each
+    std::map<ChannelId, QString> channels; // The names of the existing channels.
+    std::function<Result<QStringList>(const QByteArray &xml)> import; // Returns warnings.
 };
 
 Result<QStringList> importByEngine(const QString &dataDir, const QByteArray &xml)
@@ -62,7 +62,7 @@ Result<Target> openTarget(const CommandLine &line)
     return target;
 }
 
-// Groups and backups hold channels anywhere; one without a source only names another.
+// Groups and backups nest channels at any depth. A channel without a source is only a reference.
 void refuseKnown(const PropertyTree &element, const std::map<ChannelId, QString> &known, QStringList &refused)
 {
     if (element.name == "channel" && element.child("sourceConnector")) {
@@ -73,7 +73,7 @@ void refuseKnown(const PropertyTree &element, const std::map<ChannelId, QString>
         refuseKnown(child, known, refused);
 }
 
-// That nothing is replaced unasked. What can't be read is told when it is imported.
+// Fails if a file would replace a channel. Parse errors are left for the import to report.
 Result<void> checkNew(const std::vector<File> &files, const Target &target)
 {
     for (const File &file : files) {

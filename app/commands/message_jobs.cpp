@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The commands that work on many stored messages: a running engine carries them out, but for export, which reads the database.
+// Bulk operations on stored messages. All but export-messages need a running engine.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
@@ -29,7 +29,7 @@ QJsonArray toJson(const std::vector<MetaDataId> &numbers)
     return array;
 }
 
-// Prints what came of a job; a message that failed, or an early end, is exit code 1.
+// Prints the job's result. The exit code is 1 if a message failed or the job ended early.
 ExitCode askForJob(const CommandLine &line, QJsonObject request)
 {
     request.insert(QStringLiteral("command"), line.command);
@@ -41,7 +41,7 @@ ExitCode askForJob(const CommandLine &line, QJsonObject request)
     }
     if (!*asked)
         return failed(asked->error());
-    const QJsonObject answer = (**asked).toObject(); // empty where there is nothing to tell
+    const QJsonObject answer = (**asked).toObject();
     if (!answer.isEmpty())
         printOut(QJsonDocument(answer).toJson(QJsonDocument::Compact));
     const bool allDone = answer.value(QLatin1String("failed")).toInteger() == 0 && answer.value(QLatin1String("endedBecause")).toString().isEmpty();

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// For commands that work on the database themselves, beside a running engine or without one.
+/// \file
+/// Helpers for commands that open the workspace in their own process. Main thread only.
 
 #include "app/command_line.h"
 #include "engine/services/engine.h"
@@ -10,8 +11,10 @@
 
 namespace millrace::commands {
 
+/// Opens the workspace in `line.dataDir`. Read-only access works beside a running engine; otherwise
+/// that gives Busy. Other errors are those of Engine::open().
 Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOptions::Access access);
-// Error: NotFound.
+/// Returns the ID of the channel called `name`. Fails with NotFound.
 Result<ChannelId> namedChannel(const Engine &engine, const QString &name);
 
 } // namespace millrace::commands

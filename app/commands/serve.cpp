@@ -25,7 +25,7 @@ namespace {
 
 const QString maxFrameOption = QStringLiteral("--max-frame-bytes"); // 128 MB without it
 
-// A signal handler may do next to nothing: it writes a byte, and the event loop acts when it sees it.
+// The signal handler only writes a byte, which is async-signal-safe. The event loop does the rest.
 int signalPipe[2] = {-1, -1};
 
 void onSignal(int)
@@ -34,7 +34,7 @@ void onSignal(int)
     [[maybe_unused]] const ssize_t written = ::write(signalPipe[1], &byte, 1);
 }
 
-// The first SIGTERM or SIGINT stops the engine in order, the next one cuts what still runs.
+// The first SIGTERM or SIGINT shuts down gracefully. The second interrupts message processing.
 void stopOnSignals(Engine &engine, QCoreApplication &application)
 {
     if (::pipe2(signalPipe, O_CLOEXEC | O_NONBLOCK) != 0)
@@ -54,7 +54,7 @@ void stopOnSignals(Engine &engine, QCoreApplication &application)
     ::sigaction(SIGINT, &action, nullptr);
 }
 
-// The channels in it; nothing: it could not be imported, and the reason has been printed.
+// Returns the imported channels, or prints the error and returns std::nullopt.
 std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &name)
 {
     const auto xml = readInput(name);
@@ -72,7 +72,7 @@ std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &n
     return outcome->channels;
 }
 
-// The files of --deploy, all that can be imported.
+// The channels of each --deploy file, and whether all files were imported.
 struct Imported
 {
     std::vector<std::vector<ChannelId>> files;
@@ -90,7 +90,7 @@ Imported importAll(Engine &engine, const QStringList &names)
     return imported;
 }
 
-// True: all of them that are enabled are in their initial state.
+// Returns true if all the enabled channels were deployed.
 bool deploy(Engine &engine, const std::vector<ChannelId> &ids)
 {
     std::vector<ChannelId> enabled;
@@ -106,8 +106,8 @@ bool deploy(Engine &engine, const std::vector<ChannelId> &ids)
     return failures.empty();
 }
 
-// Deploys every enabled channel, unless the workspace says otherwise: what a file brought before what the next one brought,
-// which may build on it, then the others.
+// Deploys the imported channels file by file, since later files may depend on earlier ones, and
+// then the other enabled channels.
 bool deployAll(Engine &engine, const Imported &imported)
 {
     if (!engine.workspaceSettings().deployAtStart)
@@ -154,7 +154,7 @@ ExitCode serve(const CommandLine &line)
     if (const auto listening = control.listen(); !listening)
         return failed(listening.error());
 
-    // Deploying may take long; signals and commands are heard meanwhile.
+    // Deploy on another thread, so that signals and commands are handled meanwhile.
     std::atomic<ExitCode> code = ExitCode::Done;
     std::thread starter([&] {
         const bool keepGoing = line.has(QStringLiteral("--keep-going"));

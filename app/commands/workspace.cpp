@@ -37,7 +37,7 @@ Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId s
     }
 }
 
-// The number that an option gives. None, and it is said, where it is no number.
+// Returns the option's value, or prints an error if it is not a number.
 std::optional<MessageId> numberOf(const CommandLine &line, const QString &option, MessageId fallback)
 {
     bool isNumber = true;

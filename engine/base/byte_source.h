@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Bytes that are read front to back, as they are needed: a file, a frame that still comes in, a text in memory. Used by one
-// thread at a time.
-
 #include "engine/base/result.h"
 
 #include <QByteArray>
@@ -13,16 +10,20 @@
 
 namespace millrace {
 
+/// A sequential, blocking stream of bytes, such as a file or a frame that is still arriving. Not
+/// thread-safe.
 class ByteSource
 {
 public:
     virtual ~ByteSource() = default;
 
-    // Puts what there is into `buffer`, at most `size` bytes, waiting for at least one; 0: the end. Not called again after
-    // an end or an error.
+    /// Blocks until data is available and copies up to `size` bytes into `buffer`. Returns the
+    /// number of bytes, 0 at the end of the stream, or the error of the underlying device. Must not
+    /// be called again after the end or an error.
     virtual Result<qsizetype> read(char *buffer, qsizetype size) = 0;
 };
 
+/// A ByteSource over bytes in memory. Reading never fails.
 class MemorySource final : public ByteSource
 {
 public:
@@ -41,7 +42,8 @@ private:
     qsizetype m_at = 0;
 };
 
-// Adds the next piece to the end of `bytes`. False: there was none, the source has ended.
+/// Appends up to 64 KiB from `source` to `bytes`. Returns false at the end of the stream, or the
+/// source's error.
 inline Result<bool> readMore(ByteSource &source, QByteArray &bytes)
 {
     constexpr qsizetype pieceSize = 64 * 1024;
@@ -54,6 +56,7 @@ inline Result<bool> readMore(ByteSource &source, QByteArray &bytes)
     return *length > 0;
 }
 
+/// Reads `source` to its end. Returns the source's error if a read fails.
 inline Result<QByteArray> readAll(ByteSource &source)
 {
     QByteArray bytes;

@@ -19,7 +19,7 @@ struct Field
     const char *name;
     int least;
     int most;
-    QStringList words = {}; // of the values from `least` on
+    QStringList words = {}; // Names of the values, starting at `least`.
 };
 
 const Field secondsField{"seconds", 0, 59};
@@ -51,12 +51,12 @@ std::optional<int> valueIn(const Field &field, const QString &text)
     return isNumber && number >= field.least && number <= field.most ? std::optional(number) : std::nullopt;
 }
 
-// One part of a list: "*", "5", "1-5", "MON-FRI", "*/5", "/5", "3/15", "10-40/10". False where it is none of these.
+// Parses one list item, such as "*", "MON-FRI" or "10-40/10". Returns false if it is malformed.
 template<size_t size>
 bool addValues(const Field &field, const QString &part, std::bitset<size> &values, int base = 0)
 {
     const qsizetype slash = part.indexOf(QLatin1Char('/'));
-    const QString range = part.left(slash); // all of it where there is no slash
+    const QString range = part.left(slash);
     int step = 1;
     if (slash >= 0) {
         bool isNumber = false;
@@ -245,7 +245,7 @@ std::optional<seconds> CronSchedule::nextTimeOfDay(seconds from) const
     return std::nullopt;
 }
 
-// By the clock on the wall, which knows no daylight saving.
+// Works in local time and ignores daylight saving.
 std::optional<CronSchedule::LocalTime> CronSchedule::nextLocal(LocalTime from) const
 {
     local_days day = floor<days>(from);
@@ -272,7 +272,7 @@ std::optional<CronSchedule::LocalTime> CronSchedule::nextLocal(LocalTime from) c
     }
 }
 
-// Goes from one change of the clocks to the next; between two of them local time and real time run alike.
+// Searches one interval between zone transitions at a time, since the offset is constant in each.
 std::optional<Timestamp> CronSchedule::next(Timestamp after, const QTimeZone &zone) const
 {
     const bool everyHour = m_hours.all();
@@ -281,7 +281,8 @@ std::optional<Timestamp> CronSchedule::next(Timestamp after, const QTimeZone &zo
         const qint64 offset = offsetAt(zone, time);
         qint64 start = time + offset;
         if (const auto change = everyHour ? std::nullopt : secondsOf(zone.previousTransition(dateTimeOf(time + 1))))
-            start = std::max(start, *change + offsetAt(zone, *change - 1)); // the clocks were set back: not a second time
+            // Do not fire again in a repeated hour.
+            start = std::max(start, *change + offsetAt(zone, *change - 1));
         const auto found = nextLocal(LocalTime(seconds(start)));
         if (!found)
             return std::nullopt;
@@ -290,7 +291,7 @@ std::optional<Timestamp> CronSchedule::next(Timestamp after, const QTimeZone &zo
         if (!change || local - offset < *change)
             return (local - offset) * 1000;
         if (!everyHour && local < *change + offsetAt(zone, *change))
-            return *change * 1000; // the clocks are set forward over it
+            return *change * 1000; // The time was skipped by daylight saving.
         time = *change;
     }
 }

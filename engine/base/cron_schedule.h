@@ -1,17 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The times that a cron expression means, in the form that channel files carry (Quartz's): six or seven fields
-//     seconds  minutes  hours  day of month  month  day of week  [year]
-// separated by white space, each a list of  *  value  from-to  from/step  from-to/step , where from > to runs over the end
-// ("FRI-MON"). Months and days may be named; 1 is Sunday. Of the two day fields one says nothing (? or *).
-// Day of month also: L (the last), L-3 (three days before it), 15W (the weekday nearest to the 15th, in the same month), LW.
-// Day of week also: 6L or FRIL (the last Friday of the month), 6#3 (the third Friday), L alone is Saturday.
-//
-// Daylight saving, for expressions that name hours: what falls into the hour that is left out happens once at its end, what
-// falls into the hour that comes twice happens the first time. An expression for every hour goes by real time instead.
-// Const after parse: any thread.
-
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 
@@ -24,25 +13,38 @@ class QTimeZone;
 
 namespace millrace {
 
+/// A parsed Quartz cron expression, as used in channel files. Immutable and thread-safe.
+///
+/// The fields are seconds, minutes, hours, day of month, month, day of week and an optional year.
+/// Each is a list of `*`, `value`, `from-to`, `from/step` or `from-to/step`. Ranges may wrap
+/// (`FRI-MON`), months and days may be names, and day 1 is Sunday. One of the two day fields must
+/// be `?` or `*`.
+/// - Day of month also accepts `L` (last day), `L-3`, `15W` (nearest weekday in the same month) and
+///   `LW`.
+/// - Day of week also accepts `6L` (last Friday), `6#3` (third Friday) and `L` (Saturday).
+///
+/// A time skipped by daylight saving fires once at the end of the gap, and a repeated time fires
+/// only on its first occurrence. Expressions that match every hour follow elapsed time instead.
 class CronSchedule
 {
 public:
-    // Error: Invalid, naming the field and what is allowed in it.
+    /// Parses `expression`. Fails with ErrorCode::Invalid, naming the bad field and its allowed
+    /// values.
     static Result<CronSchedule> parse(const QString &expression);
 
-    // The first time after `after`, a whole second. Nothing where there is none up to 2099: a year that is over, 30 February.
+    /// Returns the first matching second after `after`, or nullopt if there is none through 2099.
     std::optional<Timestamp> next(Timestamp after, const QTimeZone &zone) const;
 
 private:
     using LocalTime = std::chrono::local_seconds;
 
-    // A day that depends on the month it is in.
+    /// A day whose date depends on the month.
     struct DayRule
     {
         enum class Kind { LastOfMonth, NearestWeekday, LastWeekday, LastNamedDay, NthNamedDay };
         Kind kind = Kind::LastOfMonth;
-        int day = 0;    // of the month; of the week from 1, Sunday
-        int number = 0; // NthNamedDay: which; LastOfMonth, LastWeekday: how many days before
+        int day = 0; ///< Day of the month, or of the week (1 is Sunday).
+        int number = 0; ///< The occurrence for NthNamedDay; otherwise days before the last.
 
         bool fits(std::chrono::year_month_day date) const;
     };
@@ -64,7 +66,7 @@ private:
     std::bitset<8> m_daysOfWeek;
     std::bitset<lastYear - firstYear + 1> m_years;
     std::vector<DayRule> m_dayRules;
-    bool m_anyDay = false; // neither day field says anything
+    bool m_anyDay = false; ///< Neither day field restricts the date.
 };
 
 } // namespace millrace

@@ -65,7 +65,7 @@ void FairSemaphore::serveNext()
     --m_free;
     m_waiters.front()->served = true;
     m_waiters.pop_front();
-    // One variable for all waiters: each sees in its own `served` whether it was meant. Waiters are few (senders in line).
+    // Waiters are few, so they share one condition variable and each checks its own flag.
     m_changed.notify_all();
 }
 

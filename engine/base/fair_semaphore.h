@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A counting semaphore that serves its waiters in arrival order; std::counting_semaphore promises no order. A channel's
-// process permits are one of these (seed 001, "Max Processing Threads"). All functions: any thread.
-
 #include <condition_variable>
 #include <list>
 #include <mutex>
@@ -13,10 +10,14 @@
 
 namespace millrace {
 
+/// A counting semaphore that serves waiters in arrival order, which std::counting_semaphore does
+/// not guarantee. Channels use it to enforce Max Processing Threads without reordering messages.
+///
+/// Thread-safe. It must outlive its permits.
 class FairSemaphore
 {
 public:
-    // Held permit; gives it back when it goes. Moves, does not copy.
+    /// Owns one permit and releases it on destruction. Move-only.
     class Permit
     {
     public:
@@ -25,6 +26,7 @@ public:
         Permit(Permit &&other) noexcept : m_semaphore(std::exchange(other.m_semaphore, nullptr)) {}
         Permit &operator=(Permit &&other) noexcept;
         ~Permit() { release(); }
+        /// Releases the permit early. Does nothing if none is held.
         void release();
         bool held() const { return m_semaphore; }
 
@@ -34,9 +36,9 @@ public:
 
     explicit FairSemaphore(int permits) : m_free(permits) {}
 
-    // Waits its turn. Nothing if `stop` is requested first; the permit then goes to the next waiter.
+    /// Blocks until a permit is available. Returns nullopt if `stop` is requested first.
     std::optional<Permit> acquire(std::stop_token stop = {});
-    // Nothing if a permit is not free at once or somebody waits for one.
+    /// Returns a permit without blocking, or nullopt if none is free or another thread is waiting.
     std::optional<Permit> tryAcquire();
     int waiterCount() const;
 
@@ -46,12 +48,12 @@ private:
         bool served = false;
     };
     void release();
-    void serveNext(); // m_mutex is held
+    void serveNext(); ///< Requires m_mutex.
 
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
-    int m_free;                   // guarded by m_mutex
-    std::list<Waiter *> m_waiters; // guarded by m_mutex, in arrival order
+    int m_free; ///< Guarded by m_mutex.
+    std::list<Waiter *> m_waiters; ///< In arrival order. Guarded by m_mutex.
 };
 
 } // namespace millrace

@@ -31,7 +31,7 @@ Result<std::unique_ptr<FolderLock>> FolderLock::take(const QString &folder)
         return Error{ErrorCode::Busy, QStringLiteral("The data folder %1 is in use by another Millrace (process %2)")
                                           .arg(folder, length > 0 ? QString::fromLatin1(holder).trimmed() : QStringLiteral("unknown"))};
     }
-    // For a person who wonders who holds it; the lock itself does not depend on it.
+    // The process ID is only for diagnostics; the lock does not depend on it.
     const QByteArray pid = QByteArray::number(qint64(::getpid())) + '\n';
     if (::ftruncate(descriptor, 0) != 0 || ::pwrite(descriptor, pid.constData(), size_t(pid.size()), 0) != pid.size()) {
         const int error = errno;

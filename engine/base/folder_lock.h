@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Holds a folder for this process: an flock on a file in it, gone with the process however it ends. Any thread.
-
 #include "engine/base/result.h"
 
 #include <QString>
@@ -11,11 +9,13 @@
 
 namespace millrace {
 
+/// An exclusive lock on a folder, held with flock() on its `millrace.lock` file. It is released on
+/// destruction or when the process exits, even after a crash. Usable from any thread.
 class FolderLock
 {
 public:
-    // Makes the folder if it is missing. Errors: Io (cannot be made or written: says why), Busy (another process holds it:
-    // names its process id).
+    /// Creates `folder` if necessary and locks it without blocking. Fails with ErrorCode::Busy,
+    /// naming the holder's process ID, or with ErrorCode::Io if the folder is not writable.
     static Result<std::unique_ptr<FolderLock>> take(const QString &folder);
     ~FolderLock();
     FolderLock(const FolderLock &) = delete;

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The names of ids, so that signatures read well. spec/engine.md section 1.
+/// \file
+/// Aliases for the identifiers and timestamps used throughout the engine.
 
 #include <QString>
 
 namespace millrace {
 
-using ChannelId = QString;      // opaque; usually a UUID
-using MessageId = qint64;       // per channel, from 1
-using MetaDataId = int;         // connector within a channel: source 0, destinations from 1
-using LocalChannelId = qint64;  // numbers a channel's tables in the database
-using Timestamp = qint64;       // milliseconds since 1970-01-01 UTC; 0 = not set
+using ChannelId = QString; ///< Opaque; usually a UUID.
+using MessageId = qint64; ///< Unique within a channel, starting at 1.
+using MetaDataId = int; ///< A channel's connector: 0 is the source, 1 and up are destinations.
+using LocalChannelId = qint64; ///< The number in the names of a channel's database tables.
+using Timestamp = qint64; ///< Milliseconds since 1970-01-01 UTC; 0 means not set.
 
 inline constexpr MetaDataId sourceMetaDataId = 0;
 

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How memory for large texts is asked for. glibc lets the size from which a block is the system's own rise to 32 MB as such
-// blocks are freed; below it a text that grows is copied to new pages, and that held the window's thread for up to 384 ms
-// while 20 MB were shown (DECISIONS 43). With the size fixed such a block is moved by its page table, and freed to the system.
-
 #include <cstdlib>
 
 #ifdef __GLIBC__
@@ -13,7 +9,11 @@
 
 namespace millrace {
 
-// For the whole process, at its start; main thread.
+/// Makes glibc allocate blocks of 4 MiB or more with mmap(). Call once at startup, on the main
+/// thread. Does nothing with other C libraries and cannot fail.
+///
+/// By default glibc raises this threshold up to 32 MiB. Below it, a growing buffer is copied rather
+/// than remapped, which blocked the UI for up to 384 ms while showing a 20 MB message.
 inline void keepLargeBlocksApart()
 {
 #ifdef __GLIBC__

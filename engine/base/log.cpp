@@ -47,7 +47,7 @@ std::unique_ptr<spdlog::formatter> utcFormat(const char *pattern)
     return std::make_unique<spdlog::pattern_formatter>(pattern, spdlog::pattern_time_type::utc);
 }
 
-// The process's log, as stderr is the process's: made at first use, never destroyed, so that threads may log to the end.
+// Never destroyed, so that threads can log during shutdown.
 struct Sinks
 {
     std::mutex mutex;

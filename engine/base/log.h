@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The log: a static sentence, then key=value. Loggers are named after rooms ("channel", "store", "connector.tcp", "script").
-// Ids are always written channel=… message=… connector=…. Never content, never passwords.
-// Levels: Error = someone must act; Warning = handled; Info = lifecycle; Debug = per message.
-// Lines go to stderr, to a rotating file once Log::toFile() was called, and to a ring that the window's Log panel reads.
-// All functions: any thread.
+/// \file
+/// The process-wide log. All functions are thread-safe.
+///
+/// An entry is a fixed sentence followed by key=value fields; IDs use the keys `channel`, `message`
+/// and `connector`. Loggers are named after modules ("store", "connector.tcp"). Never log message
+/// content or passwords.
+///
+/// Entries go to stderr, to an in-memory ring buffer and optionally to a file. Logging never fails:
+/// a file that cannot be written is reported on stderr and closed.
 
 #include <QString>
 
@@ -16,18 +20,22 @@
 
 namespace millrace {
 
+/// Use Debug for single messages, Info for lifecycle changes, Warning for handled problems and
+/// Error when the user must act.
 enum class LogLevel { Debug, Info, Warning, Error };
 
+/// One entry of the ring buffer.
 struct LogEntry
 {
-    qint64 number = 0; // ascending, never reused in a process
-    qint64 time = 0;   // milliseconds since 1970 UTC
+    qint64 number = 0; ///< Ascending and unique within the process.
+    qint64 time = 0; ///< Milliseconds since 1970-01-01 UTC.
     LogLevel level = LogLevel::Info;
     QString logger;
     QString thread;
-    QString text; // the sentence
+    QString text; ///< The message without its fields.
     std::vector<std::pair<QString, QString>> fields;
 
+    /// Returns the value of the field `key`, or an empty string if there is none.
     QString field(QStringView key) const;
 };
 
@@ -41,13 +49,14 @@ inline void info(const char *logger, const QString &text, std::initializer_list<
 inline void warning(const char *logger, const QString &text, std::initializer_list<Field> fields = {}) { write(LogLevel::Warning, logger, text, fields); }
 inline void error(const char *logger, const QString &text, std::initializer_list<Field> fields = {}) { write(LogLevel::Error, logger, text, fields); }
 
-// Lines below this level are dropped (default Info).
+/// Discards future entries below `level`. The default is Info.
 void setLevel(LogLevel level);
-// What stderr shows at least (default Warning); the file and the ring take all that setLevel lets through.
+/// Sets an additional minimum level for stderr. The default is Warning.
 void setStderrLevel(LogLevel level);
-// Starts writing to `folder`/millrace.log as well, rotating at 5 MB, 3 files kept. False if it can't.
+/// Also writes to `millrace.log` in `folder`, rotating at 5 MiB and keeping three files. Returns
+/// false if the file cannot be opened.
 bool toFile(const QString &folder);
-// The newest entries after `number`, oldest first, at most 2000.
+/// Returns the entries numbered above `number`, oldest first. Only the latest 2,000 are kept.
 std::vector<LogEntry> after(qint64 number);
 
 } // namespace Log

@@ -12,11 +12,11 @@ void OrderedTasks::run(const QString &thing, std::function<void()> task, std::fu
         const auto [waiting, isFirst] = m_waiting.try_emplace(thing);
         waiting->second.push_back({std::move(task), std::move(refused)});
         if (!isFirst)
-            return; // whoever works on it goes on with this
+            return; // The thread running this key will pick it up.
     }
     if (m_pool.run([this, thing] { work(thing); }).valid())
         return;
-    std::deque<Task> given; // others may have counted on this one meanwhile
+    std::deque<Task> given; // Includes tasks that other threads queued in the meantime.
     {
         const std::lock_guard lock(m_mutex);
         given = std::move(m_waiting.extract(thing).mapped());

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Tasks on a pool, one after the other where they are about the same thing, in the order they were asked for; side by side where
-// not. A task must not wait for another of the same thing. All functions: any thread.
-
 #include <QString>
 
 #include <deque>
@@ -15,15 +12,18 @@ namespace millrace {
 
 class WorkerPool;
 
+/// Runs tasks on a WorkerPool. Tasks with the same key run one at a time in submission order; tasks
+/// with different keys run concurrently. Thread-safe.
 class OrderedTasks
 {
 public:
-    // The pool is shut down before this goes.
+    /// `pool` must be shut down before this object is destroyed.
     explicit OrderedTasks(WorkerPool &pool) : m_pool(pool) {}
     OrderedTasks(const OrderedTasks &) = delete;
     OrderedTasks &operator=(const OrderedTasks &) = delete;
 
-    // `refused` is called in place of the task where the pool takes no more.
+    /// Queues `task`, which must not throw or wait for another task with the same key. If the pool
+    /// has shut down or cannot start a thread, calls `onRejected` instead, on a submitting thread.
     void run(const QString &thing, std::function<void()> task, std::function<void()> refused);
 
 private:
@@ -36,7 +36,7 @@ private:
 
     WorkerPool &m_pool;
     std::mutex m_mutex;
-    // A thing is here for as long as a thread works on it. Guarded by m_mutex.
+    /// Holds a key for as long as a thread is running its tasks. Guarded by m_mutex.
     std::map<QString, std::deque<Task>> m_waiting;
 };
 

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Result<T>: what an operation that can fail returns. Either a value, or an Error with one of few codes and a sentence
-// for a person (English; it names the place). Exceptions never cross a function's edge; what happened to a *message* is
-// not an Error but data (its status and error texts). Plain values: any thread.
-
 #include <QString>
 
 #include <cassert>
@@ -14,24 +10,31 @@
 
 namespace millrace {
 
+/// The category of an Error.
 enum class ErrorCode {
-    NotFound, // the thing named does not exist
-    Invalid,  // the input is wrong; the message says where
-    Io,       // disk, socket or database refused
+    NotFound, ///< The named item does not exist.
+    Invalid, ///< The input is wrong; the message says where.
+    Io, ///< A disk, socket or database operation failed.
     Timeout,
-    Busy,    // in use by someone else: a port, a data folder
-    Stopped, // the channel or the engine is stopped or stopping
-    Corrupt, // stored data can't be read
-    Script,  // a script failed
-    Newer,   // stored data is from a newer version
+    Busy, ///< A resource, such as a port or a data folder, is in use.
+    Stopped, ///< The channel or the engine is stopped or stopping.
+    Corrupt, ///< Stored data cannot be read.
+    Script, ///< A script failed.
+    Newer, ///< Stored data was written by a newer version.
 };
 
+/// The reason an operation failed, with an English message for the user.
 struct Error
 {
     ErrorCode code = ErrorCode::Invalid;
     QString message;
 };
 
+/// Either a value or an Error. Functions that can fail return this instead of throwing.
+///
+/// Check ok() first: reading the value of a failed result, or the error of a successful one, is a
+/// programming error and asserts. A message that fails in a channel is not an Error; that outcome
+/// is recorded in its status. A plain value without internal synchronization.
 template<typename T>
 class [[nodiscard]] Result
 {
@@ -56,6 +59,7 @@ private:
     std::variant<T, Error> m_state;
 };
 
+/// The result of an operation that has no value. A default-constructed one means success.
 template<>
 class [[nodiscard]] Result<void>
 {

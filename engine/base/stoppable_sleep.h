@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Sleeps, but wakes at once when it is asked to stop. Any thread.
-
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
@@ -10,7 +8,8 @@
 
 namespace millrace {
 
-// False: `stop` was requested.
+/// Blocks the calling thread for `duration`. Returns false as soon as `stop` is requested, and true
+/// otherwise.
 inline bool sleepUnlessStopped(std::chrono::milliseconds duration, std::stop_token stop)
 {
     std::mutex mutex;

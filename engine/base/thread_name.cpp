@@ -13,7 +13,7 @@ namespace millrace {
 
 namespace {
 
-// A list of what runs, as the operating system's own is; the only process-wide state of the engine besides the log.
+// Process-wide, like the operating system's own thread list.
 std::mutex registryMutex;
 std::map<long, QString> &registry()
 {

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The full name of the thread that runs, after the table at the end of seed 001. Linux keeps only 15 characters, so the
-// name lives here: the log prints it, and the list of threads shows it.
-
 #include <QString>
 
 #include <vector>
 
 namespace millrace {
 
-// Names the current thread for as long as it lives and puts the old name back after; a borrowed thread passes
-// "new name < " + ThreadName::current(). Nests. Must end on the thread that made it.
+/// Names the current thread and restores its previous name on destruction. Linux keeps only 15
+/// characters, so the full name is stored here for the log and the thread list.
+///
+/// Instances may nest and must be destroyed on the thread that created them. Code that borrows a
+/// thread uses `"new name < " + ThreadName::current()`. Cannot fail.
 class ThreadName
 {
 public:
@@ -20,9 +20,9 @@ public:
     ThreadName &operator=(const ThreadName &) = delete;
     ~ThreadName();
 
-    // The current thread's name; "main" or "thread N" where none was given.
+    /// Returns the current thread's name, or "main" or "thread N" if it has none.
     static QString current();
-    // The names of all threads that have one now, sorted. Any thread.
+    /// Returns the names of all named threads, sorted. Thread-safe.
     static std::vector<QString> all();
 
 private:

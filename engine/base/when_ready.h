@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Waits for an answer of the engine without waiting: `answer` runs on the context's thread when the future has its result,
-// `gone` when it was cancelled and has none; neither when the context is deleted first. Unlike QFuture::then with a context,
-// the future may be cancelled and the context deleted at any time (Qt 6.4's continuations crash at both). Called by ui and
-// app, on the context's thread.
-
 #include <QFutureWatcher>
 
 namespace millrace {
 
+/// Calls `onResult` with the result of `future` when it finishes, or `onCanceled` if it has no
+/// result. Calls neither if `context` is destroyed first. Does not block. Call this on the thread
+/// of `context`; the callbacks run there too.
+///
+/// Use this instead of QFuture::then(), which crashes in Qt 6.4 if the future is canceled or the
+/// context is destroyed.
 template<typename T, typename Answer, typename Gone>
 void whenReady(QObject *context, const QFuture<T> &future, Answer answer, Gone gone)
 {
@@ -26,6 +27,7 @@ void whenReady(QObject *context, const QFuture<T> &future, Answer answer, Gone g
     watcher->setFuture(future);
 }
 
+/// An overload that ignores cancellation.
 template<typename T, typename Answer>
 void whenReady(QObject *context, const QFuture<T> &future, Answer answer)
 {

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A cached pool of threads: runs each task at once, on an idle thread if there is one, else on a new one. A channel makes
-// one at start for its chains and shuts it down at stop (seed 001, "Where the threads live"). All functions: any thread.
-
 #include <condition_variable>
 #include <deque>
 #include <functional>
@@ -14,6 +11,8 @@
 
 namespace millrace {
 
+/// An unbounded thread pool. Each task starts immediately, on an idle thread or a new one. Threads
+/// are kept until shutDown(). Thread-safe.
 class WorkerPool
 {
 public:
@@ -22,21 +21,22 @@ public:
     WorkerPool &operator=(const WorkerPool &) = delete;
     ~WorkerPool() { shutDown(); }
 
-    // The future becomes ready when the task has returned. The task must not throw. After shutDown(), and where the system
-    // allows no more threads, the task is not run and the future is not valid.
+    /// Starts `task`, which must not throw, and returns a future for its completion. After
+    /// shutDown(), or if no thread can be created, the task is not run and the future is invalid.
     std::future<void> run(std::function<void()> task);
-    // Lets running and waiting tasks end, then joins the threads.
+    /// Waits for all accepted tasks and joins the threads. Must not be called from a task.
     void shutDown();
 
 private:
     void work();
 
+    /// Guards all members below.
     std::mutex m_mutex;
     std::condition_variable m_changed;
-    std::deque<std::packaged_task<void()>> m_tasks; // guarded by m_mutex
-    std::vector<std::thread> m_threads;             // guarded by m_mutex
-    size_t m_idle = 0;                              // guarded by m_mutex
-    bool m_stopping = false;                        // guarded by m_mutex
+    std::deque<std::packaged_task<void()>> m_tasks;
+    std::vector<std::thread> m_threads;
+    size_t m_idle = 0;
+    bool m_stopping = false;
 };
 
 } // namespace millrace

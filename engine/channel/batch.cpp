@@ -14,14 +14,14 @@ std::unique_ptr<BatchSplitter> makeSplitter(const ChannelParts &parts, const Raw
     return std::make_unique<ScriptSplitter>(parts, envelope.sourceMap, input);
 }
 
-// What is left to answer with when the whole batch has been read: neither permit nor delivery, that message has ended.
+// Copies a result for replying at the end of the batch, without its permit and callbacks.
 DispatchResult answerOf(const DispatchResult &result)
 {
     DispatchResult answer;
     answer.messageId = result.messageId;
     answer.sourceStatus = result.sourceStatus;
     answer.response = result.response;
-    answer.delivered = [](const QString &) {}; // replies at the end leave no trace (spec section 12, last item)
+    answer.delivered = [](const QString &) {}; // As in OIE, this delivery is not recorded.
     answer.notDelivered = [] {};
     return answer;
 }
@@ -41,7 +41,7 @@ Result<DispatchResult> runBatch(const ChannelParts &parts, RawMessage envelope, 
     auto content = splitter->next();
     while (content && *content) {
         auto following = splitter->next();
-        // A batch that fails was not complete: the message before the failure is not called the last.
+        // A failed batch is incomplete, so the message before the failure is not marked as last.
         place.isLast = following && !*following;
         envelope.content = std::move(**content);
         auto result = dispatch(envelope);

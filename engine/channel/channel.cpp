@@ -20,11 +20,11 @@ namespace millrace {
 
 namespace {
 
-// While a message's rows are overwritten: no queue of the destinations that get it anew hands out the old ones.
+// Keeps the destination queues from sending a message while reprocessing overwrites it.
 class Withdrawal
 {
 public:
-    // Waits until no queue thread has the message in hand.
+    // Blocks until no queue thread holds the message.
     Withdrawal(const ChannelParts &parts, const RawMessage &raw, const std::stop_token &halted)
     {
         if (!raw.reprocessing || raw.reprocessing->target != Reprocessing::Target::Overwrite)
@@ -46,11 +46,11 @@ public:
         for (const auto &queue : m_queues) {
             queue->buffer().readmit(m_messageId);
             if (!m_isOverwritten)
-                queue->buffer().invalidate(); // it has to read what it let go
+                queue->buffer().invalidate(); // Reload the withdrawn row.
         }
     }
 
-    bool isComplete() const { return m_isComplete; } // false: a halt came first
+    bool isComplete() const { return m_isComplete; } // False if interrupted by a halt.
     void setOverwritten() { m_isOverwritten = true; }
 
 private:
@@ -62,11 +62,12 @@ private:
 
 } // namespace
 
-// Counts a dispatch as inside for as long as it lives.
+// Keeps stop() waiting for a dispatch while it exists.
 class Channel::Visit
 {
 public:
-    explicit Visit(Channel &channel) : m_channel(channel) {} // m_mutex is held and m_inside counted by the caller
+    // The caller has already incremented m_activeDispatches.
+    explicit Visit(Channel &channel) : m_channel(channel) {}
     Visit(const Visit &) = delete;
     Visit &operator=(const Visit &) = delete;
     ~Visit()
@@ -120,8 +121,8 @@ Result<std::unique_ptr<Channel>> Channel::open(ChannelBuild build)
     return channel;
 }
 
-// The messages are nowhere but in what the script returned: all are handed over, whatever became of one, and the channel does
-// not stop before.
+// The messages exist only in the script's result, so all are dispatched even if one fails, and the
+// channel does not stop until then.
 Result<void> Channel::runReaderScript()
 {
     if (!m_parts.readerScript.valid())
@@ -179,7 +180,7 @@ void Channel::runUndeployScript()
     }
 }
 
-// All but the source. Messages that were inside when the channel last ended come first: nothing new gets past them.
+// Starts everything but the source. Unfinished messages are recovered first to preserve order.
 Result<void> Channel::startInside()
 {
     m_state = ChannelState::Starting;
@@ -193,7 +194,7 @@ Result<void> Channel::startInside()
             return abandonStart({started.error().code, QStringLiteral("Destination \"%1\": %2").arg(destination->config().name, started.error().message)});
     }
     warnOfBacklog();
-    // Queues wait for it (cases/bugs.md 12): what it ends is older than what they hold.
+    // Recover before starting the queues, so that queued messages cannot overtake older ones.
     if (auto recovered = recover(); !recovered)
         return abandonStart(recovered.error());
     for (const auto &destination : m_parts.destinations) {
@@ -209,7 +210,7 @@ Result<void> Channel::startInside()
     return {};
 }
 
-// cases/bugs.md 16: they stay until the queue is on again, or a person takes them out.
+// Such messages stay QUEUED until the queue is enabled again or the user removes them.
 void Channel::warnOfBacklog() const
 {
     for (const auto &[connector, counters] : m_parts.store->statistics(m_parts.config.id).connectors) {
@@ -230,7 +231,7 @@ Error Channel::abandonStart(Error error)
     return error;
 }
 
-// Error: a halt cut it. That the store could not be read is logged, and the channel starts without.
+// A store error is only logged, so that the channel still starts.
 Result<void> Channel::recover()
 {
     Result<void> recovered;
@@ -253,7 +254,7 @@ Result<void> Channel::start()
         return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" is not stopped").arg(m_parts.config.name)};
     if (auto started = startInside(); !started)
         return started;
-    // A message may come in before start() has returned; the door must be open by then.
+    // The source may dispatch before its start() returns.
     m_state = ChannelState::Started;
     if (auto started = m_parts.source->start(); !started) {
         stop();
@@ -290,7 +291,7 @@ void Channel::interrupt()
         const std::lock_guard lock(m_mutex);
         halt = m_halt;
     }
-    halt.request_stop(); // wakes those who wait on it, so not under the lock
+    halt.request_stop(); // Runs callbacks, so it must be outside the lock.
     m_parts.scripts->requestStop();
 }
 
@@ -312,8 +313,8 @@ void Channel::halt()
     endHalt();
 }
 
-// The channel may start again, and its undeploy script run. Not before: a halt that comes while a start waits for its turn, or
-// has just begun, must not be lost.
+// Clears the halt request. This is not done in start(), which would lose a halt that arrives while
+// the start is pending.
 void Channel::endHalt()
 {
     {
@@ -387,7 +388,7 @@ Result<void> Channel::stopConnector(MetaDataId metaDataId)
     return {};
 }
 
-// What the source's side feeds. The source queue first, so that its last messages still find their destinations (decision O16).
+// The source queue stops first, so that its last messages still reach running destinations.
 void Channel::stopInside()
 {
     if (m_sourceQueue)
@@ -410,7 +411,7 @@ void Channel::waitUntilEmpty()
     m_left.wait(lock, [this] { return m_inside == 0; });
 }
 
-// T5 is left to run beside the next message; commits keep their order, so behind a later one that was waited for it has ended.
+// Delivery commits overlap with the next message. Commits are ordered, so this rarely blocks.
 void Channel::settleLate()
 {
     std::vector<std::pair<MessageId, PendingCommits>> late;
@@ -455,7 +456,7 @@ bool Channel::isOpenFor(Admission admission) const
 {
     switch (m_state) {
     case ChannelState::Started:
-    case ChannelState::Pausing: // a receiving thread that is inside its connector when the source stops may finish its message
+    case ChannelState::Pausing: // A receiving thread may finish its current message.
         return true;
     case ChannelState::Paused:
         return admission != Admission::Normal;
@@ -544,7 +545,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     auto visit = std::make_shared<Visit>(*this);
     Withdrawal withdrawal(m_parts, raw, haltToken());
     if (!withdrawal.isComplete()) {
-        permit->release(); // before `visit` lets a stop replace the semaphore
+        permit->release(); // Must precede ~ActiveDispatch, which lets the semaphore be replaced.
         return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted").arg(m_parts.config.name)};
     }
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
@@ -566,9 +567,9 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     result.sourceStatus = path->source().status;
     result.response = path->response();
     if (m_sourceQueue)
-        permit->release(); // it is for receiving only (decision O9); before `visit` goes, as above
+        permit->release(); // With a source queue, the permit covers only storing.
     result.permit = std::move(*permit);
-    // `visit` rides along: the channel counts the message as inside until its reply has been delivered.
+    // Capturing `visit` keeps the dispatch active until the reply has been delivered.
     result.delivered = [this, path, visit](const QString &deliveryError) {
         PendingCommits commits = path->storeDelivery({.attempted = true, .error = deliveryError});
         const std::lock_guard lock(m_mutex);

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A deployed channel: takes messages in at the door (permits, states) and starts and stops its connectors.
-// spec/engine.md section 13; seed 001.
-//
-// build, start, stop, pause, resume, halt, undeploy: the channel's task thread, one at a time (channel_tasks.h). dispatch and
-// state: any thread.
-
 #include "engine/base/fair_semaphore.h"
 #include "engine/base/worker_pool.h"
 #include "engine/channel/channel_builder.h"
@@ -23,56 +17,73 @@
 
 namespace millrace {
 
+/// A deployed channel. Admits messages according to its state and Max Processing Threads, and
+/// starts and stops its connectors and queues. MessageProcessor does the processing.
+///
+/// Lifecycle methods must be called one at a time (see ChannelTasks). The dispatch methods,
+/// interrupt() and the getters are thread-safe. See docs/threading.md.
 class Channel
 {
 public:
-    // Compiles everything (channel_builder.h) and opens the channel's tables. Nothing runs yet. Error: the first that the build
-    // found, naming the connector or script and the place in it.
+    /// Compiles `config` with buildChannel() and passes the result to open().
     static Result<std::unique_ptr<Channel>> build(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap);
-    // The second half of it.
+    /// Opens the channel's tables and returns the channel, stopped. Fails with Invalid, describing
+    /// the first error in `build`, or with the store's error.
     static Result<std::unique_ptr<Channel>> open(ChannelBuild build);
     ~Channel();
 
-    // Destination connectors, recovery, queues, the source (spec section 13). Error: what could not be started, where;
-    // everything started is stopped again.
+    /// Starts the destinations, recovers unfinished messages, then starts the queues and the
+    /// source. On failure the channel is stopped again and the error names the part that failed.
     Result<void> start();
-    Result<void> startPaused(); // all but the source
-    // The source first; waits until no message is inside, then the source queue's threads, then the destinations.
+    /// Like start(), but leaves the source stopped.
+    Result<void> startPaused();
+    /// Stops the source, waits for messages in progress, then stops the source queue and the
+    /// destinations.
     void stop();
-    // Cuts what runs: scripts, sends, waits, a start too. Any thread, at once; halt() then completes it, and until it has the
-    // channel does not start. Rows stay as they are committed.
+    /// Interrupts running scripts, sends, waits and start(), without blocking. The channel cannot
+    /// start again until halt() is called. Messages keep their last committed state.
     void interrupt();
+    /// Interrupts all processing and stops the channel.
     void halt();
-    Result<void> pause();  // from STARTED: stops the source
-    Result<void> resume(); // from PAUSED: starts it; PAUSED again if that fails
-    // One connector of a channel that is STARTED or PAUSED; 0 is the source: pause() and resume(). A destination stops alone
-    // only if it has a queue, where messages wait until it is started again. Errors: Invalid, NotFound.
+    /// Stops the source only. Fails with Invalid unless the channel is STARTED.
+    Result<void> pause();
+    /// Restarts the source. Fails with Invalid unless the channel is PAUSED, or with the source's
+    /// error, leaving the channel PAUSED.
+    Result<void> resume();
+    /// Starts one connector; for the source this is resume(). Fails with Invalid unless the channel
+    /// is STARTED or PAUSED, or NotFound if there is no such enabled destination.
     Result<void> startConnector(MetaDataId metaDataId);
+    /// Stops one connector; for the source this is pause(). Fails like startConnector(), and with
+    /// Invalid for a destination that has no queue to hold its messages.
     Result<void> stopConnector(MetaDataId metaDataId);
-    // The last step of a deployment; interrupt() cuts it. Error: Script.
+    /// Runs the deploy script. Fails with Script if it throws or is interrupted.
     Result<void> runDeployScript();
-    void runUndeployScript(); // an error is logged
+    /// Runs the undeploy script. A failure is logged and published as an error event.
+    void runUndeployScript();
 
-    // Whether a message may come in while the source is paused: only from a person (Message Browser, `send`).
-    // NextOfBatch: the batch that it belongs to, or the poll, is inside already, so it may come in while the channel stops.
+    /// The states in which a message is admitted. Normal needs a running source. Forced, for
+    /// messages sent by the user, is also admitted while paused. NextOfBatch continues a batch or
+    /// poll in progress and is admitted even while the channel is stopping.
     enum class Admission { Normal, Forced, NextOfBatch };
-    // Processes the message on the calling thread, unsplit. Error: not stored (Stopped, Busy, Io).
+    /// Processes one message on the calling thread, without splitting it. An error (such as
+    /// Stopped, Busy or Io) means that it was not stored and must not be acknowledged.
     Result<DispatchResult> dispatch(RawMessage raw, Admission admission);
-    // As dispatch, but a batch where Process Batch is on: split, and never forced. Error: also Invalid or Script, where it
-    // could not be split.
+    /// Like dispatch(), but splits the payload if Process Batch is on; a batch is never Forced.
+    /// Also fails with Invalid or Script if splitting fails.
     Result<DispatchResult> dispatchPayload(RawMessage raw, Admission admission);
-    // As dispatchPayload, for a payload that is still to be read.
+    /// Like dispatchPayload(), but reads the content from `payload`.
     Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload, const StreamOptions &options);
 
     ChannelState state() const { return m_state; }
     const ChannelConfig &config() const { return m_parts.config; }
     const ChannelParts &parts() const { return m_parts; }
     Timestamp lastMessageDate() const { return m_lastMessageDate; }
-    // Dispatches that wait for a process permit.
+    /// Returns the number of dispatches waiting for a processing permit.
     int waitingCount() const;
-    // Messages that were answered and wait to be processed; 0 with the source queue off.
+    /// Returns the number of messages in the source queue, or 0 if it is off.
     qint64 sourceQueueSize() const { return m_sourceQueue ? m_sourceQueue->size() : 0; }
-    // Rows of messages were changed or deleted by others than this channel. Any thread.
+    /// Makes the queues reload from the store after messages were changed or deleted externally.
+    /// Thread-safe.
     void invalidateQueues();
 
 private:
@@ -89,7 +100,8 @@ private:
     std::stop_token haltToken();
     Result<FairSemaphore::Permit> admit(const RawMessage &raw, Admission admission);
     Result<void> runReaderScript();
-    bool isOpenFor(Admission admission) const; // m_mutex is held
+    // Requires m_mutex.
+    bool isOpenFor(Admission admission) const;
     Error notOpen() const;
     Result<std::unique_ptr<Visit>> enterBatch(Admission admission);
     Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload, const StreamOptions &options, Admission admission);
@@ -97,17 +109,18 @@ private:
     void settleLate();
 
     ChannelParts m_parts;
-    std::unique_ptr<SourceQueue> m_sourceQueue; // null: the message is processed by the thread that received it
+    std::unique_ptr<SourceQueue> m_sourceQueue; ///< Null if the source queue is off.
     PublishedState m_state;
     std::atomic<Timestamp> m_lastMessageDate = 0;
 
     mutable std::mutex m_mutex;
     std::condition_variable m_left;
-    int m_inside = 0;                                // dispatches between admit and reply; guarded by m_mutex
-    std::shared_ptr<FairSemaphore> m_permits;        // anew at each start; guarded by m_mutex
-    std::unique_ptr<WorkerPool> m_pool;              // anew at each start
-    std::stop_source m_halt;                         // anew when the channel has stopped; guarded by m_mutex
-    std::vector<std::pair<MessageId, PendingCommits>> m_late; // T5 of delivered replies, not waited for yet; guarded by m_mutex
+    int m_inside = 0; ///< Admitted, reply pending. Guarded by m_mutex.
+    std::shared_ptr<FairSemaphore> m_permits; ///< Replaced on start. Guarded by m_mutex.
+    std::unique_ptr<WorkerPool> m_pool; ///< Replaced on start.
+    std::stop_source m_halt; ///< Replaced on stop. Guarded by m_mutex.
+    /// Commits of delivered replies that have not been awaited yet. Guarded by m_mutex.
+    std::vector<std::pair<MessageId, PendingCommits>> m_late;
 };
 
 } // namespace millrace

@@ -13,7 +13,7 @@ namespace millrace {
 
 namespace {
 
-// Spec section 2: a queue goes on with what is stored.
+// A queue works from stored content, so the storage mode must keep it.
 void checkQueues(const ChannelConfig &config, const SourceSettings &source, const StorageSettings &storage, ProblemReport &report)
 {
     if (!source.respondAfterProcessing && !storage.allowsSourceQueue()) {
@@ -30,7 +30,7 @@ void checkQueues(const ChannelConfig &config, const SourceSettings &source, cons
     }
 }
 
-// Contents in plain, where the file asks for them encrypted, would break a promise in silence.
+// Encryption is unsupported, and storing plain text instead would silently expose data.
 void checkEncryption(const ChannelConfig &config, ProblemReport &report)
 {
     for (const char *option : {"encryptData", "encryptAttachments", "encryptCustomMetaData"}) {
@@ -140,7 +140,8 @@ private:
         return {};
     }
 
-    // A filter and transformer, or a response transformer. Null: something is wrong with it, and was reported.
+    // Compiles a filter and transformer, or a response transformer. Returns null after reporting an
+    // error.
     std::unique_ptr<FilterTransformer> stage(const ConnectorConfig &connector, const FilterTransformer::Origin &place, ProblemPart part, const FilterConfig &filter,
                                              const TransformerConfig &transformer)
     {
@@ -170,7 +171,7 @@ private:
         return type;
     }
 
-    // The settings of a connector, made or not, and its script, if it has one.
+    // Validates a connector's properties and compiles its scripts.
     ScriptId settings(const ConnectorConfig &config, const ConnectorType &type, const std::optional<Error> &notMade, CodeContext context)
     {
         const QString where = QStringLiteral("%1 (%2)").arg(connectorPlace(config), config.transportName);
@@ -204,7 +205,6 @@ private:
         m_parts.readerScript = settings(config, *type, connector ? std::nullopt : std::optional(connector.error()), CodeContext::SourceReceiver);
     }
 
-    // Decision O10.
     void warnOfResponse()
     {
         const QString &wanted = m_parts.sourceSettings.responseVariable;
@@ -255,7 +255,7 @@ private:
             for (const ChainPlace &place : places) {
                 std::unique_ptr<Destination> destination = makeDestination(*m_parts.config.connector(place.metaDataId), place);
                 if (!destination) {
-                    assert(m_report.hasError()); // or the channel would run without it
+                    assert(m_report.hasError()); // Otherwise the channel would run without it.
                     continue;
                 }
                 chain.destinations.push_back(destination.get());
@@ -270,7 +270,8 @@ private:
         const FilterTransformer::Origin place{QStringLiteral("Response of ") + where, CodeContext::ResponseTransformer};
         if (config.responseTransformer)
             return stage(config, place, ProblemPart::ResponseTransformer, {}, *config.responseTransformer);
-        // Without one the reply has the type of what is sent; a fault of that is the transformer's, and is reported there.
+        // By default the response has the outbound data type, whose errors were already reported
+        // for the transformer.
         const DataTypeConfig &type = config.transformer.outbound;
         auto made = FilterTransformer::create(place, {}, {{}, type, type, {}, {}}, *m_parts.scripts, m_services.dataTypes);
         if (made)
@@ -280,7 +281,7 @@ private:
         return {};
     }
 
-    // Null: something is wrong, and was reported.
+    // Returns null after reporting an error.
     std::unique_ptr<Destination> makeDestination(const ConnectorConfig &config, const ChainPlace &place)
     {
         const QString where = connectorPlace(config);

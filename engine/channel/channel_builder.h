@@ -1,25 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Makes the parts of a channel from its configuration: checks it, compiles its scripts, makes its connectors and data types, and
-// says all that is wrong on the way. Nothing is started or written, so a check of a channel is a build whose parts are dropped.
-// Called at deploy on the channel's task thread, for a check on any. spec/engine.md section 2 (what a storage mode allows) and
-// section 13.
-
 #include "engine/channel/channel_parts.h"
 #include "engine/model/channel_problem.h"
 
 namespace millrace {
 
+/// The outcome of buildChannel().
 struct ChannelBuild
 {
-    ChannelParts parts; // whole only without an error among the problems
+    ChannelParts parts; ///< Complete only if `problems` contains no error.
     std::vector<ChannelProblem> problems;
 };
 
+/// Validates `config`, compiles its scripts and creates its connectors and data types. Collects all
+/// problems instead of stopping at the first. Nothing is started or stored, so validation calls
+/// this too and discards the compiled channel. Can be called from any thread.
 ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap);
 
-// "Destination 1 "Lab"", "Source": where messages to people say that something is.
+/// Returns the name used for a connector in error messages: `Source` or `Destination 1 "Lab"`.
 QString connectorPlace(const ConnectorConfig &connector);
 
 } // namespace millrace

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A channel made ready to run: its configuration with everything compiled. Made by channel_builder at deploy, const from
-// then on (but for the global channel map, which guards itself), so all threads of the channel read it freely.
-
 #include "engine/channel/attachment/attachment_handler.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/destination.h"
@@ -21,7 +18,7 @@ namespace millrace {
 
 class EventBus;
 
-// What a channel needs of the engine around it. All outlive the channel.
+/// The engine facilities that a channel uses. Everything referenced must outlive the channel.
 struct ChannelServices
 {
     MessageStore &store;
@@ -31,50 +28,53 @@ struct ChannelServices
     SharedMap &globalMap;
     const ConfigurationValues &configurationMap;
     ScriptLimits scriptLimits;
-    ChannelScripts globalScripts = {}; // preprocessing and postprocessing run in every channel
-    EventBus *events = nullptr;        // none: nobody listens
+    ChannelScripts globalScripts = {}; ///< The global preprocessor and postprocessor.
+    EventBus *events = nullptr; ///< May be null.
     ScriptServices scriptServices = {};
-    std::vector<CodeTemplate> codeTemplates = {}; // what the channel's scripts share
+    std::vector<CodeTemplate> codeTemplates = {}; ///< Available to the channel's scripts.
 };
 
-// Destinations of one chain, in order.
+/// Destinations that run one after another. Different chains run in parallel.
 struct Chain
 {
-    int id = 0; // from 1
+    int id = 0; ///< Starts at 1.
     std::vector<Destination *> destinations;
 };
 
-// How payloads are split, where Process Batch is on.
+/// How payloads are split when Process Batch is on.
 struct Batching
 {
     BatchFormat format;
-    ScriptId script; // valid where the format has a script
+    ScriptId script; ///< Valid if the format splits by script.
 };
 
+/// A channel's configuration with its compiled scripts, data types and connectors, as produced by
+/// buildChannel(). The members do not change afterward, so all of the channel's threads read them
+/// without locking. Raw pointers are not owned.
 struct ChannelParts
 {
     ChannelConfig config;
     StorageSettings storage;
     SourceSettings sourceSettings;
-    QString threadSuffix; // "<channel> (<id>)", as in seed 001's thread names
+    QString threadSuffix; ///< "<channel> (<id>)", for thread names.
 
     std::unique_ptr<ScriptPool> scripts;
     ScriptId preprocessor;
     ScriptId postprocessor;
     ScriptId deployScript;
     ScriptId undeployScript;
-    ScriptId readerScript; // JavaScript Reader
+    ScriptId readerScript;
     ScriptId globalPreprocessor;
     ScriptId globalPostprocessor;
 
     std::unique_ptr<AttachmentHandler> attachmentHandler;
-    std::unique_ptr<DataType> sourceInbound; // acknowledges
+    std::unique_ptr<DataType> sourceInbound; ///< Generates acknowledgments.
     std::optional<Batching> batching;
     std::unique_ptr<FilterTransformer> sourceFilterTransformer;
     std::unique_ptr<SourceConnector> source;
-    std::vector<std::unique_ptr<Destination>> destinations; // enabled ones, in table order
+    std::vector<std::unique_ptr<Destination>> destinations; ///< Enabled ones, in order.
     std::vector<Chain> chains;
-    std::vector<DestinationName> destinationNames; // all of the channel's, for scripts
+    std::vector<DestinationName> destinationNames; ///< Includes disabled destinations.
 
     SharedMap *globalChannelMap = nullptr;
     SharedMap *globalMap = nullptr;

@@ -33,7 +33,7 @@ void ChannelTasks::post(QString threadName, std::function<void()> task)
         return;
     }
     if (m_thread.joinable())
-        m_thread.join(); // it has ended or is just about to, without the lock
+        m_thread.join(); // It is exiting and no longer needs the lock.
     m_running = true;
     m_thread = std::thread([this] { work(); });
 }
@@ -54,7 +54,7 @@ void ChannelTasks::work()
             const ThreadName name(task.threadName);
             task.run();
         }
-        task = {}; // what the task holds on to goes without the lock
+        task = {}; // Destroy the captures outside the lock.
         lock.lock();
     }
 }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The lifecycle tasks of one channel, one after another in the order they were asked for, on a thread of their own that
-// goes when there is nothing to do (spec/engine.md section 13). Different channels proceed in parallel. Any thread.
-
 #include <QString>
 
 #include <condition_variable>
@@ -14,6 +11,11 @@
 
 namespace millrace {
 
+/// Runs the lifecycle tasks of one channel (deploy, start, stop) one at a time, in the order
+/// posted. The thread starts on demand and exits when idle. Tasks report their own errors and must
+/// not throw.
+///
+/// Thread-safe.
 class ChannelTasks
 {
 public:
@@ -22,10 +24,10 @@ public:
     ChannelTasks &operator=(const ChannelTasks &) = delete;
     ~ChannelTasks() { finish(); }
 
-    // Runs what is waiting to the end; nothing may be posted after it.
+    /// Blocks until all posted tasks have run. Do not call post() afterward.
     void finish();
 
-    // `threadName` is what the thread is called meanwhile: "Channel DeployTask Thread on (<id>)".
+    /// Queues `task`. The thread is named `threadName` while the task runs.
     void post(QString threadName, std::function<void()> task);
 
 private:
@@ -36,12 +38,12 @@ private:
     };
     void work();
 
-    std::mutex m_mutex;
+    std::mutex m_mutex; ///< Guards the members below.
     std::condition_variable m_changed;
-    std::deque<Task> m_tasks; // guarded by m_mutex
-    std::thread m_thread;     // guarded by m_mutex
-    bool m_running = false;   // the thread has not decided to end; guarded by m_mutex
-    bool m_closing = false;   // guarded by m_mutex
+    std::deque<Task> m_tasks;
+    std::thread m_thread;
+    bool m_running = false; ///< False once the thread has decided to exit.
+    bool m_closing = false;
 };
 
 } // namespace millrace

@@ -26,7 +26,7 @@ Destination::Destination(const ConnectorConfig &config, const ConnectorType &typ
     }
 }
 
-// Of a table, such as headers, names and values are templates.
+// In a table such as the HTTP headers, both names and values are templates.
 void Destination::addTemplates(const QByteArray &path, const PropertyTree &element, std::vector<size_t> &children)
 {
     for (size_t i = 0; i < element.children.size(); ++i) {
@@ -151,7 +151,7 @@ std::optional<PropertyTree> Destination::withAttachments(const ChannelParts &par
         if (!hasAttachmentTokens(text))
             continue;
         auto content = reattacher.replaceTokens(text, m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens);
-        if (!content) { // spec section 18: the send goes on without
+        if (!content) { // As in OIE, the send proceeds without them.
             Log::error("channel", QStringLiteral("Attachments can't be reattached: ") + content.error().message,
                        {{"channel", parts.config.name}, {"connector", m_config.name}, {"message", QString::number(message.messageId)}});
             content = QByteArray();

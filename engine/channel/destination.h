@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One destination of a deployed channel: its connector, its filter and transformer, the templates of its settings, its
-// response transformer, and its queue where it has one. The way of a message through it is in destination_path.h.
-// spec/engine.md section 8.
-// start, startQueue, stop, halt: the channel's lifecycle thread. The rest: any thread.
-
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/filter_transformer.h"
@@ -21,18 +16,24 @@ namespace millrace {
 
 struct ChannelParts;
 
+/// One destination of a deployed channel. Owns the connector, filter, transformers, property
+/// templates and optional queue. DestinationProcessor takes a message through them.
+///
+/// Call start(), startQueue(), stop() and halt() from the channel's lifecycle thread. The other
+/// methods are thread-safe.
 class Destination
 {
 public:
+    /// The components that buildChannel() creates for a destination.
     struct Compiled
     {
         ChainPlace place;
         std::unique_ptr<FilterTransformer> filterTransformer;
         std::unique_ptr<FilterTransformer> responseTransformer;
         std::unique_ptr<DestinationConnector> connector;
-        ScriptId writerScript;  // JavaScript Writer
-        QString threadName;     // while a message is sent
-        std::shared_ptr<DestinationQueue> queue; // null: queueing is off
+        ScriptId writerScript;
+        QString threadName; ///< Names the thread during a send.
+        std::shared_ptr<DestinationQueue> queue; ///< Null if queueing is off.
     };
     Destination(const ConnectorConfig &config, const ConnectorType &type, Compiled compiled);
 
@@ -44,24 +45,26 @@ public:
     const FilterTransformer &responseTransformer() const { return *m_compiled.responseTransformer; }
     ScriptId writerScript() const { return m_compiled.writerScript; }
     const QString &threadName() const { return m_compiled.threadName; }
-    // A batch that enqueues shares it: its callback may come late.
+    /// Returns the queue, or null. It is shared because commit callbacks can outlive the
+    /// destination.
     const std::shared_ptr<DestinationQueue> &queue() const { return m_compiled.queue; }
 
-    // The connector, and how its queue stands; recovery may send then. Error: of the connector or the store.
+    /// Starts the connector and loads the queue, so that recovery can send. Fails with the
+    /// connector's or the store's error.
     Result<void> start(const ChannelParts &parts);
-    // From now on what is queued is sent too. Error: Busy, no thread can be started.
+    /// Starts sending queued messages. Fails with Busy if no thread can be created.
     Result<void> startQueue(const ChannelParts &parts, std::stop_token halted);
-    // Queue threads and direct sends end what they have in hand, then the connector stops. With a queue, messages may go on
-    // coming: they wait in it.
+    /// Waits for sends in progress, then stops the connector. A queue keeps accepting messages.
     void stop();
-    // Before stop(): the connector cuts what it is sending.
+    /// Aborts sends in progress. Must be followed by stop().
     void halt() { m_compiled.connector->halt(); }
     bool isStarted() const;
 
-    // Whether a message that a chain brings is sent at once, rather than queued: no queue, or "try once before queueing" with
-    // nothing waiting.
+    /// Returns whether a new message is sent immediately: there is no queue, or it is empty and
+    /// used only on failure.
     bool sendsDirectly() const;
-    // Held while a chain sends, so that stop() waits for it. False: stopped, the message is to be queued.
+    /// Makes stop() wait while a chain is sending. Converts to false if the destination is already
+    /// stopped and the message must be queued.
     class DirectSend
     {
     public:
@@ -75,16 +78,18 @@ public:
         Destination &m_destination;
         bool m_isAllowed;
     };
-    // Sleeps before a chain tries again. False: it shall not, for a stop or a halt.
+    /// Sleeps for the retry interval. Returns false if the destination was stopped or halted.
     bool waitForRetry(std::stop_token halted);
 
-    // The connector's settings with their templates replaced …
+    /// Returns the connector's properties with their templates rendered.
     PropertyTree outgoingProperties(const TemplateScope &scope) const;
-    // … as Sent keeps them: the element is named after the properties' class …
+    /// Serializes `properties` as Sent content, with the properties class as the root element.
     QByteArray toSent(PropertyTree properties) const;
-    // … and back. Error: Invalid, what a person is told of a queued message that this connector can't send.
+    /// Parses Sent content. Fails with Invalid if it is malformed or belongs to another connector
+    /// type.
     Result<PropertyTree> fromSent(const QByteArray &sent) const;
-    // What the connector gets in place of attachment tokens, for the send only. Nothing where there are none.
+    /// Returns `properties` with attachment tokens expanded for sending, or nothing if there are no
+    /// tokens. A failure to read attachments is logged.
     std::optional<PropertyTree> withAttachments(const ChannelParts &parts, const ConnectorMessage &message, const PropertyTree &properties) const;
 
 private:
@@ -92,7 +97,7 @@ private:
     const DestinationSettings m_settings;
     const QByteArray m_propertiesClass;
     Compiled m_compiled;
-    // A text in the settings that holds a reference: the setting's path, the places of child elements below it, what it says.
+    /// A template at property `path`, reached from there through the child indexes in `children`.
     struct Template
     {
         QByteArray path;
@@ -101,13 +106,13 @@ private:
     };
     void addTemplates(const QByteArray &path, const PropertyTree &element, std::vector<size_t> &children);
 
-    std::vector<QByteArray> m_templatePaths; // the settings that are templates …
-    std::vector<Template> m_templates;       // … and what is to be replaced in them
+    std::vector<QByteArray> m_templatePaths; ///< Properties that allow templates.
+    std::vector<Template> m_templates; ///< Texts in them that contain references.
 
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
-    bool m_isStarted = false; // guarded by m_mutex
-    int m_directSends = 0;    // guarded by m_mutex
+    bool m_isStarted = false; ///< Guarded by m_mutex.
+    int m_directSends = 0; ///< Guarded by m_mutex.
 };
 
 } // namespace millrace

@@ -29,7 +29,7 @@ void runChain(const ChannelParts &parts, const ConnectorMessage &source, ChainRu
 {
     for (size_t i = 0; i < run.destinations.size(); ++i) {
         if (flight.stop.stop_requested()) {
-            run.complete = false; // halted: what is committed stays as it is
+            run.complete = false; // Halted; recovery continues from the last commit.
             return;
         }
         auto processed = DestinationPath(parts, *run.destinations[i], run.messages[i], flight, pending).process();

@@ -19,7 +19,8 @@ QString responseKey(MetaDataId metaDataId)
     return QLatin1Char('d') + QString::number(metaDataId);
 }
 
-// Spec section 4: only SENT, ERROR and QUEUED are final, and QUEUED only with a queue. Returns why a status was changed.
+// A send can end only as SENT, ERROR or, with a queue, QUEUED. Returns the reason if the status had
+// to be changed.
 QString settleStatus(Response &response, bool queueEnabled)
 {
     const bool allowed = response.status == MessageStatus::Sent || response.status == MessageStatus::Error
@@ -79,9 +80,10 @@ DestinationPath::Processed DestinationPath::process()
 DestinationPath::Processed DestinationPath::retry()
 {
     m_stage = Stage::Queue;
-    if (m_stored == MessageStatus::Pending) // an earlier attempt sent it, and what came of that could not be stored
+    // An earlier attempt sent the message but could not store the final status.
+    if (m_stored == MessageStatus::Pending)
         return finishPending();
-    // What earlier attempts left (decision O8).
+    // Clear the errors of earlier attempts.
     m_message.processingError.clear();
     m_message.responseError.clear();
     m_message.responseTransformed.reset();
@@ -147,7 +149,7 @@ OutgoingMessage DestinationPath::outgoing(const PropertyTree &properties)
     return outgoing;
 }
 
-// As a chain sends: tries again at once, as often as the destination says.
+// Sends from a chain, retrying up to the destination's Retry Count.
 Response DestinationPath::send(const PropertyTree &properties)
 {
     const OutgoingMessage message = outgoing(properties);
@@ -182,7 +184,7 @@ Response DestinationPath::attempt(const OutgoingMessage &outgoing)
     return response;
 }
 
-// The queue's threads send it.
+// Queues the message without attempting to send it.
 DestinationPath::Processed DestinationPath::queueUnsent()
 {
     m_message.status = MessageStatus::Queued;
@@ -225,8 +227,8 @@ DestinationPath::Processed DestinationPath::endUnsendable(const QString &reason)
     return {Outcome::Done, std::move(batch)};
 }
 
-// T3a: what was built, sent and answered. It is a commit of its own only where a response transformer will run: PENDING is on
-// disk before, so that a crash in it re-runs only it.
+// Stores the Sent and Response content. If a response transformer follows, PENDING is committed
+// first, so that a crash repeats only the transformer and not the send.
 DestinationPath::Processed DestinationPath::endSent(Response response)
 {
     m_message.response = response;
@@ -246,7 +248,7 @@ DestinationPath::Processed DestinationPath::endSent(Response response)
     return endTransformed(std::move(response), std::move(batch));
 }
 
-// A message found PENDING: its response is stored.
+// Finishes a PENDING message from its stored response.
 DestinationPath::Processed DestinationPath::finishPending()
 {
     if (!m_message.response) { // sent while the channel's storage mode kept no responses
@@ -263,7 +265,7 @@ DestinationPath::Processed DestinationPath::finishPending()
     return endTransformed(std::move(response), newBatch());
 }
 
-// The response transformer, if it is active, and the final status: T3b.
+// Runs the response transformer, if active, and stores the final status.
 DestinationPath::Processed DestinationPath::endTransformed(Response response, WriteBatch batch)
 {
     const FilterTransformer &transformer = m_destination.responseTransformer();
@@ -284,7 +286,7 @@ DestinationPath::Processed DestinationPath::endTransformed(Response response, Wr
     if (m_message.processedResponse)
         batch.storeContent(m_message, ContentType::ProcessedResponse, m_message.processedResponse->toStored(), m_message.processedResponseDataType);
     if (verdict == FilterTransformer::Verdict::Failed) {
-        m_message.processingError = sendError; // maps and columns stay as they were (spec section 5)
+        m_message.processingError = sendError; // Maps and columns keep their previous values.
     } else {
         m_message.processingError = response.error;
         m_message.responseMap.insert(responseKey(m_message.metaDataId), response);
@@ -301,7 +303,7 @@ DestinationPath::Processed DestinationPath::endTransformed(Response response, Wr
     return {Outcome::Done, std::move(batch)};
 }
 
-// A queue that tries again and again says so once.
+// Logs only the first failure of a message that keeps being retried.
 void DestinationPath::logOutcome(const Response &response) const
 {
     QString error = m_message.responseError;
@@ -317,7 +319,7 @@ void DestinationPath::logOutcome(const Response &response) const
 
 FilterTransformer::Verdict DestinationPath::transformResponse(Response &response)
 {
-    const ConnectorMessage before = m_message; // what the maps were, should the transformer fail
+    const ConnectorMessage before = m_message; // To restore the maps if the transformer fails.
     ScriptContext context = scriptContext(m_parts, m_message, m_flight, m_pending);
     if (m_destination.responseTransformer().runOnResponse(m_message, response, context) == FilterTransformer::Verdict::Failed) {
         m_message.connectorMap = before.connectorMap;

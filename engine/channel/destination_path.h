@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The way of one connector message through its destination: filter, transformer, templates, send, validation, response
-// transformer, final status. Retries, queueing and statuses are here, once for all connectors: the transactions T3a, T3b and
-// Tq of spec/engine.md sections 3, 4, 8 and 9.
-// One object a message and run, used by one thread: a chain's, recovery's, or one of the queue.
-
 #include "engine/channel/channel_parts.h"
 #include "engine/channel/flight.h"
 
@@ -13,26 +8,34 @@
 
 namespace millrace {
 
+/// Takes one connector message through its destination: filter, transformer, templates, send,
+/// response validation and response transformer. Implements retries, queueing and statuses for all
+/// connectors; see docs/message_processing.md.
+///
+/// Failures are recorded in the message's status and error texts. An instance handles one run on
+/// one thread, and the constructor's arguments must outlive it.
 class DestinationPath
 {
 public:
-    // Waits for `pending` before anything leaves the process.
+    /// The commits in `pending` are awaited before anything is sent.
     DestinationPath(const ChannelParts &parts, Destination &destination, ConnectorMessage &message, const Flight &flight, PendingCommits &pending);
 
+    /// Whether the chain continues after this destination.
     enum class Outcome {
-        Done, // final status reached, or QUEUED; the chain goes on
-        Stop, // filter or transformer failed: the chain ends here
-        Lost, // cut by a halt, or what came before could not be stored: the row stays as it is, the chain ends here
+        Done, ///< The message has a final status or is QUEUED. The chain continues.
+        Stop, ///< The filter or transformer failed. The chain ends.
+        Lost, ///< Halted, or a commit failed. The chain ends and the row is left for recovery.
     };
+    /// The result of a run.
     struct Processed
     {
         Outcome outcome = Outcome::Done;
-        std::optional<WriteBatch> last; // T3b (or T3a and T3b in one), for the chain to add the next destination to
+        std::optional<WriteBatch> last; ///< The final writes, which the caller must submit.
     };
-    // In a chain. RECEIVED: filters, transforms, and sends or queues. PENDING, taken up by recovery: nothing is sent again, the
-    // response transformer works on the stored response.
+    /// Processes the message as part of a chain. A RECEIVED message is filtered, transformed, and
+    /// sent or queued. A PENDING one is not sent again; only its response transformer runs.
     Processed process();
-    // On a thread of the queue. QUEUED: one attempt. PENDING, after a failure: as process().
+    /// Makes one attempt to send a QUEUED message. A PENDING one is handled as in process().
     Processed retry();
 
 private:
@@ -65,14 +68,14 @@ private:
     const Flight &m_flight;
     PendingCommits &m_pending;
     Stage m_stage = Stage::Chain;
-    MessageStatus m_stored; // the status of the row
-    bool m_isTransformed = false; // filter and transformer ran
-    bool m_isBuilt = false;       // Sent was made
-    std::optional<PropertyTree> m_withAttachments; // what is sent, where it is not what Sent says
+    MessageStatus m_stored; ///< The status in the database.
+    bool m_isTransformed = false;
+    bool m_isBuilt = false; ///< Whether the Sent content was built.
+    std::optional<PropertyTree> m_withAttachments; ///< Set if the properties had tokens.
 };
 
-// One attempt at a queued message, with its commits and, where it is the last piece of a complete message, the removal of the
-// message's content.
+/// Makes one attempt to send a queued message and commits the result, removing the content if that
+/// completes the message. Called by queue threads.
 DestinationQueue::Outcome attemptQueued(const ChannelParts &parts, Destination &destination, ConnectorMessage &message, std::stop_token halted);
 
 } // namespace millrace

@@ -37,7 +37,7 @@ void publishError(const ChannelParts &parts, const ConnectorMessage &message, Er
         return;
     ErrorEvent event = errorEvent(parts, type, error);
     event.messageId = message.messageId;
-    if (type != ErrorEventType::PostprocessorScript) { // that is the channel's, not a connector's
+    if (type != ErrorEventType::PostprocessorScript) { // The postprocessor has no connector.
         event.metaDataId = message.metaDataId;
         event.connectorName = message.connectorName;
         if (const ConnectorConfig *connector = parts.config.connector(message.metaDataId))

@@ -1,25 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Tells the engine's listeners (alerts) what went wrong: one call beside storing the error. spec/engine.md sections 5 and 23.
-// And the log, once for each connector message that fails: not for each attempt to send it.
-// Returns at once; any thread of the channel.
+/// \file
+/// Reports processing errors to the event bus (for alerts) and the log. The functions are
+/// thread-safe, do not block and cannot fail. `error` is the full text as stored with the message.
 
 #include "engine/channel/channel_parts.h"
 #include "engine/model/event.h"
 
 namespace millrace {
 
-// Of a message. `error` is the whole text, as it is stored.
+/// Publishes an error in processing `message`.
 void publishError(const ChannelParts &parts, const ConnectorMessage &message, ErrorEventType type, const QString &error);
-// Of the channel itself: its deploy and undeploy scripts.
+/// Publishes an error of the channel itself, such as a failed deploy script.
 void publishError(const ChannelParts &parts, ErrorEventType type, const QString &error);
-// Of its source connector, about no message that is stored.
+/// Publishes a source connector error that belongs to no stored message.
 void publishSourceError(const ChannelParts &parts, const QString &error);
 
-// A line in the log: a connector message ends in ERROR, or its postprocessor failed; `error` as it is stored.
+/// Logs that a message ended in ERROR or that its postprocessor failed. Call once per message, not
+/// per attempt.
 void logFailure(const ChannelParts &parts, const ConnectorMessage &message, const QString &error);
-// It could not be sent, and its queue tries again.
+/// Logs that a message could not be sent and will be retried from the queue.
 void logWaiting(const ChannelParts &parts, const ConnectorMessage &message, const QString &error);
 
 } // namespace millrace

@@ -15,7 +15,7 @@ MessageForm formOf(SerializationKind kind)
     return MessageForm::Raw;
 }
 
-// Layout of a stored error: spec/engine.md section 5, last line.
+// Formats the error in OIE's layout.
 QString serializerError(const DataType &type, const Error &error)
 {
     return QStringLiteral("%1 serializer error\nERROR MESSAGE: %2").arg(type.name(), error.message);
@@ -46,7 +46,7 @@ Result<std::unique_ptr<FilterTransformer>> FilterTransformer::create(const Origi
 
     FilterTransformerSource source{place.name, filter.rules, transformer.steps, place.context};
     if (!filter.hasEnabledRule() && !transformer.hasEnabledStep()) {
-        // The stage runs without a step of the user's: the message still goes through its script form and back.
+        // Even without steps, the message must be serialized and deserialized.
         ScriptElement empty;
         empty.className = "com.mirth.connect.plugins.javascriptstep.JavaScriptStep";
         empty.properties.set("script", "");
@@ -100,7 +100,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
         context.reportError(ErrorEventType::Serializer, message.processingError);
         return Verdict::Failed;
     }
-    // A RAW message has no form of its own before the script.
+    // Raw messages have no serialized form.
     if (m_inbound->serializationKind() != SerializationKind::Raw)
         message.transformed = Content{*serialized, serializationKindName(m_inbound->serializationKind())};
 

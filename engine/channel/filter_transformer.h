@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One connector's filter and transformer (or a destination's response transformer) with its data types: content in,
-// Transformed and Encoded out. spec/engine.md section 14 ("skip" rule), spec/datatypes.md 0.2 and 0.3.
-// Const after create(): any thread, several at once.
-
 #include "engine/datatype/data_type.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
@@ -14,32 +10,41 @@
 
 namespace millrace {
 
+/// A connector's compiled filter and transformer, or a response transformer, with its inbound and
+/// outbound data types. Produces the Transformed and Encoded content.
+///
+/// Immutable after create(), so several threads can run it at once.
 class FilterTransformer
 {
 public:
+    /// Identifies the stage for error messages and for selecting code templates.
     struct Origin
     {
-        QString name; // "Destination 2 "Lab"", for people
+        QString name; ///< For example `Destination 2 "Lab"`.
         CodeContext context;
     };
-    // Compiles the scripts into `scripts`. Error: Invalid, with place and line; a data type that can't be had.
+    /// Compiles the rules and steps into `scripts`, which must outlive the result. Fails with
+    /// Invalid for a syntax error (giving its location) or an unusable data type.
     static Result<std::unique_ptr<FilterTransformer>> create(const Origin &place, const FilterConfig &filter,
                                                              const TransformerConfig &transformer, ScriptPool &scripts,
                                                              const DataTypeRegistry &dataTypes);
 
+    /// Rejected means filtered out. Failed means that a script or a serializer failed.
     enum class Verdict { Accepted, Rejected, Failed };
 
-    // Works on processedRaw, else raw: puts metadata into the connector map, sets transformed and encoded, and on Failed
-    // processingError. Leaves the status to the caller.
+    /// Runs on the Processed Raw content, or Raw if there is none. Updates the connector map and
+    /// sets `transformed` and `encoded`, or `processingError` on failure. The caller sets the
+    /// status.
     Verdict run(ConnectorMessage &message, ScriptContext &context) const;
 
-    // A response transformer: see spec/engine.md section 9.
-    // Active: a script stage exists, and the reply has text or is of a RAW type.
+    /// Returns whether a response transformer must run: it has a script, and the response has text
+    /// or a Raw data type.
     bool isActiveFor(const Response &response) const;
-    // Sets responseTransformed and processedResponse of `message` and rewrites `response`. Failed: responseError is set and
-    // the response is ERROR. Not for inactive ones.
+    /// Transforms `response` and sets `responseTransformed` and `processedResponse`. On failure,
+    /// sets `responseError` and the response status ERROR. Requires isActiveFor().
     Verdict runOnResponse(ConnectorMessage &message, Response &response, ScriptContext &context) const;
-    // Where it is not active: the light adjustment, if that changes the text.
+    /// Returns the response text as normalized by the data type when no script runs, or nothing if
+    /// it is unchanged.
     std::optional<QByteArray> adjustResponse(const Response &response) const;
 
     const DataType &inbound() const { return *m_inbound; }
@@ -49,12 +54,12 @@ private:
     FilterTransformer() = default;
     FilterTransformerInput inputFor(QByteArray serialized) const;
 
-    bool m_active = false; // a script stage exists
+    bool m_active = false; ///< Whether there is a script to run.
     ScriptId m_script;
     ScriptPool *m_scripts = nullptr;
     std::unique_ptr<DataType> m_inbound;
     std::unique_ptr<DataType> m_outbound;
-    std::optional<QByteArray> m_outboundTemplate; // serialized once
+    std::optional<QByteArray> m_outboundTemplate; ///< Already serialized.
 };
 
 } // namespace millrace

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What travels along with one message through its channel, besides the message: where it came from, what to stop for, and
-// which commits are still on their way to the disk. One object a message; each chain works with its own PendingCommits.
-
 #include "engine/base/result.h"
 #include "engine/model/message.h"
 #include "engine/store/message_store.h"
@@ -13,13 +10,16 @@
 
 namespace millrace {
 
-// Commits that nobody has waited for yet. The rule (design.md section 4): no effect outside the process before what it
-// depends on is on disk; within it a commit overlaps with work. Used by one thread.
+/// Tracks submitted commits that have not been awaited yet. Processing overlaps with commits, but
+/// waitForAll() must succeed before any effect outside the process, such as a send or a reply.
+///
+/// Not thread-safe; each chain has its own instance.
 class PendingCommits
 {
 public:
     explicit PendingCommits(MessageStore &store) : m_store(store), m_series(std::make_shared<BatchSeries>()) {}
-    // For a chain: its commits stand or fall with those of the message.
+    /// Returns an empty instance in the same BatchSeries, so that a chain's commits fail once one
+    /// of the message's has failed.
     PendingCommits forChain() const
     {
         PendingCommits chain(m_store);
@@ -27,15 +27,17 @@ public:
         return chain;
     }
 
+    /// Submits `batch` without waiting. A failure is reported by waitForAll().
     void submit(WriteBatch batch, Durability durability)
     {
         batch.setSeries(m_series);
-        const bool writes = batch.settings().enabled; // in Disabled mode only counters move: nothing to wait for
+        // In Disabled mode only the counters change, so there is nothing to wait for.
+        const bool writes = batch.settings().enabled;
         CommitTicket ticket = m_store.submit(std::move(batch), durability);
         if (writes)
             m_tickets.push_back(std::move(ticket));
     }
-    // Waits for all of them, in order. The first error, after all have ended.
+    /// Blocks until all tracked commits have finished and returns the first error, if any.
     Result<void> settle()
     {
         Result<void> outcome;
@@ -48,7 +50,7 @@ public:
         return outcome;
     }
     const std::vector<CommitTicket> &tickets() const { return m_tickets; }
-    // Waits for another's commits as well.
+    /// Also tracks the commits of `other`.
     void add(const PendingCommits &other) { m_tickets.insert(m_tickets.end(), other.m_tickets.begin(), other.m_tickets.end()); }
 
 private:
@@ -57,12 +59,15 @@ private:
     std::vector<CommitTicket> m_tickets;
 };
 
+/// State that accompanies one message through its channel.
 struct Flight
 {
     MessageId messageId = 0;
-    std::vector<ChannelId> heldChannels; // this channel included (decision O27)
-    std::stop_token stop;                // requested at halt
-    Durability durability = Durability::Durable; // of every commit but the receive
+    /// Channels whose permit this message holds, including this one. Routing back into one of them
+    /// could deadlock.
+    std::vector<ChannelId> heldChannels;
+    std::stop_token stop; ///< Requested when the channel is halted.
+    Durability durability = Durability::Durable; ///< For all commits after the first.
 };
 
 } // namespace millrace

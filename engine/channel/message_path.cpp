@@ -56,14 +56,14 @@ Result<void> MessagePath::run(RawMessage raw)
     else
         Log::warning("channel", QStringLiteral("A message was not finished and remains in its last committed state"),
                      {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
-    return m_pending.settle(); // the reply stands on all of it
+    return m_pending.settle(); // Everything must be stored before replying.
 }
 
 Result<void> MessagePath::enqueue(RawMessage raw, WhenStored whenStored)
 {
     if (auto created = create(std::move(raw)); !created)
         return created;
-    reply(); // first: an acknowledgement that fails is an error stored with the message
+    reply(); // First, so that a failed acknowledgment is stored with the message.
     storeReceived(whenStored);
     return m_pending.settle();
 }
@@ -91,18 +91,18 @@ Result<void> MessagePath::resume(const Message &unfinished)
 Result<void> MessagePath::finishPending(const Message &processed)
 {
     takeStored(processed);
-    resumeChains({}); // the chains have ended: this message's next destinations had their turn
+    resumeChains({}); // The chains have ended, so no further destination is started.
     if (m_runs.empty())
         return Error{ErrorCode::NotFound, QStringLiteral("the destination of its pending response no longer exists")};
     runChains();
     m_finished = std::all_of(m_runs.begin(), m_runs.end(), [](const ChainRun &run) { return run.complete; });
-    submitRemoval(m_parts, m_flight, m_pending); // it may have been the last piece of a complete message
+    submitRemoval(m_parts, m_flight, m_pending); // This may have completed the message.
     return settleEnd();
 }
 
 Result<void> MessagePath::create(RawMessage raw)
 {
-    // Nothing of a message is kept in Disabled mode, so there is nothing to number (spec section 2).
+    // Disabled mode stores nothing, so it allocates no message IDs.
     const bool overwrites = raw.reprocessing && raw.reprocessing->target == Reprocessing::Target::Overwrite;
     auto id = overwrites               ? Result<MessageId>(raw.reprocessing->messageId)
         : m_parts.storage.enabled      ? m_parts.store->nextMessageId(m_parts.config.id)
@@ -127,7 +127,7 @@ Result<void> MessagePath::create(RawMessage raw)
         m_source.sourceMap.insert(MapKey::batchComplete, raw.batch->isLast);
     }
 
-    // Kept with the message, so that a destination added later never gets it (cases/bugs.md 2).
+    // Stored with the message, so that a destination added later never receives it.
     std::vector<MetaDataId> destinations;
     for (const auto &destination : m_parts.destinations) {
         const MetaDataId md = destination->place().metaDataId;
@@ -164,7 +164,7 @@ void MessagePath::storeReceived(const WhenStored &whenStored)
     m_pending.submit(std::move(batch), m_parts.storage.rawDurable ? Durability::Durable : Durability::Relaxed);
 }
 
-// From the preprocessor to T4. Error: what the chains would stand on could not be stored.
+// Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
 Result<void> MessagePath::processToTheEnd()
 {
     if (!m_source.raw)
@@ -172,8 +172,8 @@ Result<void> MessagePath::processToTheEnd()
     else if (runPreprocessor())
         processSource();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
-        // Chains send: what they stand on must be on disk first. A message that is not stored is an error to the sender, one
-        // whose T2 is lost stays RECEIVED for recovery.
+        // T1 and T2 must be committed before anything is sent. If T1 failed the sender gets an
+        // error; if T2 failed the message stays RECEIVED for recovery.
         if (auto settled = m_pending.settle(); !settled)
             return settled;
         runChains();
@@ -182,7 +182,7 @@ Result<void> MessagePath::processToTheEnd()
     return {};
 }
 
-// Raw is what is left. Error: nothing of the message is stored.
+// The remainder becomes the Raw content. On failure nothing is stored.
 Result<void> MessagePath::extractAttachments(const RawMessage &raw)
 {
     ScriptContext context = scriptContext(m_parts);
@@ -201,7 +201,7 @@ Result<void> MessagePath::extractAttachments(const RawMessage &raw)
     return {};
 }
 
-// False: it failed, and that is committed; or a halt cut it, and nothing is.
+// Returns false if it failed (the error is stored) or was halted (nothing is stored).
 bool MessagePath::runPreprocessor()
 {
     if (!m_parts.preprocessor.valid() && !m_parts.globalPreprocessor.valid())
@@ -217,12 +217,12 @@ bool MessagePath::runPreprocessor()
     }
     if (halted())
         return false;
-    m_source = before; // what a failing preprocessor wrote to the maps is lost (spec section 25, 16)
+    m_source = before; // As in OIE, a failed preprocessor's map changes are discarded.
     failSource(outcome.failure->text(QStringLiteral("Preprocessor")));
     return false;
 }
 
-// T2e: the message ends before its transformer.
+// Ends the message with an error before its transformer runs.
 void MessagePath::failSource(const QString &error)
 {
     m_source.status = MessageStatus::Error;
@@ -245,7 +245,7 @@ void MessagePath::processSource()
     case FilterTransformer::Verdict::Failed: m_source.status = MessageStatus::Error; break;
     }
     if (halted())
-        return; // nothing of it counts: the row stays RECEIVED (spec section 5, "thread interrupted")
+        return; // Discard the result; the row stays RECEIVED for recovery.
     if (m_source.status == MessageStatus::Error)
         logFailure(m_parts, m_source, m_source.processingError);
     fillMetaDataColumns(m_source, m_parts.config.metaDataColumns, sharedMaps(m_parts));
@@ -294,7 +294,8 @@ void MessagePath::takeStored(const Message &stored)
     }
 }
 
-// Chains go on at the destinations that are RECEIVED or PENDING, with those behind them that are enabled and have no row yet.
+// Resumes each chain at its RECEIVED or PENDING destination, followed by the enabled ones that have
+// no row yet.
 void MessagePath::resumeChains(const std::vector<MetaDataId> &enabled)
 {
     std::vector<ConnectorMessage> stored = std::move(m_ended);
@@ -319,7 +320,7 @@ void MessagePath::resumeChains(const std::vector<MetaDataId> &enabled)
     for (ConnectorMessage &message : stored) {
         const bool isOpen = message.status == MessageStatus::Received || message.status == MessageStatus::Pending;
         ChainRun run = isOpen ? chainFrom(message) : ChainRun{};
-        if (run.destinations.empty()) { // at its end, or its destination is gone and nobody can bring it there
+        if (run.destinations.empty()) { // Finished, or its destination no longer exists.
             m_ended.push_back(std::move(message));
             continue;
         }
@@ -328,7 +329,7 @@ void MessagePath::resumeChains(const std::vector<MetaDataId> &enabled)
     }
 }
 
-// All chains but the last on the pool, the last on this thread; then all are awaited, whatever happened.
+// Runs the last chain on this thread and the others on the pool, then waits for all of them.
 void MessagePath::runChains()
 {
     if (m_runs.empty())
@@ -343,7 +344,7 @@ void MessagePath::runChains()
         if (started.valid())
             running.push_back(std::move(started));
         else
-            m_runs[i].complete = false; // the pool is shutting down: as a halt
+            m_runs[i].complete = false; // The pool is shutting down; treat it as a halt.
     }
     runChain(m_parts, m_source, m_runs.back(), m_flight, pending.back());
     for (std::future<void> &chain : running)
@@ -352,7 +353,8 @@ void MessagePath::runChains()
         m_pending.add(chain);
 }
 
-// T4: postprocessor, merged response map, processed, removal of content. Nothing where a chain was cut: recovery goes on there.
+// T4: postprocessor, merged response map, processed flag and content removal. Left to recovery if a
+// chain was interrupted.
 void MessagePath::finish()
 {
     const bool complete = std::all_of(m_runs.begin(), m_runs.end(), [](const ChainRun &run) { return run.complete; });
@@ -387,7 +389,7 @@ void MessagePath::finish()
     const auto destinations = destinationMessages();
     const bool completed = isCompleted(m_source.status)
                            && std::all_of(destinations.begin(), destinations.end(), [](const ConnectorMessage *m) { return isCompleted(m->status); });
-    // Metadata and Disabled have nothing to remove (decision O25).
+    // The Metadata and Disabled modes have no content to remove.
     if (completed && m_parts.storage.storeRaw && !removesBehindQueue(m_parts)) {
         if (config.removeContentOnCompletion) {
             batch.removeContent(m_source.messageId, config.removeOnlyFilteredOnCompletion ? WriteBatch::RemovalScope::FilteredOnly
@@ -403,7 +405,8 @@ void MessagePath::finish()
     m_finished = true;
 }
 
-// Selects the response. That there is none because of an error is stored with T1 where that is still to come, else at once.
+// Selects the response. A failure is stored with T1 if that is still to come, otherwise
+// immediately.
 void MessagePath::reply()
 {
     auto selected = selectResponse(m_parts, m_source, destinationMessages(), mergedMessage());
@@ -434,7 +437,8 @@ PendingCommits MessagePath::storeDelivery(const Delivery &delivery)
     if (m_response && !m_contentRemoved)
         batch.storeContent(m_source, ContentType::Response, m_response->toStored());
     m_pending.submit(std::move(batch), m_flight.durability);
-    // The response just stored is content too; with a queue at either end the message may have been completed by others.
+    // A queue thread may already have completed the message, so the response just stored must be
+    // removed too.
     if (removesBehindQueue(m_parts) || !m_parts.sourceSettings.respondAfterProcessing)
         submitRemoval(m_parts, m_flight, m_pending);
     return m_pending;
@@ -466,7 +470,8 @@ std::vector<const ConnectorMessage *> MessagePath::destinationMessages() const
     return messages;
 }
 
-// Ids, contents and maps as the postprocessor and acknowledgement templates see them: chains in order, later ones on top.
+// Returns the view for the postprocessor and acknowledgment templates. Later chains override
+// earlier ones.
 ConnectorMessage MessagePath::mergedMessage() const
 {
     ConnectorMessage merged = m_source;
@@ -498,7 +503,7 @@ std::vector<MetaDataId> MessagePath::destinationSet() const
     const Value value = m_source.sourceMap.value(MapKey::destinationSet);
     if (const ValueList *list = value.list()) {
         for (const Value &id : *list)
-            ids.push_back(int(id.toText().toDouble())); // scripts may have put numbers of their own kind
+            ids.push_back(int(id.toText().toDouble())); // Scripts may store doubles.
     }
     return ids;
 }

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The path of one message through its channel, from the commit that receives it to the response to send back: the
-// transactions T1 to T5 of spec/engine.md section 3, in order. The page to read first.
-//
-// A message that was stopped on the way begins again where it was: there is one path, with an entry at each point where
-// something is on disk (section 10). One object a message, used by one thread: a receiving thread, one of the source queue,
-// or the recovery's; chains but the last run on the channel's pool meanwhile.
-
 #include "engine/base/worker_pool.h"
 #include "engine/channel/channel_parts.h"
 #include "engine/channel/destination_chain.h"
@@ -21,51 +14,64 @@
 
 namespace millrace {
 
+/// Takes one message through its channel, from storing it to selecting the response. Progress is
+/// committed in these transactions (see docs/message_processing.md):
+///
+/// - T1: the received message
+/// - T2: the result of the source filter and transformer
+/// - T3: the result of each destination
+/// - T4: the postprocessor's result and the processed flag
+/// - T5: the delivery of the reply
+///
+/// An interrupted message can be resumed after any of them. Script and send failures are recorded
+/// in the message. A returned error means that the message could not be stored (Io) or was halted
+/// (Stopped) and remains as last committed.
+///
+/// An instance handles one message on one thread. All chains but the last run on the worker pool.
 class MessagePath
 {
 public:
     MessagePath(const ChannelParts &parts, WorkerPool &pool, std::stop_token stop);
 
-    // Two entries for a message that comes in. Error (Io): something of it could not be stored, no positive reply may leave.
-    // A message that a halt cuts short stays as it was last committed, unprocessed and without a reply.
-    // Source queue off: all of it, T1 to T4 and the reply.
+    /// Processes a new message completely. After an error it must not be acknowledged. A halt
+    /// leaves it unprocessed and without a response.
     Result<void> run(RawMessage raw);
-    // Source queue on: T1 and the reply; a thread of the queue goes on with process(). `whenStored` is called by the store's
-    // writer in commit order, so that the queue has that order.
+    /// Called by the store's writer, in commit order, once a message is stored.
     using WhenStored = std::function<void(ConnectorMessage source)>;
+    /// Stores a new message for the source queue and selects its response. A queue thread continues
+    /// with process().
     Result<void> enqueue(RawMessage raw, WhenStored whenStored);
 
-    // Three entries for a message that is stored, with all its contents. Error: it could not be brought to its end and stays
-    // as it was last committed (Io; Stopped: by a halt).
-    // Source RECEIVED: from the preprocessor to T4. No reply: its sender has got it, or is gone.
+    /// Processes a stored RECEIVED message from the preprocessor on. No response is selected.
     Result<void> process(ConnectorMessage received);
-    // Source done, not processed: the chains from where they stood, T4, and the reply unless one is stored.
+    /// Resumes the chains of a message whose source has finished. Selects a response unless one is
+    /// stored.
     Result<void> resume(const Message &unfinished);
-    // Processed, with destinations PENDING: their response transformers.
+    /// Runs the response transformers of the PENDING destinations of a processed message.
     Result<void> finishPending(const Message &processed);
 
-    // After run(), enqueue() and resume(): what to send back, if anything.
+    /// Returns the response for the sender, if any, after run(), enqueue() or resume().
     const std::optional<Response> &response() const { return m_response; }
     const ConnectorMessage &source() const { return m_source; }
 
-    // T5: what became of the reply. The commit is left to the caller to wait for.
+    /// Records the delivery of the reply. The caller must wait for the returned commits.
     PendingCommits storeDelivery(const Delivery &delivery);
 
 private:
     Result<void> create(RawMessage raw);
     Result<void> extractAttachments(const RawMessage &raw);
-    void storeReceived(const WhenStored &whenStored = {}); // T1
+    void storeReceived(const WhenStored &whenStored = {});
     Result<void> processToTheEnd();
     bool runPreprocessor();
-    void failSource(const QString &error); // T2e
-    void processSource();   // T2
+    void failSource(const QString &error);
+    void processSource();
     void takeStored(const Message &stored);
     void resumeChains(const std::vector<MetaDataId> &enabled);
-    void runChains();       // T3
-    void finish();          // T4
+    void runChains();
+    void finish();
     void reply();
     Result<void> settleEnd();
-    std::vector<const ConnectorMessage *> destinationMessages() const; // in the order of chains
+    std::vector<const ConnectorMessage *> destinationMessages() const; ///< In chain order.
     ConnectorMessage mergedMessage() const;
     Message wholeMessage() const;
     std::vector<MetaDataId> destinationSet() const;
@@ -76,13 +82,13 @@ private:
     Flight m_flight;
     PendingCommits m_pending;
     ConnectorMessage m_source;
-    std::vector<Attachment> m_attachments; // taken out of the message; T1 stores them
+    std::vector<Attachment> m_attachments; ///< Extracted, to be stored in T1.
     std::optional<Reprocessing> m_reprocessing;
-    std::optional<std::vector<MetaDataId>> m_chosenDestinations; // as the raw message had them
+    std::optional<std::vector<MetaDataId>> m_chosenDestinations;
     std::vector<ChainRun> m_runs;
-    std::vector<ConnectorMessage> m_ended; // destinations' that were at their end when the message was taken up again
+    std::vector<ConnectorMessage> m_ended; ///< Destinations that had finished before resuming.
     std::optional<Response> m_response;
-    bool m_finished = false; // at its end: T4 is submitted, or was before
+    bool m_finished = false; ///< Whether T4 has been submitted.
     bool m_contentRemoved = false;
 };
 

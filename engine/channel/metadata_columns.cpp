@@ -40,7 +40,8 @@ std::optional<Value> castBoolean(const Value &value)
     return std::nullopt;
 }
 
-// The patterns of spec section 19 that have no zone name, in Qt's letters, most specific first.
+// The timestamp formats that OIE accepts, except those with zone names, in Qt's syntax. Most
+// specific first.
 constexpr std::array timestampPatterns{
     "yyyy-MM-dd HH:mm:ss.zzz", "yyyy-MM-dd HH:mm:ss:zzz", "yyyy-MM-dd HH:mm:ss", "yyyy-MM-dd HH:mm",
     "dd-MMM-yyyy HH:mm:ss.zzz", "dd-MMM-yyyy HH:mm:ss:zzz", "dd-MMM-yyyy HH:mm:ss",

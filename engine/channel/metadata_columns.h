@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Fills a connector message's custom metadata columns from its maps. spec/engine.md section 19. Any thread.
+/// \file
+/// Computes the values of custom metadata columns. The functions can be called from any thread.
 
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
@@ -11,16 +12,16 @@
 
 namespace millrace {
 
-// Looks each column's mapping up in connector, channel and source map, then global channel, global and configuration map
-// (decision O20), and casts it. A value that can't be cast is left out with a warning in the log; a later null erases
-// nothing.
+/// Looks up each column's variable in the connector, channel, source, global channel, global and
+/// configuration maps, in that order. A value that cannot be converted is skipped with a logged
+/// warning. Null does not erase an earlier value.
 void fillMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataColumn> &columns, const ScriptMaps &maps);
 
-// The value as a column of that type holds it: text of at most 255 characters, a number below 10^16, true/false, a time.
-// Nothing if it can't be cast.
+/// Converts `value` to text of at most 255 characters, a number below 10^16, a Boolean or a
+/// timestamp. Returns nothing if that is not possible.
 std::optional<Value> castMetaData(const Value &value, MetaDataColumnType type);
 
-// Makes what a message from elsewhere has in these columns into what they hold; leaves out what can't be cast.
+/// Converts the column values of an imported message, dropping those that cannot be converted.
 void castMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataColumn> &columns);
 
 } // namespace millrace

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A channel's state, of which each change is told to the engine's listeners. Any thread.
-
 #include "engine/events/event_bus.h"
 
 #include <QDateTime>
@@ -11,10 +9,12 @@
 
 namespace millrace {
 
+/// An atomic ChannelState that publishes a DeployedStateEvent whenever an assignment changes it.
+/// Thread-safe; cannot fail.
 class PublishedState
 {
 public:
-    // Without a bus nobody is told.
+    /// Starts as Stopped. `events` is not owned and may be null.
     PublishedState(EventBus *events, ChannelId channelId, QString channelName)
         : m_events(events), m_channelId(std::move(channelId)), m_channelName(std::move(channelName)) {}
 

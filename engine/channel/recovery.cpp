@@ -20,7 +20,7 @@ constexpr MessageId nothing = std::numeric_limits<MessageId>::max();
 MessageId idOf(MessageId id) { return id; }
 MessageId idOf(const ConnectorMessage &message) { return message.messageId; }
 
-// The items that are behind a message id, a page at a time.
+// Iterates over items in message ID order, a page at a time.
 template<typename Item>
 class Cursor
 {
@@ -28,7 +28,7 @@ public:
     using Page = std::function<Result<std::vector<Item>>(MessageId after, int limit)>;
     Cursor(Page page, int firstLimit, int limit) : m_page(std::move(page)), m_limit(firstLimit), m_nextLimit(limit) {}
 
-    // Puts the first item behind `after` at the front.
+    // Moves to the first item with an ID greater than `after`.
     Result<void> advance(MessageId after)
     {
         while (!m_items.empty() && idOf(m_items.front()) <= after)
@@ -123,7 +123,8 @@ private:
         return m_pending.advance(last);
     }
 
-    // One message, by what it waits for; one that is unfinished and has a PENDING destination is recovered once, as unfinished.
+    // A message that is both unfinished and has a PENDING destination is recovered once, as
+    // unfinished.
     void recover(MessageId id)
     {
         ++m_attempted;

@@ -12,8 +12,8 @@ namespace {
 const QLatin1String none("None"), beforeProcessing("Auto-generate (Before processing)"),
     afterSourceTransformer("Auto-generate (After source transformer)"), destinationsCompleted("Auto-generate (Destinations completed)");
 
-// Every chain that the destination set leaves has a connector message from T2 on, so "a chain never ran" is the same as that
-// nothing ran (decision O15).
+// Every selected chain gets a connector message in the source's commit, so a chain can be missing
+// only if no destination ran at all.
 MessageStatus destinationsStatus(const ChannelParts &parts, const ConnectorMessage &source, const std::vector<const ConnectorMessage *> &destinations)
 {
     if (parts.destinations.empty())

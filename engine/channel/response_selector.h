@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Chooses what goes back to the sender. spec/engine.md section 12 with decision O15; seed 001, "Responding to the sender".
-// Any thread.
+/// \file
+/// Selects the response to the sender of a message. The functions can be called from any thread.
 
 #include "engine/channel/channel_parts.h"
 #include "engine/model/message.h"
 
 namespace millrace {
 
-// The channel's Response setting as it takes effect: with the source queue on the reply leaves before anything has run, so
-// every Auto-generate acts as "Before processing", and all else as "None" (decision O10).
+/// Returns the effective Response setting. With the source queue on, the reply precedes processing,
+/// so every Auto-generate choice acts as "Before processing" and any other as "None".
 QString responseSetting(const SourceSettings &settings);
 
-// `source` has the merged response map; `merged` the maps templates of the acknowledgement look into. No value: nothing is
-// sent back. Error: the acknowledgement could not be made.
+/// Returns the response, or nothing if none is to be sent. `source` holds the merged response map,
+/// and `merged` the maps for acknowledgment templates. Fails if the data type cannot generate the
+/// acknowledgment.
 Result<std::optional<Response>> selectResponse(const ChannelParts &parts, const ConnectorMessage &source,
                                                const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged);
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Fills the ScriptContext for each place where a channel runs scripts. spec/engine.md sections 11, 14 and 21.
+/// \file
+/// Builds the ScriptContext for each kind of channel script. A context refers to the arguments,
+/// which must outlive it. The functions cannot fail and can be called from any thread.
 
 #include "engine/channel/channel_parts.h"
 #include "engine/channel/flight.h"
@@ -9,15 +11,15 @@
 
 namespace millrace {
 
-// For filter, transformer, preprocessor and writer scripts working on `message`. router settles `pending` first: what it
-// does leaves the message.
+/// Returns the context for a script that works on `message`. Its `router` waits for `pending`
+/// first, because routing is an external effect.
 ScriptContext scriptContext(const ChannelParts &parts, ConnectorMessage &message, const Flight &flight, PendingCommits &pending);
-// For the script of a JavaScript Reader: no message yet, so nothing to settle before it routes.
+/// Returns the context for a source connector's script, which has no message yet.
 ScriptContext readerScriptContext(const ChannelParts &parts);
-// For deploy and undeploy scripts: no message.
+/// Returns the context for the deploy and undeploy scripts.
 ScriptContext scriptContext(const ChannelParts &parts);
 
-// The maps templates and metadata columns look into besides the message's own.
+/// Returns the global channel, global and configuration maps.
 ScriptMaps sharedMaps(const ChannelParts &parts);
 
 } // namespace millrace

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The data types as scripts use them: SerializerFactory and ACKGenerator, over the registry. spec/scripting.md, "Steps and
-// rules". Any thread.
-
 #include "engine/datatype/data_type.h"
 #include "engine/script/script_services.h"
 
 namespace millrace {
 
+/// Implements the scripts' SerializerFactory and ACKGenerator on a DataTypeRegistry, which must
+/// outlive it. Methods that return a Result fail for an unknown data type, bad properties or
+/// content that the data type cannot parse. Thread-safe.
 class RegistryDataTypes final : public ScriptDataTypes
 {
 public:

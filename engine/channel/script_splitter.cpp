@@ -12,7 +12,7 @@ Result<std::optional<QByteArray>> ScriptSplitter::next()
     if (m_parts.batching->format.scriptVariables)
         context.variables = m_parts.batching->format.scriptVariables(m_runs++);
     auto outcome = m_parts.scripts->runBatchScript(m_parts.batching->script, context, m_reader);
-    if (m_reader.failure()) // also where the script caught what its call of the reader threw
+    if (m_reader.failure()) // Even if the script caught the exception.
         return *m_reader.failure();
     if (outcome.failure)
         return Error{ErrorCode::Script, outcome.failure->text(QStringLiteral("Batch script"))};

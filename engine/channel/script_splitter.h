@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Splits a payload by the channel's batch script: it is run once a message, reads from `reader` what it wants and returns the
-// message; null or an empty text ends the batch, a throw fails it (decision O21). spec/engine.md section 20; spec/datatypes.md
-// 0.9. One payload, one thread.
-
 #include "engine/channel/channel_parts.h"
 #include "engine/script/text_reader.h"
 
 namespace millrace {
 
+/// Splits one payload with the channel's batch script. Each next() runs the script, which reads
+/// from `reader` and returns one message; null or an empty string ends the batch. next() fails if
+/// the script throws or the payload cannot be read. Not thread-safe.
 class ScriptSplitter final : public BatchSplitter
 {
 public:

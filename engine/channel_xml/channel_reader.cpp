@@ -19,7 +19,8 @@ namespace {
 
 const QVersionNumber oldestReadable(3, 5, 0);
 const QVersionNumber newestKnown(4, 5); // major and minor
-constexpr MetaDataId largestMetaDataId = std::numeric_limits<MetaDataId>::max() - 1; // the next one has to fit, too
+// Leaves space for the next ID.
+constexpr MetaDataId largestMetaDataId = std::numeric_limits<MetaDataId>::max() - 1;
 
 QString text(const QByteArray &utf8)
 {
@@ -35,8 +36,8 @@ QVersionNumber versionOf(const PropertyTree &element)
     return version.isEmpty() ? QVersionNumber(3, 0, 0) : QVersionNumber::fromString(text(version.trimmed()));
 }
 
-// Each element with a version of its own is in that version's form. The first below the oldest readable one, if any;
-// what other people's plugins wrote is not asked.
+// Returns the first element whose version is too old, or null. Elements written by third-party
+// plugins are not checked.
 const PropertyTree *firstOutdated(const PropertyTree &element)
 {
     if (element.name.contains('.') && !element.name.startsWith("com.mirth."))
@@ -102,7 +103,7 @@ QString dataTypeOf(const QByteArray &propertiesClass)
     return {};
 }
 
-// Base64 where it says so and is so, else the text as it stands.
+// Decodes the template if it is marked as Base64 and valid; otherwise returns its text.
 QByteArray templateText(const PropertyTree &transformer, const char *name)
 {
     const PropertyTree *element = transformer.child(name);
@@ -131,7 +132,7 @@ std::vector<ChannelId> readDependencyIds(const PropertyTree &document, QByteArra
     return ids;
 }
 
-// -1: it is none.
+// Returns -1 for an invalid ID.
 MetaDataId readMetaDataId(const PropertyTree &connector, MetaDataId fallback)
 {
     const qint64 number = connector.number("metaDataId", fallback);
@@ -168,7 +169,7 @@ private:
     DataTypeConfig readDataType(const PropertyTree &transformer, const char *typeName, const char *propertiesName, const QString &where);
     std::optional<Error> checkMetaDataIds() const;
     void warn(const QString &problem) { m_warnings += QStringLiteral("Channel \"%1\": %2").arg(m_channel.name, problem); }
-    // A child that should be there, or nothing and a warning.
+    // Returns a required child, or null after adding a warning.
     const PropertyTree *wanted(const PropertyTree &tree, const char *name, const QString &where);
 
     ChannelConfig m_channel;
@@ -279,7 +280,7 @@ ConnectorConfig ChannelReader::readConnector(const PropertyTree &tree, Connector
     }
     connector.transformer = readTransformer(wanted(tree, "transformer", where), QStringLiteral("the transformer of ") + where);
     if (!connector.isSource()) {
-        // Without one, a reply is judged by the data type of what was sent.
+        // Without a response transformer, responses are validated with the outbound data type.
         if (const PropertyTree *response = wanted(tree, "responseTransformer", where))
             connector.responseTransformer = readTransformer(response, QStringLiteral("the response transformer of ") + where);
         else
@@ -363,7 +364,7 @@ void ChannelReader::readProperties(const PropertyTree &properties)
     }
 }
 
-// Collects what a file holds, and remembers why something was left out.
+// Collects the contents of a file and the reasons for skipping any of them.
 class FileReader
 {
 public:
@@ -427,7 +428,7 @@ Result<ImportFile> FileReader::readOneChannel(const PropertyTree &channel)
     return std::move(m_file);
 }
 
-// False, with a warning, where it can't be read.
+// Adds a warning and returns false if the item is unreadable.
 template<typename T>
 bool FileReader::take(Result<T> item, std::vector<T> &items, const QString &what)
 {
@@ -477,7 +478,7 @@ void FileReader::readChannelOf(const PropertyTree &tree)
         m_file.warnings += warnings;
 }
 
-// Its channels are whole in a group's own file, and only named in a backup.
+// A group export embeds its channels, while a backup only refers to them.
 void FileReader::readGroup(const PropertyTree &tree)
 {
     take(readChannelGroup(tree), m_file.groups, QStringLiteral("A channel group"));

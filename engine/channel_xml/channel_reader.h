@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reads the files that Open Integration Engine, Mirth Connect and their forks export: a channel, a channel group, a list of
-// channels, or a whole server configuration; also what comes in files of its own or in a configuration: alerts, global
-// scripts, tags, code template libraries and the configuration map. spec/channels.md. Pure functions: any thread.
-//
-// Files of version 3.5.0 and later are read as they are; a version not known yet loads with a warning. What is missing
-// has its default and a warning, as files written by hand exist. Whether connectors and steps are known is not asked here
-// but when the channel is deployed. All that is not read stays in ChannelConfig::document.
+/// \file
+/// Reads the files that OIE, Mirth Connect and their forks export: channels, channel groups, server
+/// configurations, alerts, global scripts, tags, code template libraries and the configuration map.
+/// See docs/channel_files.md.
+///
+/// Files of version 3.5.0 and later are supported. A newer version than we know, or a missing
+/// element, gives a warning, and missing values take their defaults. Connector and step types are
+/// checked at deployment, not here. Unknown elements are preserved in ChannelConfig::document. All
+/// functions are thread-safe.
 
 #include "engine/base/result.h"
 #include "engine/channel_xml/own_settings.h"
@@ -21,32 +23,39 @@
 
 namespace millrace {
 
+/// The contents of an export file. Members that the file does not contain are empty.
 struct ImportFile
 {
-    std::vector<ChannelConfig> channels; // with what their files bring along: takeBundledParts
+    std::vector<ChannelConfig> channels; ///< Still contain their libraries and tags.
     std::vector<Alert> alerts;
     std::vector<ChannelGroup> groups;
     std::vector<ChannelTag> tags;
     std::vector<CodeTemplateLibrary> libraries;
     std::optional<ConfigurationMap> configurationMap;
     std::optional<ChannelScripts> globalScripts;
-    std::optional<bool> clearGlobalMap; // a backup's setting: on redeploying all
-    std::optional<std::vector<MetaDataColumn>> newChannelColumns; // another: what new channels begin with
-    std::optional<OwnSettings> settings; // of a backup that this product wrote
-    QStringList warnings; // sentences that name the channel
+    /// Whether redeploying all channels clears the global map.
+    std::optional<bool> clearGlobalMap;
+    /// The default metadata columns of new channels.
+    std::optional<std::vector<MetaDataColumn>> newChannelColumns;
+    std::optional<OwnSettings> settings; ///< Only in backups written by Millrace.
+    QStringList warnings; ///< Messages for the user that name the channel.
 };
 
-// In a file of several channels one that can't be read is left out with a warning, as long as another can.
-// Error: Invalid, for what is not XML (with line and column), has another root element, has nothing that can be read
-// (the reason of the first), or is from before 3.5.0.
+/// Parses an export file of any supported kind. An unreadable channel is skipped with a warning if
+/// something else in the file is readable.
+///
+/// Fails with Invalid if the XML is malformed (with line and column), the root element is unknown,
+/// the version is older than 3.5.0, or nothing is readable (with the first reason).
 Result<ImportFile> readChannels(const QByteArray &xml);
 
-// One <channel>, as it comes from the store or the editor.
+/// A channel and the warnings from reading it.
 struct ReadChannel
 {
     ChannelConfig channel;
     QStringList warnings;
 };
+/// Reads one `<channel>` element, for example from the store or the editor. Fails with Invalid if
+/// it is not a readable channel of a supported version.
 Result<ReadChannel> readChannel(PropertyTree document);
 
 } // namespace millrace

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Writes a channel as the file that Open Integration Engine imports, and changes the few settings that the engine itself
-// changes, in the document and in the fields read from it alike. Pure functions: any thread.
+/// \file
+/// Writes channels in the format that OIE imports. Each setter updates both the field of
+/// ChannelConfig and its XML document, so that the change is saved. The functions cannot fail and
+/// are reentrant.
 
 #include "engine/model/channel_config.h"
 
 namespace millrace {
 
-// The whole document, unknown elements included; no XML declaration, no line break at the end.
+/// Returns the channel's document as UTF-8, including unknown elements, without an XML declaration
+/// or a final line break.
 QByteArray writeChannel(const ChannelConfig &channel);
 
 void setId(ChannelConfig &channel, const ChannelId &id);
@@ -16,6 +19,7 @@ void setName(ChannelConfig &channel, const QString &name);
 void setRevision(ChannelConfig &channel, int revision);
 void setNextMetaDataId(ChannelConfig &channel, MetaDataId next);
 void setEnabled(ChannelConfig &channel, bool enabled);
-void addDependency(ChannelConfig &channel, const ChannelId &dependency); // nothing where it is there
+/// Makes `channel` depend on `dependency`. Does nothing if it already does.
+void addDependency(ChannelConfig &channel, const ChannelId &dependency);
 
 } // namespace millrace

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A backup's settings that the reference does not have: in <pluginProperties>, under this product's name, where it keeps what it
-// does not know. Pure functions: any thread.
-
 #include "engine/model/property_tree.h"
 #include "engine/model/pruner_settings.h"
 #include "engine/model/workspace.h"
@@ -12,12 +9,16 @@
 
 namespace millrace {
 
+/// The settings in a backup that have no equivalent in OIE. They are stored as an entry of
+/// `<pluginProperties>`, where OIE accepts unknown content. The functions below are thread-safe.
 struct OwnSettings
 {
     WorkspaceSettings workspace;
     PrunerSettings pruner;
 };
-std::optional<OwnSettings> readOwnSettings(const PropertyTree &pluginProperties); // nothing: there are none
+/// Reads the settings from `<pluginProperties>`. Returns nullopt if it has no Millrace entry.
+std::optional<OwnSettings> readOwnSettings(const PropertyTree &pluginProperties);
+/// Returns the element that readMillraceSettings() reads. Cannot fail.
 PropertyTree writeOwnSettings(const OwnSettings &settings);
 
 } // namespace millrace

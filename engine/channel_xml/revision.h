@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How often a channel, group, library or code template was changed, as files say it in <revision>. Files may say anything: what
-// an int can't hold is the largest one, which no change makes larger. Pure functions: any thread.
+/// \file
+/// Handles the `<revision>` counter of channels, groups, libraries and code templates. A file can
+/// contain any number, so the functions saturate instead of overflowing. They cannot fail and are
+/// thread-safe.
 
 #include "engine/model/property_tree.h"
 
@@ -11,11 +13,14 @@
 
 namespace millrace {
 
+/// Returns the revision of `document`, clamped to the range from 0 to INT_MAX, or `defaultValue` if
+/// it has none.
 inline int readRevision(const PropertyTree &document, int fallback)
 {
     return int(std::clamp<qint64>(document.number("revision", fallback), 0, std::numeric_limits<int>::max()));
 }
 
+/// Returns `revision` + 1, or INT_MAX if that would overflow.
 inline int nextRevision(int revision)
 {
     return std::min(revision, std::numeric_limits<int>::max() - 1) + 1;

@@ -17,7 +17,7 @@ std::set<ChannelId> readIdSet(const PropertyTree &tree, QByteArrayView path)
     return ids;
 }
 
-// <null> stands for destinations that the alert does not know yet.
+// <null> represents destinations that are added later.
 AlertConnectors readConnectors(const PropertyTree &tree)
 {
     AlertConnectors connectors;
@@ -51,7 +51,8 @@ AlertChannels readAlertChannels(const PropertyTree &tree)
 AlertTrigger readTrigger(const PropertyTree &tree)
 {
     AlertTrigger trigger;
-    trigger.isSupported = tree.attribute("class").endsWith("efaultTrigger"); // written in short, or with its package
+    // The class name may be abbreviated or fully qualified.
+    trigger.isSupported = tree.attribute("class").endsWith("efaultTrigger");
     for (const PropertyTree &type : childrenOf(tree, "errorEventTypes")) {
         if (const auto known = errorEventTypeFromName(trimmedText(type)))
             trigger.types.insert(*known);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reads what backups hold besides channels: alerts, global scripts, dependencies between channels. Pure functions: any thread.
+/// \file
+/// Reads and writes the alerts, global scripts and channel dependencies of OIE's export files. All
+/// functions are reentrant.
 
 #include "engine/base/result.h"
 #include "engine/model/alert.h"
@@ -11,19 +13,21 @@
 
 namespace millrace {
 
-// <alertModel>. Error: Invalid, where it has no id or no name.
+/// Reads an `<alertModel>` element. Fails with Invalid if it has no ID or no name.
 Result<Alert> readAlert(PropertyTree document);
-// Of one that comes from the store.
+/// Parses the output of writeAlert(). Fails like readXml() and readAlert().
 Result<Alert> readStoredAlert(const QByteArray &xml);
+/// Returns the alert's XML document as UTF-8.
 QByteArray writeAlert(const Alert &alert);
-// In the document and in the field alike.
+/// Updates both the field and the alert's XML document.
 void setEnabled(Alert &alert, bool enabled);
 
-// A map of Deploy, Undeploy, Preprocessor and Postprocessor to their texts, whatever its element is called. Nothing where it is
-// no such map.
+/// Reads a map from Deploy, Undeploy, Preprocessor and Postprocessor to script text. The element's
+/// name is ignored. Returns nullopt if `map` has another shape.
 std::optional<ChannelScripts> readGlobalScripts(const PropertyTree &map);
 
-// Puts what <channelDependencies> says into the channels that depend on others, where the file holds them.
+/// Adds the dependencies in a `<channelDependencies>` element to the dependent channels. Skips
+/// entries whose dependent channel is not in `channels`.
 void readChannelDependencies(const PropertyTree &list, std::vector<ChannelConfig> &channels);
 
 } // namespace millrace

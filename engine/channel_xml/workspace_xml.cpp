@@ -14,9 +14,9 @@ namespace millrace {
 namespace {
 
 constexpr char configurationProperty[] = "com.mirth.connect.util.ConfigurationProperty";
-constexpr char unreadDocument[] = "unreadDocument"; // holds one whole, that is no XML
+// Wraps a stored document that is not well-formed XML.
+constexpr char unreadDocument[] = "unreadDocument";
 
-// A document for something new.
 PropertyTree versionedElement(const QByteArray &name)
 {
     return {name, {{"version", writtenVersion}}, {}, {}};
@@ -31,7 +31,7 @@ Ids readIds(const PropertyTree &tree, QByteArrayView path)
     return ids;
 }
 
-// The child of that name, empty, where it stands or at the end.
+// Clears and returns the named child, appending it if it is missing.
 PropertyTree &emptied(PropertyTree &parent, const QByteArray &name)
 {
     parent.set(name, {});
@@ -73,7 +73,7 @@ PropertyTree writeCodeTemplate(const CodeTemplate &codeTemplate)
         properties.attributes = {{"class", "com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties"}};
         tree.children.push_back(std::move(properties));
     }
-    // A type of a plugin reads as text to drag, and stays what it is.
+    // A plugin's template type is read as drag-and-drop code and must be written back unchanged.
     if (const QByteArray known = tree.value("properties/type").trimmed();
         known.isEmpty() || known == "FUNCTION" || known == "COMPILED_CODE" || codeTemplate.type != CodeTemplateType::DragAndDropCode)
         tree.set("properties/type", typeName(codeTemplate.type));
@@ -156,7 +156,7 @@ Result<ChannelGroup> readChannelGroup(PropertyTree document)
         if (const ChannelId id = channel.trimmed("id"); !id.isEmpty())
             group.channels.push_back(id);
     }
-    removeChild(&document, "channels"); // they may be whole
+    removeChild(&document, "channels"); // They may be complete channels.
     group.document = std::move(document);
     return group;
 }
@@ -300,7 +300,7 @@ PropertyTree writeConfigurationMap(const QByteArray &elementName, const Configur
 
 namespace {
 
-// Takes out of a list what `take` can read; the rest stays.
+// Removes the list items for which `take` returns true.
 void takeOut(PropertyTree &parent, const QByteArray &listName, const std::function<bool(const PropertyTree &)> &take)
 {
     for (PropertyTree &list : parent.children) {
@@ -332,8 +332,8 @@ BundledParts takeBundledParts(ChannelConfig &channel)
         Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(tree);
         if (!library)
             return isLeft(library.error());
-        // It came with this channel, so it is on for it, whatever id the channel was exported under; what it says of others is
-        // theirs to say.
+        // A bundled library is enabled for its channel even if the channel was exported under
+        // another ID. It must not affect other channels.
         const bool isOff = library->disabledChannels.contains(channel.id) && !library->enabledChannels.contains(channel.id);
         library->enabledChannels.clear();
         if (!isOff)
@@ -363,7 +363,7 @@ std::vector<CodeTemplateLibrary> withOwnLibraries(const ChannelConfig &channel, 
 
 PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLibrary> libraries, std::vector<ChannelTag> tags)
 {
-    const BundledParts own = takeBundledParts(channel); // what could not be stored
+    const BundledParts own = takeBundledParts(channel); // Parts that could not be stored.
     mergeBundledLibraries(libraries, own.libraries);
     mergeTags(tags, own.tags);
     PropertyTree libraryList = element("codeTemplateLibraries");

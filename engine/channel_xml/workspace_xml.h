@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reads and writes what a workspace holds besides channels, in the reference's form: groups, tags, code template libraries
-// and the configuration map; and what of these a channel's own file brings along. spec/channels.md, "The file" and
-// "Wrappers". Pure functions: any thread.
+/// \file
+/// Converts channel groups, tags, code template libraries and the configuration map to and from
+/// OIE's XML (see docs/channel_files.md). The write functions cannot fail. All functions are
+/// reentrant.
 
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
@@ -16,55 +17,67 @@
 
 namespace millrace {
 
-// The version that new elements are written as.
+/// The OIE version that is written on newly created elements.
 inline constexpr char writtenVersion[] = "4.5.2";
 
-// Error: Invalid, where it has no id or no name.
+/// Reads a `<channelGroup>`. Fails with Invalid if it has no ID or no name.
 Result<ChannelGroup> readChannelGroup(PropertyTree document);
-PropertyTree writeChannelGroup(const ChannelGroup &group); // its channels as stubs: id and revision
+/// Returns a `<channelGroup>` that lists only the ID and revision of each channel.
+PropertyTree writeChannelGroup(const ChannelGroup &group);
+/// Reads a `<channelTag>`. Fails with Invalid if it has no ID or no name.
 Result<ChannelTag> readChannelTag(const PropertyTree &tree);
 PropertyTree writeChannelTag(const ChannelTag &tag);
-Result<CodeTemplate> readCodeTemplate(PropertyTree document); // error: Invalid, where it has no id
+/// Reads a `<codeTemplate>`. Fails with Invalid if it has no ID.
+Result<CodeTemplate> readCodeTemplate(PropertyTree document);
+/// Reads a `<codeTemplateLibrary>`. Fails with Invalid if it has no ID or no name.
 Result<CodeTemplateLibrary> readCodeTemplateLibrary(PropertyTree document);
 PropertyTree writeCodeTemplateLibrary(const CodeTemplateLibrary &library);
 
-MetaDataColumn readMetaDataColumn(const PropertyTree &tree); // of a type that is not known: a text
+/// Reads a custom metadata column. An unknown type is read as a string column.
+MetaDataColumn readMetaDataColumn(const PropertyTree &tree);
 PropertyTree writeMetaDataColumn(const MetaDataColumn &column);
 
-// <entry><string>key</string><…ConfigurationProperty><value/><comment/></…></entry>, whatever the element around is called.
-// Nothing where it is no such map.
+/// Reads `<entry>` elements that each hold a key and a ConfigurationProperty. The name of the
+/// enclosing element is ignored. Returns nullopt if `map` has another shape.
 std::optional<ConfigurationMap> readConfigurationMap(const PropertyTree &map);
 PropertyTree writeConfigurationMap(const QByteArray &elementName, const ConfigurationMap &map);
 
-// --- what a channel's file brings along ------------------------------------------------------------------------------------
+/// The code template libraries and tags that an exported channel carries with it.
 struct BundledParts
 {
-    std::vector<CodeTemplateLibrary> libraries; // on for this channel, unless they name it as one they are off for
-    std::vector<ChannelTag> tags;               // on this channel
-    QStringList unread;                         // what can't be read and stays in the document, a sentence each
+    /// Each is enabled for the channel unless it lists the channel as disabled.
+    std::vector<CodeTemplateLibrary> libraries;
+    std::vector<ChannelTag> tags;
+    /// One message for each item that is unreadable and therefore remains in the document.
+    QStringList unread;
 
     bool isEmpty() const { return libraries.empty() && tags.empty(); }
 };
-// Takes them out of the channel's document, as far as they can be read: they belong to the workspace.
+/// Removes the readable libraries and tags from the channel's document and returns them, so that
+/// they can be stored in the workspace.
 BundledParts takeBundledParts(ChannelConfig &channel);
-// The workspace's libraries with those that are still in a channel's document, because they could not be stored.
+/// Returns `libraries` merged with any that remain in the channel's document because they could not
+/// be stored.
 std::vector<CodeTemplateLibrary> withOwnLibraries(const ChannelConfig &channel, std::vector<CodeTemplateLibrary> libraries);
-// The channel's document with the libraries that are on for it and its tags, as the reference exports it.
+/// Returns the channel's document as OIE exports it, with the libraries enabled for it and its
+/// tags.
 PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLibrary> libraries, std::vector<ChannelTag> tags);
 
-// --- the lists as they are stored, a document each ------------------------------------------------------------------------------
+/// A workspace list that is stored as one XML document. Unreadable items survive a load and save.
 template<typename T>
 struct StoredList
 {
     std::vector<T> items;
-    std::vector<PropertyTree> unread = {}; // what can't be read: written back as it is, behind the items
-    QStringList problems = {};             // why, a sentence each
+    std::vector<PropertyTree> unread = {}; ///< Written back unchanged, after the items.
+    QStringList problems = {}; ///< One message for each unreadable item.
 };
+/// These overloads return the UTF-8 document to store.
 QByteArray writeStored(const StoredList<ChannelGroup> &groups);
 QByteArray writeStored(const StoredList<ChannelTag> &tags);
 QByteArray writeStored(const StoredList<CodeTemplateLibrary> &libraries);
 QByteArray writeStored(const StoredList<ConfigurationEntry> &entries);
-// A document that is no XML is one thing that can't be read.
+/// These functions parse the output of writeStored(). They do not fail: a malformed document
+/// becomes a single unreadable item.
 StoredList<ChannelGroup> readStoredGroups(const QByteArray &xml);
 StoredList<ChannelTag> readStoredTags(const QByteArray &xml);
 StoredList<CodeTemplateLibrary> readStoredLibraries(const QByteArray &xml);

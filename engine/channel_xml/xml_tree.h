@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reads an XML file into a PropertyTree: what channel files and stored Sent contents come in as. Pure function: any thread.
-
 #include "engine/base/result.h"
 #include "engine/model/property_tree.h"
 
 namespace millrace {
 
-// UTF-8, UTF-16 with a byte order mark, or Latin-1 where the file says so. Comments and instructions are left out; CR and
-// other control characters written as references stay what they are.
-// Error: Invalid, with line and column, for what is not well formed, holds a DOCTYPE (so no entities of its own), is
-// nested deeper than 200 elements, or has text beside elements (which a PropertyTree can't hold, and channel files never
-// have).
+/// Parses an XML file, such as a channel file or stored Sent content, into a PropertyTree.
+/// Thread-safe.
+///
+/// The encoding comes from the byte order mark or the XML declaration and defaults to UTF-8.
+/// Comments and processing instructions are dropped. References to control characters are accepted.
+///
+/// Fails with Invalid if the encoding is unsupported or does not match the bytes. Also fails with
+/// Invalid, giving line and column, for malformed XML, a DOCTYPE, more than 200 levels of elements,
+/// or mixed content, which a PropertyTree cannot hold.
 Result<PropertyTree> readXml(const QByteArray &xml);
 
 } // namespace millrace

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Bytes that travel through a channel as text: base64, with or without line breaks.
-
 #include <QByteArray>
 
 #include <optional>
 
 namespace millrace {
 
-// Nothing if it is not base64.
+/// Decodes Base64, the form in which binary data passes through a channel. Ignores whitespace.
+/// Returns nothing if `text` is not valid Base64.
 inline std::optional<QByteArray> bytesFromBase64(const QByteArray &text)
 {
     const auto decoded = QByteArray::fromBase64Encoding(text.simplified().replace(' ', ""), QByteArray::AbortOnBase64DecodingErrors);

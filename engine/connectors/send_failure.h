@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The Response of a send that did not succeed, its error text in the layout of spec/engine.md section 5.
-
 #include "engine/model/response.h"
 
 namespace millrace {
 
-// `status`: QUEUED where trying again may help, ERROR where it cannot. `what` is one line for a person; `detail` the cause.
+/// Builds the Response for a failed send, with the error text in OIE's layout. Pass QUEUED if a
+/// retry may help, otherwise ERROR. `what` is a one-line summary and `detail` the cause.
 inline Response sendFailure(MessageStatus status, const QString &transportName, const QString &what, const QString &detail = {})
 {
     Response response;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Settings that all connectors of a kind have, and how settings are checked; spec/channels.md, "Shared connector parts".
-// Pure functions: any thread.
+/// \file
+/// Property specs, validators and readers that connectors share. The functions can be called from
+/// any thread.
 
 #include "engine/base/result.h"
 #include "engine/model/property_spec.h"
@@ -10,37 +11,45 @@
 
 namespace millrace {
 
+/// The defaults that differ between source connectors.
 struct SourceDefaults
 {
     QByteArray responseVariable = "None";
     QByteArray firstResponse = "false";
 };
 
+/// The defaults that differ between destination connectors.
 struct DestinationDefaults
 {
     QByteArray validateResponse = "false";
 };
 
-// <sourceConnectorProperties>
+/// Returns the specs of `<sourceConnectorProperties>`, which every source has.
 std::vector<PropertySpec> sourceConnectorSpecs(const SourceDefaults &defaults = {});
-// <pollConnectorProperties>; read by channel/poll_schedule.h
+/// Returns the specs of `<pollConnectorProperties>`, which PollSchedule reads.
 std::vector<PropertySpec> pollConnectorSpecs();
-// <destinationConnectorProperties>
+/// Returns the specs of `<destinationConnectorProperties>`, which every destination has.
 std::vector<PropertySpec> destinationConnectorSpecs(const DestinationDefaults &defaults = {});
+/// Returns the spec of `<charsetEncoding>`.
 PropertySpec charsetSpec();
 
-// One list after the other, in the file's order.
+/// Concatenates `lists`. Pass them in the order of the elements in a channel file.
 std::vector<PropertySpec> joinSpecs(std::initializer_list<std::vector<PropertySpec>> lists);
 
-// Validators for forms, and the same rules for what a connector reads.
+/// Returns a validator that accepts integers in the inclusive range.
 std::function<std::optional<QString>(const QByteArray &)> numberBetween(qint64 least, qint64 most);
+/// Returns an error message unless `text` is a port number or contains a variable.
 std::optional<QString> portOrTemplate(const QByteArray &text);
-std::optional<QString> notEmpty(const QByteArray &text); // for what has no default
-// Error: Invalid, naming the property and what is allowed. An empty or missing element gives `fallback`.
+/// Returns an error message if `text` is blank.
+std::optional<QString> notEmpty(const QByteArray &text);
+/// Reads an integer, or `defaultValue` if the property is missing or empty. Fails with Invalid,
+/// naming the property and the range.
 Result<qint64> readNumber(const PropertyTree &properties, QByteArrayView key, qint64 fallback, qint64 least, qint64 most);
+/// Reads a required port from 1 to 65535. Fails with Invalid, naming the property.
 Result<quint16> readPort(const PropertyTree &properties, QByteArrayView key);
-// For outsideUses(): nothing where the setting is empty or differs by message (has a '$').
+/// Returns the trimmed property, or an empty string if it contains '$' and so varies by message.
 QString fixedText(const PropertyTree &properties, QByteArrayView key, const QString &fallback = {});
-quint16 fixedPort(const PropertyTree &properties, QByteArrayView key); // 0: nothing, or no port
+/// Returns the property as a port, or 0 if it is not a literal port number.
+quint16 fixedPort(const PropertyTree &properties, QByteArrayView key);
 
 } // namespace millrace

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How a data type takes a batch apart: one payload in, its messages out, one at a time. spec/engine.md section 20;
-// spec/datatypes.md 0.9. A data type that can split has a function in its row (DataTypeInfo::batchFormat) that reads its
-// batch properties; where they name a script, the pipeline runs it (channel/script_splitter.h).
-// A format is made at deploy and const from then on: any thread. A splitter: the thread that made it.
-
 #include "engine/base/byte_source.h"
 #include "engine/model/property_tree.h"
 #include "engine/model/value.h"
@@ -16,38 +11,47 @@
 
 namespace millrace {
 
+/// Splits one batch payload into messages, one at a time. Created by BatchFormat::createSplitter
+/// and used only on the creating thread.
 class BatchSplitter
 {
 public:
     virtual ~BatchSplitter() = default;
 
-    // The next message; none: the payload has ended. Error: it cannot be split further, the batch fails. Not called again
-    // after either.
+    /// Returns the next message as UTF-8, or nullopt at the end of the payload. May block on the
+    /// source. Fails with Invalid if the rest cannot be split, or with the source's error; the
+    /// batch then fails. Must not be called again after the end or an error.
     virtual Result<std::optional<QByteArray>> next() = 0;
 };
 
-// Where a payload comes from. A message that comes by a connection keeps its own line ends (the case hl7_batch); of a payload
-// read whole, or from a file, a data type may put lines together anew.
+/// Identifies where a batch comes from. Messages from a Connection keep their line endings. For a
+/// Payload (a file or complete content), the data type may normalize them.
 enum class BatchOrigin { Payload, Connection };
 
+/// The input of a BatchSplitter.
 struct SplitterInput
 {
-    ByteSource &payload; // UTF-8; outlives the splitter
+    ByteSource &payload; ///< UTF-8. Must outlive the splitter.
     BatchOrigin origin = BatchOrigin::Payload;
-    qint64 maxMessageBytes = 0; // a longer message is an error, so that no sender fills the memory; 0: no limit
+    /// The HL7 v2 and delimited splitters fail on a longer message, so that a sender cannot exhaust
+    /// memory. 0 means no limit.
+    qint64 maxMessageBytes = 0;
 };
 
-// What the batch properties of a data type say. Exactly one of the first two is set.
+/// Describes how a data type's batch properties split a payload: by `createSplitter` or, if that is
+/// null, by `script`. Created at deployment, then immutable and thread-safe.
 struct BatchFormat
 {
     std::function<std::unique_ptr<BatchSplitter>(const SplitterInput &)> createSplitter = {};
-    QString script = {};            // split by this script
-    // What the script sees besides reader and sourceMap, given how often it ran before for this payload.
+    QString script = {}; ///< JavaScript that the channel runs once per message.
+    /// Returns the script's variables other than `reader` and `sourceMap`, given how often it has
+    /// already run for this payload. May be null.
     std::function<ValueMap(qint64 runsBefore)> scriptVariables = {};
-    bool splitsConnections = false; // whether messages may be processed while the rest still comes in
+    /// Whether messages may be processed while the rest of the batch is still arriving.
+    bool splitsConnections = false;
 };
 
-// For data types that are split by a script, and by nothing else.
+/// Returns a format that splits with the batch script in `properties`. Never fails.
 inline Result<BatchFormat> scriptBatchFormat(const PropertyTree &properties)
 {
     return BatchFormat{.script = properties.string("batchProperties/batchScript")};

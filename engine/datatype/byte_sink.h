@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Collects bytes that come in very small pieces, as delimiters and element names do: QByteArray::append costs more than
-// the bytes there. Not shared between threads.
-
 #include <QByteArray>
 
 #include <algorithm>
@@ -11,6 +8,8 @@
 
 namespace millrace {
 
+/// A growing output buffer for many tiny appends, such as delimiters and element names, where the
+/// overhead of QByteArray::append() would dominate. Cannot fail. Not thread-safe.
 class ByteSink
 {
 public:
@@ -30,14 +29,16 @@ public:
     }
 
     qsizetype size() const { return m_used; }
+    /// Returns the bytes written so far. The view is valid until the next append.
     QByteArrayView view() const { return QByteArrayView(m_start, m_used); }
 
-    // What was collected. The sink is of no use after.
+    /// Returns the bytes. The sink must not be used afterward.
     QByteArray take()
     {
         m_bytes.resize(m_used);
         if (m_bytes.capacity() > m_used + m_used / 2)
-            m_bytes.squeeze(); // it lives as long as the message does
+            // The result lives as long as the message, so release the spare capacity.
+            m_bytes.squeeze();
         return std::move(m_bytes);
     }
 

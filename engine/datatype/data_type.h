@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A data type: how a message of that kind becomes what scripts see (XML, JSON or text) and back, what its metadata is, how
-// it is acknowledged and how an acknowledgement is judged. spec/datatypes.md; spec/engine.md sections 9 and 12.
-// Objects are made at deploy and const from then on: any thread.
-
 #include "engine/base/result.h"
 #include "engine/datatype/batch_splitter.h"
 #include "engine/model/message.h"
@@ -21,59 +17,72 @@
 
 namespace millrace {
 
-// What `msg` is in scripts.
+/// The form in which scripts see a message as `msg`.
 enum class SerializationKind { Xml, Json, Raw };
 
-// The words stored as data_type of a Transformed row: "XML", "JSON", "RAW".
+/// Returns "XML", "JSON" or "RAW", the data type name stored with Transformed content.
 QString serializationKindName(SerializationKind kind);
 
-struct MessageMetaData // mirth_source, mirth_type, mirth_version; unset where the message doesn't say
+/// The values of mirth_source, mirth_type and mirth_version. Each is unset if the message does not
+/// provide it.
+struct MessageMetaData
 {
     std::optional<QString> source;
     std::optional<QString> type;
     std::optional<QString> version;
 };
 
-// ${…} replacement with the values of the message at hand; the caller supplies it.
+/// Expands the `${...}` variables in a string with the values of the current message.
 using TemplateReplacer = std::function<QString(const QString &)>;
 
+/// A message format such as HL7 v2 or DICOM. It converts messages to the form that scripts see and
+/// back, extracts metadata, and generates and validates acknowledgments. See docs/data_types.md.
+///
+/// All content is UTF-8. Instances come from DataTypeRegistry and are immutable and thread-safe.
 class DataType
 {
 public:
     virtual ~DataType() = default;
 
-    virtual QString name() const = 0; // "HL7V2"
+    /// Returns the name used in channel files, such as "HL7V2".
+    virtual QString name() const = 0;
     virtual SerializationKind serializationKind() const = 0;
 
-    // Whether these properties demand serialization even where no step needs it (spec/datatypes.md 0.2).
+    /// Returns whether the inbound properties require serialization even without rules or steps.
     virtual bool needsSerialization() const { return false; }
+    /// Returns whether the outbound properties require deserialization even without rules or steps.
     virtual bool needsDeserialization() const { return false; }
 
-    // Inbound: the content in the form of serializationKind(). Error: Invalid, in the data type's words.
+    /// Converts inbound content to the form given by serializationKind(). Fails with Invalid if the
+    /// content cannot be parsed.
     virtual Result<QByteArray> serialize(const QByteArray &content) const = 0;
-    // Outbound: back from that form.
+    /// Converts serialized content to outbound content. Fails with Invalid if it cannot be parsed.
     virtual Result<QByteArray> deserialize(const QByteArray &serialized) const = 0;
-    // Inbound, where no script stage runs: a light adjustment in place (line breaks, delimiters), or nothing.
+    /// Applies cheap adjustments, such as line break conversion, to a message that is not
+    /// serialized. Returns nullopt if the content is to be used unchanged.
     virtual std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content, const DataType &outbound) const
     {
         (void)content; (void)outbound;
         return std::nullopt;
     }
-    // What each message has in its connector map before a script runs.
+    /// Returns the metadata that is put in the connector map before any script runs. Malformed
+    /// content gives unset values.
     virtual MessageMetaData metaData(const QByteArray &content) const
     {
         (void)content;
         return {};
     }
-    // What a script is told that asks a serializer of this type (getMetaDataFromMessage).
+    /// Returns the metadata for the script method getMetaDataFromMessage().
     virtual MessageMetaData describe(const QByteArray &content) const { return metaData(content); }
 
-    // Auto-generated reply to `content` for a source message of that status (spec/engine.md section 12). The default has the
-    // status and an empty text. No value: no reply is to be sent (MSH-15). Error: the reply could not be made.
+    /// Generates the automatic response to `content`, whose source message has `status`. Returns
+    /// nullopt if the sender asked for no response (MSH-15), or Invalid if none can be built. The
+    /// default implementation returns the status with empty content.
     virtual Result<std::optional<Response>> acknowledge(const QByteArray &content, MessageStatus status, const TemplateReplacer &replace) const;
 
-    // Judges a reply whose status is SENT (spec/engine.md section 9): may change status, error and statusMessage.
-    // `encoded` is the destination's Encoded; `mapValue` looks a variable up in its connector and channel map.
+    /// Validates a destination's response whose status is SENT and returns it, possibly with a new
+    /// status, error and status message. `encoded` is the destination's Encoded content. `mapValue`
+    /// looks up a variable in its connector and channel maps.
     virtual Response validateResponse(Response response, const QByteArray &encoded, const std::function<Value(const QString &)> &mapValue,
                                       const TemplateReplacer &replace) const
     {
@@ -82,27 +91,31 @@ public:
     }
 };
 
-// One row of the registry: a data type is its folder and this row.
+/// Describes a data type and creates instances of it.
 struct DataTypeInfo
 {
-    QString name;  // in channel files
-    QString label; // for people: "HL7 v2.x"
-    QByteArray propertiesClass;
+    QString name; ///< As in channel files.
+    QString label; ///< For display, such as "HL7 v2.x".
+    QByteArray propertiesClass; ///< OIE's Java class for the properties element.
     std::vector<PropertySpec> properties;
-    // Error: Invalid, naming the property that is wrong or not supported.
+    /// Creates an instance. Fails with Invalid, naming the invalid or unsupported property.
     std::function<Result<std::unique_ptr<DataType>>(const PropertyTree &properties)> create;
-    // How its batch properties split a payload. Null: this data type has no batches. Error: Invalid, naming the property.
+    /// Reads the batch properties. Fails with Invalid, naming the property. Null if the data type
+    /// does not support batches.
     std::function<Result<BatchFormat>(const PropertyTree &properties)> batchFormat = {};
 };
 
+/// The list of all built-in data types. Immutable and thread-safe.
 class DataTypeRegistry
 {
 public:
-    DataTypeRegistry(); // all data types of this build
+    DataTypeRegistry();
 
-    const DataTypeInfo *find(const QString &name) const; // "EDI" and "X12" mean "EDI/X12"
+    /// Returns the entry for `name`, or null if there is none. "EDI" and "X12" are aliases of
+    /// "EDI/X12".
+    const DataTypeInfo *find(const QString &name) const;
     const std::vector<DataTypeInfo> &all() const { return m_types; }
-    // Error: Invalid for an unknown name.
+    /// Creates a data type. Fails with Invalid for an unknown name or an invalid property.
     Result<std::unique_ptr<DataType>> create(const QString &name, const PropertyTree &properties) const;
 
 private:

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Delimiters as data types meet them: a property's text with escapes, and one character of a message, which in UTF-8 is
-// one to four bytes. spec/datatypes.md 0.4 and 1.2. Plain values: any thread.
+/// \file
+/// Helpers for splitting UTF-8 text at delimiters, which may be several bytes long. Offsets are in
+/// bytes, and returned views point into the argument. The functions accept any bytes, cannot fail
+/// and are thread-safe.
 
 #include <QByteArray>
 
@@ -11,27 +13,29 @@
 
 namespace millrace {
 
-// What a delimiter property means: \b \t \n \f \r and 0xHH are replaced; a value in double quotes is taken as it stands.
+/// Returns the bytes that a delimiter property denotes. Replaces `\b \t \n \f \r` and `0xHH`; a
+/// value in double quotes is taken literally.
 QByteArray unescapeDelimiter(const QByteArray &property);
 
-// The bytes of the character that begins at `at`; empty at the end. A byte that begins no UTF-8 sequence is a character.
+/// Returns the character that starts at `at`, or an empty view at or past the end. A byte that does
+/// not start a complete UTF-8 sequence counts as one character.
 QByteArrayView characterAt(QByteArrayView text, qsizetype at);
 
-// The length in UTF-16 units, which is what the reference counts.
+/// Returns the length in UTF-16 code units, which is how OIE measures text.
 qsizetype utf16Length(QByteArrayView utf8);
 
-// `text` without characters up to 0x20 at both ends, as Java's trim.
+/// Removes leading and trailing characters up to U+0020, like Java's String.trim().
 QByteArrayView trimmed(QByteArrayView text);
 
-// Every CRLF, CR and LF replaced by `delimiter`.
+/// Replaces every CRLF, CR and LF with `delimiter`.
 QByteArray convertLineBreaks(const QByteArray &text, QByteArrayView delimiter);
 
-// Where `delimiter` stands in `text`, or -1; an empty one nowhere.
+/// Returns the offset of the first `delimiter`, or -1 if it is absent or empty.
 inline qsizetype findDelimiter(QByteArrayView text, QByteArrayView delimiter)
 {
     if (delimiter.size() != 1)
         return delimiter.isEmpty() ? -1 : text.indexOf(delimiter);
-    // Most pieces are so short that a call of memchr would take longer.
+    // Most fields are so short that calling memchr() would take longer.
     const char wanted = delimiter.front();
     const qsizetype near = std::min<qsizetype>(text.size(), 16);
     for (qsizetype at = 0; at < near; ++at) {
@@ -44,16 +48,18 @@ inline qsizetype findDelimiter(QByteArrayView text, QByteArrayView delimiter)
     return found ? static_cast<const char *>(found) - text.data() : -1;
 }
 
-// Where the first of these characters stands in `text`; its size if none does.
+/// Returns the offset of the first of any of `characters`, or the size of `text` if there is none.
 qsizetype findAnyOf(QByteArrayView text, QByteArrayView characters);
 
-// Takes the pieces between one delimiter off a text, front to back. An empty delimiter never matches.
+/// Splits text at a delimiter without allocating. An empty delimiter never matches. The text and
+/// the delimiter must outlive the reader.
 class PieceReader
 {
 public:
     PieceReader(QByteArrayView text, QByteArrayView delimiter) : m_rest(text), m_delimiter(delimiter) {}
 
-    // False after the last piece. A text of n delimiters has n + 1 pieces.
+    /// Stores the next piece, or returns false if there is none. Text with n delimiters has n + 1
+    /// pieces.
     bool next(QByteArrayView &piece)
     {
         if (m_done)

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The names of elements that say where a part stands in its segment: "PID.5.1.2", "ISA.06.1". Plain values: any thread.
-
 #include <QByteArrayView>
 
 #include <charconv>
@@ -10,14 +8,16 @@
 
 namespace millrace {
 
-// A name that grows and shrinks at its end.
+/// Builds positional element names such as "PID.5.1.2" or "ISA.06.1" in a reusable buffer. Cannot
+/// fail. Not thread-safe.
 class ElementPath
 {
 public:
+    /// Resets the name to `segmentId`.
     void begin(QByteArrayView segmentId) { m_name.assign(segmentId.data(), size_t(segmentId.size())); }
     operator QByteArrayView() const { return QByteArrayView(m_name.data(), qsizetype(m_name.size())); }
 
-    // Names a child for as long as the object lives. A number of fewer digits is filled with zeros.
+    /// Appends a dot and a number, padded with zeros to `digits`, for the lifetime of this object.
     class Child
     {
     public:
@@ -42,13 +42,15 @@ private:
     std::string m_name;
 };
 
-struct PartName // "PID.3.1" as 2 dots and the number 1
+/// A parsed positional element name. For example, "PID.3.1" has 2 dots and the number 1.
+struct PartName
 {
-    // A name may ask for that many separators at most, so that a slip in a script can't fill the memory.
+    /// Limits the separators that one name can produce, so that a typo in a script cannot exhaust
+    /// memory.
     static constexpr int largestNumber = 9999;
 
     int dots = 0;
-    int number = -1; // -1: what follows the last dot is no number up to largestNumber
+    int number = -1; ///< The number after the last dot, or -1 if invalid or too large.
     bool isTooLarge = false;
 
     explicit PartName(QByteArrayView name)

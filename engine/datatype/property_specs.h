@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the property lists of several data types have in common. Pure functions: any thread.
+/// \file
+/// Builds the PropertySpec values that several data types share. The functions cannot fail and are
+/// thread-safe.
 
 #include "engine/model/property_spec.h"
 
@@ -9,23 +11,26 @@
 
 namespace millrace {
 
+/// Describes a Boolean property.
 inline PropertySpec flagSpec(QByteArray key, QByteArray fallback, QString label, QString help)
 {
     return {.key = std::move(key), .kind = PropertyKind::Flag, .fallback = std::move(fallback), .label = std::move(label), .help = std::move(help)};
 }
 
+/// Describes a text property.
 inline PropertySpec textSpec(QByteArray key, QByteArray fallback, QString label, QString help, PropertyUse use = PropertyUse::Literal)
 {
     return {.key = std::move(key), .fallback = std::move(fallback), .label = std::move(label), .help = std::move(help), .use = use};
 }
 
+/// Describes the script that splits a batch.
 inline PropertySpec batchScriptSpec()
 {
     return {.key = "batchProperties/batchScript", .kind = PropertyKind::Script, .fallback = "", .label = QStringLiteral("Batch script"),
             .help = QStringLiteral("Returns the next message of the batch, or nothing at its end.")};
 }
 
-// The same property, shown only while the batch is split in that way.
+/// Returns `spec`, made visible only while `splitType` is selected.
 inline PropertySpec shownForSplitType(PropertySpec spec, const QByteArray &splitType)
 {
     spec.shownWhenKey = "batchProperties/splitType";

@@ -1,28 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A JDBC URL taken apart: jdbc:sqlite:/path, jdbc:postgresql://host:5432/name?user=x. Any thread.
-
 #include "engine/base/result.h"
 
 #include <QString>
 
 namespace millrace {
 
+/// The parts of a JDBC URL such as `jdbc:sqlite:/path` or
+/// `jdbc:postgresql://host:5432/name?user=x`. A plain value.
 struct JdbcUrl
 {
     enum class Driver { Sqlite, PostgreSql };
 
     Driver driver = Driver::Sqlite;
-    QString database; // SQLite: a path, or ":memory:"
+    QString database; ///< For SQLite, a path or ":memory:".
     QString host;
-    int port = 0; // 0: the driver's own
+    int port = 0; ///< 0 selects the default port.
     QString user;
     QString password;
 
-    // `driverClass` is the Java class that a script named, or empty; it only helps to say what is missing. Error: Invalid.
+    /// Parses `url`. Fails with Invalid if the driver is unsupported or a PostgreSQL URL names no
+    /// database. `driverClass` is used only in the error message and may be empty.
     static Result<JdbcUrl> parse(const QString &url, const QString &driverClass);
-    // A connection property: "user", "password"; others mean nothing here.
+    /// Applies the connection property "user" or "password". Other properties have no effect.
     void apply(const QString &name, const QString &value);
 };
 

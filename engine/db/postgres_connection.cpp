@@ -29,18 +29,19 @@ using ResultPointer = std::unique_ptr<PGresult, FreeWith<PQclear>>;
 PGconn *postgresHandle(const QSqlDatabase &database)
 {
     const QVariant handle = database.driver()->handle();
-    // PGconn is another name of pg_conn; which of them Qt tells depends on its version.
+    // The reported type name depends on the Qt version.
     const QByteArray type = handle.isValid() ? handle.typeName() : "";
     return type == "PGconn*" || type == "pg_conn*" ? *static_cast<PGconn *const *>(handle.constData()) : nullptr;
 }
 
-// Of a server's message the first line: the others may quote values, and a value may be a patient's.
+// Later lines of a server message may quote patient data.
 QString firstLine(const char *text)
 {
     return QString::fromUtf8(text).section(u'\n', 0, 0).trimmed();
 }
 
-// By the SQLSTATE: connection exceptions, and the server's shutdowns. What has none is libpq's own: it could not write or read.
+// Matches the SQLSTATEs of connection errors and server shutdown. Errors without one are I/O errors
+// in libpq.
 bool endsConnection(const QByteArray &state)
 {
     return state.isEmpty() || state.startsWith("08") || state == "57P01" || state == "57P02" || state == "57P03";
@@ -56,7 +57,7 @@ Error databaseError(const QByteArray &state, const QString &text)
     return {code, QStringLiteral("database: %1").arg(text)};
 }
 
-// ?1 becomes $1, but not inside of "names" and 'texts'. `parameters` is the highest number.
+// Replaces ?1 with $1 outside quotes, and sets `parameters` to the highest number.
 QByteArray withDollars(const QByteArray &sql, int &parameters)
 {
     QByteArray result;
@@ -155,7 +156,7 @@ public:
     void bindCopy(int parameter, const QString &text) override
     {
         QByteArray &kept = m_kept[size_t(parameter - 1)];
-        kept = text.toUtf8().replace('\0', ""); // no text of PostgreSQL's can have one
+        kept = text.toUtf8().replace('\0', ""); // PostgreSQL text cannot contain NUL.
         m_values.set(parameter, kept.constData(), 0, false);
     }
     void bindNull(int parameter) override { m_values.set(parameter, nullptr, 0, false); }
@@ -204,7 +205,7 @@ Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &a
     db.setPassword(take("password"));
     if (const QString port = take("port"); !port.isEmpty())
         db.setPort(port.toInt());
-    // A peer that is gone is noticed within half a minute, here and there.
+    // Detect a dead peer within 30 seconds.
     const std::pair<const char *, const char *> defaults[] = {{"application_name", "millrace"}, {"connect_timeout", "10"},
         {"keepalives_idle", "10"}, {"keepalives_interval", "5"}, {"keepalives_count", "3"}};
     for (const auto &[key, value] : defaults)
@@ -224,7 +225,7 @@ Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &a
     return std::unique_ptr<SqlConnection>(std::move(connection));
 }
 
-// Of an address that libpq can't read nothing is told: it may have a password anywhere.
+// A malformed URI may contain a password anywhere, so none of it is shown.
 QString PostgresConnection::nameOf(const QString &address)
 {
     const Result<std::map<QByteArray, QByteArray>> parts = partsOf(address);
@@ -236,7 +237,7 @@ PostgresConnection::PostgresConnection(QSqlDatabase database, const QString &nam
 {
 }
 
-// Durable has to mean it, also where the server's default is otherwise.
+// Durable commits must be synchronous even if the server's default is not.
 Result<void> PostgresConnection::configure(StoreAccess access)
 {
     PQsetNoticeProcessor(m_handle, [](void *, const char *) {}, nullptr);
@@ -357,7 +358,7 @@ Result<void> PostgresConnection::flush()
     m_posted.clear();
     const ResultPointer sync(PQgetResult(m_handle));
     if (PQexitPipelineMode(m_handle) != 1) {
-        m_isLost = true; // what comes next from the server can't be told any more
+        m_isLost = true; // Results can no longer be matched to statements.
         if (outcome)
             outcome = failure(nullptr);
     }
@@ -408,12 +409,12 @@ Result<void> PostgresConnection::commit()
 
 Result<void> PostgresConnection::rollBack()
 {
-    (void)flush(); // what went wrong there has been told, or goes with the rest
+    (void)flush(); // Errors do not matter in a transaction that is rolled back.
     return isLost() ? Result<void>() : execute("ROLLBACK");
 }
 
-// Of the session, so that it ends with the connection, however that ends. It is waited for a little: the server takes a moment to
-// see that an engine has gone.
+// A session lock is released however the connection ends. The timeout gives the server time to
+// notice that the previous engine has exited.
 Result<void> PostgresConnection::lock(EngineLock kind)
 {
     const QByteArray key(engineLockKey);
@@ -423,7 +424,7 @@ Result<void> PostgresConnection::lock(EngineLock kind)
         return Error{ErrorCode::Busy, QStringLiteral("%1: another engine runs on this database").arg(name())};
     if (!locked || kind == EngineLock::Exclusive)
         return locked;
-    return execute("SELECT pg_advisory_unlock(" + key + ")"); // where there is no exclusive lock to give up, that is a warning
+    return execute("SELECT pg_advisory_unlock(" + key + ")"); // Only warns if the lock is not held.
 }
 
 } // namespace millrace

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// SqlConnection to a PostgreSQL server. The only file that knows libpq is postgres_connection.cpp.
-//
-// A posted statement is sent without waiting for the one before it (libpq's pipeline mode), so that a group of batches costs
-// two round trips, whatever is in it. Values go as text but contents, which go as the bytes they are.
-//
-// Threads: as SqlConnection.
-
 #include "engine/db/sql_connection.h"
 
 #include <deque>
@@ -17,11 +10,19 @@ struct pg_result;
 
 namespace millrace {
 
+/// A SqlConnection to a PostgreSQL server. Posted statements use libpq's pipeline mode, so a
+/// transaction takes two round trips regardless of its size.
+///
+/// Deadlocks and serialization failures give Busy, damaged data Corrupt, and other errors Io.
+/// Messages contain only the first line of the server's text, since the rest may quote patient
+/// data. Use from one thread at a time, as described for SqlConnection.
 class PostgresConnection final : public SqlConnection
 {
 public:
-    // A password may be in the address, else libpq looks for it where it always does: PGPASSWORD, PGPASSFILE, ~/.pgpass.
+    /// Connects to a `postgresql://` URI. If it has no password, libpq uses PGPASSWORD or its
+    /// password file. Fails with Invalid for a malformed URI, otherwise with Io.
     static Result<std::unique_ptr<SqlConnection>> open(const QString &address, StoreAccess access);
+    /// Returns `address` without passwords, or "PostgreSQL" if it cannot be parsed.
     static QString nameOf(const QString &address);
 
     bool isLost() const override;
@@ -41,7 +42,7 @@ protected:
 
 private:
     friend class PostgresStatement;
-    struct Values; // of a statement's parameters, as libpq takes them
+    struct Values; ///< Parameter values in libpq's format.
 
     PostgresConnection(QSqlDatabase database, const QString &name);
     Result<void> configure(StoreAccess access);
@@ -50,13 +51,13 @@ private:
     Result<void> postText(const char *sql);
     Result<void> postPrepared(const QByteArray &statement, const Values &values, std::optional<ExpectedRow> expected);
     Result<int> runPrepared(const QByteArray &statement, const Values &values);
-    Result<int> checked(pg_result *result); // takes it
+    Result<int> checked(pg_result *result); ///< Takes ownership of `result`.
 
-    pg_conn *m_handle = nullptr; // Qt's; valid while m_database is open
+    pg_conn *m_handle = nullptr; ///< Owned by m_database.
     bool m_isLost = false;
     Durability m_durability = Durability::Durable;
-    std::deque<std::optional<ExpectedRow>> m_posted; // whose results are still to come
-    std::vector<QByteArray> m_discarded; // statements that the server may forget
+    std::deque<std::optional<ExpectedRow>> m_posted; ///< Statements awaiting their results.
+    std::vector<QByteArray> m_discarded; ///< Prepared statements to deallocate.
     int m_lastStatement = 0;
 };
 

@@ -1,17 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One connection to the workspace's database, and its prepared statements, for SQLite and for PostgreSQL. Opened and read
-// through Qt SQL; the statements the writers run for every message go straight to the database's own C interface, because
-// QSqlQuery's binding costs more than the database's work (DECISIONS.md 9). Each database has one file that knows it:
-// sqlite_connection.cpp and postgres_connection.cpp.
-//
-// SQL is written once: parameters of prepared statements are ?1, ?2 …, those of query() are ?; what the databases write
-// differently is in SqlDialect.
-//
-// Threads: one at a time. open, query and the end only on the thread that opened it (Qt's rule); the others, which do not go
-// through Qt, on any.
-
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 #include "engine/db/sql_dialect.h"
@@ -37,8 +26,10 @@ struct ExpectedRow
     Error missing() const;
 };
 
-// A prepared statement. Parameters are numbered from 1 and keep their values until bound anew; bound bytes are not copied and
-// must live until run() or post() returned. Must not outlive its connection.
+/// A prepared statement. It must not outlive its connection.
+///
+/// Parameters are numbered from 1, must exist in the SQL, and keep their values until rebound.
+/// bindBytes() and bindText() do not copy: the data must stay valid until run() or post() returns.
 class SqlStatement
 {
 public:
@@ -50,56 +41,69 @@ public:
     virtual void bind(int parameter, qint64 value) = 0;
     virtual void bind(int parameter, double value) = 0;
     virtual void bindBytes(int parameter, const QByteArray &bytes) = 0;
-    virtual void bindText(int parameter, const QByteArray &utf8) = 0; // a null one is NULL
+    /// A null array binds NULL.
+    virtual void bindText(int parameter, const QByteArray &utf8) = 0;
     void bindText(int parameter, QByteArray &&) = delete;
     virtual void bindCopy(int parameter, const QString &text) = 0;
     virtual void bindNull(int parameter) = 0;
 
-    // Runs it to its end; the number of rows it changed. Errors: Io, Corrupt, Busy.
+    /// Executes the statement and returns the number of rows changed. Fails with Io, Busy or
+    /// Corrupt.
     virtual Result<int> run() = 0;
-    // Runs it after what was posted before. Where the database is a round trip away, the statements of a group travel together,
-    // and an error may come from SqlConnection::flush() only. With `expected` it must change a row, else it fails with NotFound.
+    /// Executes the statement after those posted earlier, possibly without waiting for the result,
+    /// so an error may only be reported by SqlConnection::flush(). With `expected`, fails with
+    /// NotFound unless a row is changed.
     virtual Result<void> post(std::optional<ExpectedRow> expected = {}) = 0;
 };
 
+/// A connection to a SQLite or PostgreSQL database.
+///
+/// query() uses Qt SQL and `?` parameters. prepare() uses the database's C API, which binds much
+/// faster, and `?1`, `?2` parameters. SqlDialect has the differences between the databases.
+///
+/// Operations fail with Busy (lock conflict), Corrupt (damaged database) or Io (anything else,
+/// including bad SQL). Use from one thread at a time. Qt additionally requires that query() and the
+/// destructor run on the thread that called open().
 class SqlConnection
 {
 public:
-    // `database`: the path of a SQLite file, or a postgresql:// address as libpq knows it (isAddress()). ReadOnly opens a database
-    // beside its writer, or one that nobody has open, also where the folder can't be written. Errors name the database:
-    // NotFound (ReadOnly and no such file), Io, Busy (locked), Corrupt (not a database).
+    /// Opens the path of a SQLite file or a `postgresql://` URI. ReadWrite creates a missing file;
+    /// ReadOnly fails with NotFound, and also works in a read-only folder. A malformed URI gives
+    /// Invalid.
     static Result<std::unique_ptr<SqlConnection>> open(const QString &database, StoreAccess access);
+    /// Returns true if `database` is a PostgreSQL URI rather than a path.
     static bool isAddress(const QString &database);
     static const SqlDialect &dialectOf(const QString &database);
-    static QString nameOf(const QString &database); // for people: the path, or the address without its password
+    /// Returns `database` without any password, for messages.
+    static QString nameOf(const QString &database);
     SqlConnection(const SqlConnection &) = delete;
     SqlConnection &operator=(const SqlConnection &) = delete;
     virtual ~SqlConnection();
 
     const QString &name() const { return m_name; }
     const SqlDialect &dialect() const { return m_dialect; }
-    // Nothing works with it any more: open another.
+    /// Returns true if the connection is broken and must be replaced.
     virtual bool isLost() const = 0;
 
-    // For reading, through Qt SQL. With SQLite the rows are read while the query lives, in one read transaction: keep it short.
+    /// Runs a query. On SQLite the result holds a read transaction open, so release it promptly.
     Result<QSqlQuery> query(const QString &sql, const QVariantList &values = {});
     virtual Result<std::unique_ptr<SqlStatement>> prepare(const QByteArray &sql) = 0;
-    // One or more statements without results.
+    /// Executes one or more statements and discards their results.
     virtual Result<void> execute(const QByteArray &sql) = 0;
-    // One statement; the number of rows it changed.
+    /// Executes one statement and returns the number of rows changed.
     virtual Result<int> change(const QByteArray &sql) = 0;
-    // Until what was posted has been done. The first error.
+    /// Waits for all posted statements and returns the first error.
     virtual Result<void> flush() = 0;
 
-    // False outside of a transaction, also when an error ended it.
+    /// Returns false outside a transaction, including after an error has ended it.
     virtual bool inTransaction() const = 0;
-    // Of the transactions that begin from now on; Durable before that. What is written outside of one is durable while this is.
+    /// Sets the durability of subsequent transactions. The default is Durable.
     virtual Result<void> setDurability(Durability durability) = 0;
 
-    // Keeps other engines off. Exclusive: nobody else has a lock. Shared: nobody else has an exclusive one; replaces one's own
-    // exclusive lock. Until the connection ends. A SQLite file is in a folder that has a lock of its own (FolderLock), so
-    // nothing is done there. Error: Busy.
+    /// The modes of lock(). Taking Shared releases this connection's Exclusive lock.
     enum class EngineLock { Exclusive, Shared };
+    /// Takes the advisory lock that keeps other engines out, until the connection closes. Fails
+    /// with Busy. Does nothing on SQLite, where FolderLock serves this purpose.
     virtual Result<void> lock(EngineLock kind) = 0;
 
 protected:
@@ -110,7 +114,8 @@ protected:
     virtual Result<void> begin(TransactionKind kind) = 0;
     virtual Result<void> commit() = 0;
     virtual Result<void> rollBack() = 0;
-    virtual Error failure(const QSqlError &error) = 0; // of a query
+    /// Converts the error of a failed query().
+    virtual Error failure(const QSqlError &error) = 0;
 
     QSqlDatabase m_database;
 
@@ -119,11 +124,12 @@ private:
     const SqlDialect &m_dialect;
 };
 
-// Rolls back unless committed.
+/// A scoped transaction that rolls back unless it is committed. Transactions do not nest.
 class SqlTransaction
 {
 public:
-    using Kind = SqlConnection::TransactionKind; // Read: a consistent view, nothing to commit
+    /// Kind::Read gives a consistent snapshot and needs no commit.
+    using Kind = SqlConnection::TransactionKind;
     explicit SqlTransaction(SqlConnection &connection) : m_connection(connection) {}
     SqlTransaction(const SqlTransaction &) = delete;
     SqlTransaction &operator=(const SqlTransaction &) = delete;

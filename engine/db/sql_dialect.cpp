@@ -23,8 +23,8 @@ const SqlDialect &SqlDialect::sqlite()
     return dialect;
 }
 
-// Contents are compressed already where that helps, so they are stored outside the row as they are (EXTERNAL). Numbers are what
-// they are in scripts: numeric(31,15) would refuse some, and with them the message (spec section 19 has no lower bound).
+// EXTERNAL storage turns off the server's compression. Numbers are doubles, as in scripts:
+// numeric(31,15) would reject some values and fail the whole write.
 const SqlDialect &SqlDialect::postgres()
 {
     static const SqlDialect dialect{

@@ -33,8 +33,8 @@ sqlite3 *sqliteHandle(const QSqlDatabase &database)
     return isSqlite ? *static_cast<sqlite3 *const *>(handle.constData()) : nullptr;
 }
 
-// A read-only connection has to make the shared-memory file beside the database if no writer has it open. Where it can't,
-// nobody can write there either, and the file may be read as it stands.
+// A read-only connection must create the shared-memory file if no writer has. If the folder is
+// read-only, no writer can either, so the database can be treated as immutable.
 bool mustReadAsItStands(const QString &path)
 {
     return !QFileInfo(QFileInfo(path).absolutePath()).isWritable() && !QFileInfo::exists(path + QStringLiteral("-shm"));
@@ -100,8 +100,8 @@ Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &pat
     if (readOnly && !QFileInfo::exists(path))
         return Error{ErrorCode::NotFound, QStringLiteral("%1: there is no such database").arg(path)};
 
-    // SQLite counts the memory it uses under one lock for all threads; nobody reads that count here. Has no effect once
-    // SQLite is in use.
+    // Memory statistics take a global lock and are not needed. This has no effect once SQLite is
+    // initialized.
     static std::once_flag memoryCounting;
     std::call_once(memoryCounting, [] { sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); });
 
@@ -130,7 +130,7 @@ SqliteConnection::SqliteConnection(QSqlDatabase database, const QString &path)
 {
 }
 
-SqliteConnection::~SqliteConnection() = default; // its statements first, then the database
+SqliteConnection::~SqliteConnection() = default;
 
 QString SqliteConnection::version()
 {
@@ -182,8 +182,8 @@ bool SqliteConnection::inTransaction() const
     return !sqlite3_get_autocommit(m_handle);
 }
 
-// A relaxed commit skips the sync of the write-ahead log and nothing else: the log is still synced before its pages reach the
-// database file, so a power loss takes the newest commits and leaves the rest in order.
+// A relaxed commit only skips syncing the write-ahead log. The log is still synced before a
+// checkpoint, so a power failure can lose the latest commits but cannot corrupt the rest.
 Result<void> SqliteConnection::setDurability(Durability durability)
 {
     if (durability == m_durability)

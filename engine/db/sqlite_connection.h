@@ -1,20 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// SqlConnection to a SQLite file. The only file that knows SQLite's C interface is sqlite_connection.cpp.
-// Threads: as SqlConnection.
-
 #include "engine/db/sql_connection.h"
 
 struct sqlite3;
 
 namespace millrace {
 
+/// A SqlConnection to a SQLite file in write-ahead log mode. Posted statements run immediately.
+///
+/// A locked database gives Busy, a damaged one Corrupt, and other errors Io. Use from one thread at
+/// a time, as described for SqlConnection.
 class SqliteConnection final : public SqlConnection
 {
 public:
+    /// Opens the file. If it is missing, ReadWrite creates it and ReadOnly fails with NotFound.
     static Result<std::unique_ptr<SqlConnection>> open(const QString &path, StoreAccess access);
     ~SqliteConnection() override;
+    /// Returns the version of the SQLite library.
     static QString version();
 
     bool isLost() const override { return false; }
@@ -37,7 +40,7 @@ private:
     Result<void> configure(StoreAccess access);
     Result<void> runPrepared(std::unique_ptr<SqlStatement> &statement, const QByteArray &sql);
 
-    sqlite3 *m_handle = nullptr; // Qt's; valid while m_database is open
+    sqlite3 *m_handle = nullptr; ///< Owned by m_database.
     Durability m_durability = Durability::Durable;
     std::unique_ptr<SqlStatement> m_begin, m_commit; // prepared when first used
 };

@@ -3,11 +3,11 @@
 
 namespace millrace {
 
-// How a workspace's database is opened. ReadOnly looks at it beside a running engine, or without one.
+/// How a database is opened. ReadOnly works whether or not an engine is running on it.
 enum class StoreAccess { ReadWrite, ReadOnly };
 
-// Durable: on disk before a wait for it returns. Relaxed: visible to readers before that, on disk a little later; a crash of
-// the process keeps it, a power loss may not.
+/// The guarantee of a commit. A Durable commit is on disk when it returns. A Relaxed commit is
+/// visible to readers and survives a crash of the process, but can be lost in a power failure.
 enum class Durability { Relaxed, Durable };
 
 } // namespace millrace

@@ -27,7 +27,7 @@ struct EventBus::Queue
     std::mutex mutex;
     std::condition_variable changed;
     Events waiting;        // guarded by mutex
-    qint64 dropped = 0;    // since the handler was called last; guarded by mutex
+    qint64 dropped = 0; // Since the last handler call; guarded by mutex.
     bool closing = false;  // guarded by mutex
     std::thread thread;
 };
@@ -63,7 +63,7 @@ void EventBus::Queue::work()
             Log::warning("events", QStringLiteral("More events than could be handled; some were dropped"), {{"listener", threadName}, {"dropped", QString::number(lost)}});
         if (const auto handled = handler(events); !handled)
             Log::error("events", QStringLiteral("Events could not be handled: ") + handled.error().message, {{"listener", threadName}});
-        events.clear(); // without the lock
+        events.clear(); // Free the events outside the lock.
         lock.lock();
     }
 }

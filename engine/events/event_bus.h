@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Carries the engine's events to whoever listens: alerts, the list of events. spec/engine.md section 23.
-// Publishing puts the event on each listener's own bounded queue and returns: it never waits for a listener, so it may be
-// called from the middle of a message. Each listener has a thread of its own; what it cannot do is logged and forgotten.
-
 #include "engine/base/result.h"
 #include "engine/model/event.h"
 
@@ -19,10 +15,17 @@ namespace millrace {
 
 class EventListener;
 
+/// Delivers engine events to listeners such as alerts and the event log.
+///
+/// Each listener has its own thread and bounded queue, so publishing never waits for a listener and
+/// is safe during message processing. If a handler fails, its error is logged and the events are
+/// not delivered again.
+///
+/// Thread-safe. The bus must outlive its listeners.
 class EventBus
 {
 public:
-    // What has come since the last call, in the order it was published; on the listener's thread.
+    /// The events since the previous call of a handler, in the order of publication.
     using Events = std::vector<std::shared_ptr<const Event>>;
     using Handler = std::function<Result<void>(const Events &)>;
 
@@ -30,11 +33,12 @@ public:
     EventBus(const EventBus &) = delete;
     EventBus &operator=(const EventBus &) = delete;
 
-    // Any thread. Next to nothing where nobody listens to its kind.
+    /// Queues `event` for all listeners of its kind. Cheap if there are none.
     void publish(Event event);
 
-    // Events published from now on go to `handler`, until the listener is destroyed, which lets it handle what has come. Where
-    // more than `capacity` wait, newer ones are dropped, and the log says how many. The bus outlives its listeners.
+    /// Calls `handler` on a new thread for later events of the given kinds, until the returned
+    /// listener is destroyed. While `capacity` events are waiting, new ones are dropped and their
+    /// number is logged.
     std::unique_ptr<EventListener> listen(const QString &threadName, std::initializer_list<EventKind> kinds, Handler handler, size_t capacity = 1000);
 
 private:
@@ -43,12 +47,14 @@ private:
     using Queues = std::vector<std::shared_ptr<Queue>>;
     void forget(const std::shared_ptr<Queue> &queue);
 
-    std::atomic<unsigned> m_wanted = 0; // the kinds of all listeners
+    std::atomic<unsigned> m_wanted = 0; ///< The EventKind bits of all listeners.
     std::mutex m_mutex;
-    std::shared_ptr<const Queues> m_queues = std::make_shared<const Queues>(); // replaced, never changed; guarded by m_mutex
+    /// Copied on write. Guarded by m_mutex.
+    std::shared_ptr<const Queues> m_queues = std::make_shared<const Queues>();
 };
 
-// A registration with a bus. Destroyed by the thread that owns it, never by its own handler.
+/// A subscription to an EventBus. The destructor waits until all queued events are handled, so it
+/// must not be called from the handler.
 class EventListener
 {
 public:

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// An alert: which errors of which channels it answers, and what it does then. The file (`document`) is the truth and what is
-// stored, as with channels (decision 6). spec/engine.md section 23. Plain values: any thread.
-
 #include "engine/model/event.h"
 #include "engine/model/property_tree.h"
 
@@ -16,49 +13,59 @@
 
 namespace millrace {
 
-// Some connectors of one channel.
+/// Selects the connectors of one channel that an alert watches.
 struct AlertConnectors
 {
     std::set<MetaDataId> enabled;
     std::set<MetaDataId> disabled;
-    bool newDestinations = false; // those named in neither set
+    bool newDestinations = false; ///< Whether destinations in neither set are selected.
 };
 
+/// Selects the channels and connectors that an alert watches.
 struct AlertChannels
 {
-    bool newChannelSource = false; // of channels that are named nowhere below
+    bool newChannelSource = false; ///< Applies to channels that are not listed below.
     bool newChannelDestination = false;
     std::set<ChannelId> enabled;
     std::set<ChannelId> disabled;
     std::map<ChannelId, AlertConnectors> partial;
 
-    // No connector: one of the channel's own scripts, which counts where any connector is selected.
+    /// Returns whether the connector is selected. An empty `metaDataId` means the channel's own
+    /// scripts, which are selected if any of its connectors is.
     bool select(const ChannelId &channelId, std::optional<MetaDataId> metaDataId) const;
 };
 
+/// The condition under which an alert fires.
 struct AlertTrigger
 {
-    bool isSupported = true; // false: a plugin's; it never fires
+    bool isSupported = true; ///< False for the trigger of an OIE plugin.
     std::set<ErrorEventType> types;
-    QRegularExpression regex; // with an empty pattern: any text
+    QRegularExpression regex; ///< Searched for in the error text. Empty matches any.
     AlertChannels channels;
 
+    /// Returns whether `event` fires the alert. An unsupported trigger or an invalid regular
+    /// expression matches nothing.
     bool matches(const ErrorEvent &event) const;
 };
 
+/// One recipient of an alert.
 struct AlertAction
 {
-    QString protocol; // "Channel", "Email", "User"
+    QString protocol; ///< "Channel", "Email" or "User".
     QString recipient;
 };
 
+/// Recipients that share a subject and a body. Both are Velocity templates.
 struct AlertActionGroup
 {
     std::vector<AlertAction> actions;
-    QString subject; // a template, as bodyTemplate is
+    QString subject;
     QString bodyTemplate;
 };
 
+/// An alert: the errors it reacts to and the notifications it sends. A plain value.
+///
+/// Only `document` is stored and exported; the other members are parsed from it.
 struct Alert
 {
     QString id;
@@ -66,12 +73,12 @@ struct Alert
     bool enabled = false;
     AlertTrigger trigger;
     std::vector<AlertActionGroup> actionGroups;
-    PropertyTree document; // <alertModel>, whole
+    PropertyTree document; ///< The complete `<alertModel>` element.
 };
 
-// Whether this version can carry out the action.
+/// Returns whether Millrace can perform `action`. Only the "Channel" protocol is supported.
 bool canCarryOut(const AlertAction &action);
-// What of the alert does not work in this version, a sentence each.
+/// Returns one message for each unsupported or invalid part of `alert`.
 QStringList alertProblems(const Alert &alert);
 
 } // namespace millrace

@@ -8,7 +8,6 @@ namespace millrace {
 
 namespace {
 
-// A number within its bounds, whatever a file says.
 int bounded(qint64 number, int least, int most = std::numeric_limits<int>::max())
 {
     return int(std::clamp<qint64>(number, least, most));

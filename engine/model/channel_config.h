@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A channel as the engine reads it, next to the whole file it came from. The file (`document`) is the truth: it is what is
-// stored, exported and edited; the other fields are read from it by channel_xml's reader and never drift from it.
-// spec/channels.md, "The format". Plain values: any thread.
+/// \file
+/// The parsed configuration of a channel. See docs/channel_files.md. All types are plain values;
+/// invalid files are rejected by the reader in channel_xml, not here.
 
 #include "engine/base/ids.h"
 #include "engine/model/property_tree.h"
@@ -17,39 +17,48 @@
 
 namespace millrace {
 
+/// Whether a connector receives or sends messages.
 enum class ConnectorMode { Source, Destination };
+/// The state that a channel enters when it is deployed.
 enum class InitialState { Started, Paused, Stopped };
+/// The data type of a custom metadata column.
 enum class MetaDataColumnType { String, Number, Boolean, Timestamp };
-QByteArray metaDataColumnTypeName(MetaDataColumnType type); // as channel files have it: "STRING"
+/// Returns the name used in channel files, such as "STRING".
+QByteArray metaDataColumnTypeName(MetaDataColumnType type);
+/// The inverse of metaDataColumnTypeName(). Returns nothing for an unknown name.
 std::optional<MetaDataColumnType> metaDataColumnTypeFromName(QByteArrayView name);
+/// How a filter rule is combined with the rules before it.
 enum class RuleOperator { None, And, Or };
 
+/// A custom metadata column, filled from the map variable `mappingName`.
 struct MetaDataColumn
 {
-    QString name; // upper case
+    QString name; ///< In upper case.
     MetaDataColumnType type = MetaDataColumnType::String;
     QString mappingName;
 
     bool operator==(const MetaDataColumn &) const = default;
 };
 
-// One filter rule or transformer step.
+/// A filter rule or transformer step.
 struct ScriptElement
 {
-    QByteArray className; // "com.mirth.connect.plugins.javascriptstep.JavaScriptStep"
+    QByteArray className; ///< The OIE class, which is also the element name.
     QString name;
-    QString sequenceNumber; // "0"; "0-1" inside an iterator
+    QString sequenceNumber; ///< "0", or "0-1" inside an Iterator.
     bool enabled = true;
-    RuleOperator ruleOperator = RuleOperator::None; // rules only
-    PropertyTree properties;                        // the whole element
+    RuleOperator ruleOperator = RuleOperator::None; ///< Used by rules only.
+    PropertyTree properties; ///< The complete element.
 };
 
+/// A data type and its settings.
 struct DataTypeConfig
 {
-    QString name;            // "HL7V2", "XML", "RAW", "EDI/X12" …
-    PropertyTree properties; // <inboundProperties> or <outboundProperties>
+    QString name; ///< For example "HL7V2", "XML" or "EDI/X12".
+    PropertyTree properties; ///< `<inboundProperties>` or `<outboundProperties>`.
 };
 
+/// A transformer or response transformer, with its steps in execution order.
 struct TransformerConfig
 {
     std::vector<ScriptElement> steps;
@@ -61,6 +70,7 @@ struct TransformerConfig
     bool hasEnabledStep() const;
 };
 
+/// A filter, with its rules in execution order.
 struct FilterConfig
 {
     std::vector<ScriptElement> rules;
@@ -68,35 +78,41 @@ struct FilterConfig
     bool hasEnabledRule() const;
 };
 
+/// A source or destination connector with its filter and transformers.
 struct ConnectorConfig
 {
     MetaDataId metaDataId = 0;
-    QString name; // a destination's; the source is called "Source" in messages
+    QString name; ///< Messages always call the source "Source".
     ConnectorMode mode = ConnectorMode::Destination;
-    QString transportName; // "TCP Listener": the key of the connector registry
+    QString transportName; ///< The key in the connector registry.
     bool enabled = true;
-    bool waitForPrevious = true; // false: starts a new chain
-    PropertyTree properties;     // <properties class="…">
+    bool waitForPrevious = true; ///< False starts a new destination chain.
+    PropertyTree properties; ///< The `<properties>` element.
     TransformerConfig transformer;
-    std::optional<TransformerConfig> responseTransformer; // destinations only
+    std::optional<TransformerConfig> responseTransformer; ///< Destinations only.
     FilterConfig filter;
 
     bool isSource() const { return mode == ConnectorMode::Source; }
 };
 
-struct SourceSettings // <sourceConnectorProperties>
+/// The settings common to all sources (`<sourceConnectorProperties>`).
+struct SourceSettings
 {
     QString responseVariable = QStringLiteral("None");
-    bool respondAfterProcessing = true; // false: the source queue is on
+    bool respondAfterProcessing = true; ///< False enables the source queue.
     bool processBatch = false;
     bool firstResponse = false;
     int processingThreads = 1;
     int queueBufferSize = 0;
 
+    /// Reads the settings from a connector's `<properties>`. Missing values and malformed numbers
+    /// get their defaults; numbers out of range are clamped.
     static SourceSettings from(const PropertyTree &connectorProperties);
 };
 
-struct DestinationSettings // <destinationConnectorProperties>; spec/engine.md section 8
+/// The settings common to all destinations (`<destinationConnectorProperties>`). See
+/// docs/queues.md.
+struct DestinationSettings
 {
     bool queueEnabled = false;
     bool sendFirst = false;
@@ -111,9 +127,11 @@ struct DestinationSettings // <destinationConnectorProperties>; spec/engine.md s
     int queueBufferSize = 0;
     bool reattachAttachments = true;
 
+    /// Reads the settings in the same way as SourceSettings::from().
     static DestinationSettings from(const PropertyTree &connectorProperties);
 };
 
+/// The JavaScript source of a channel's four scripts, or of the four global scripts.
 struct ChannelScripts
 {
     QString preprocessing;
@@ -122,33 +140,36 @@ struct ChannelScripts
     QString undeploy;
 };
 
-// Which handler takes attachments out of incoming messages, and its settings by their names in channel files.
+/// The handler that extracts attachments from incoming messages, and its settings.
 struct AttachmentHandlerConfig
 {
-    QString type = QStringLiteral("None"); // "Entire Message", "Regex", "JavaScript", "DICOM", "Custom"
+    /// "None", "Entire Message", "Regex", "JavaScript", "DICOM" or "Custom".
+    QString type = QStringLiteral("None");
     QString className;
     QMap<QString, QString> properties;
 };
 
-// What the Data Pruner may take (spec/engine.md section 17): exportData/metadata/pruningSettings.
+/// The messages of a channel that the Data Pruner may remove. An unset age means never.
 struct PruningSettings
 {
-    std::optional<int> metadataDays; // older messages go whole …
-    std::optional<int> contentDays;  // … or lose what they hold; none = never
+    std::optional<int> metadataDays; ///< Older messages are removed entirely.
+    std::optional<int> contentDays; ///< Older messages lose their content.
     bool archive = true;
     bool pruneErrored = false;
 };
 
+/// A channel. Only `document` is stored, exported and edited; the other members are parsed from it,
+/// so to change a channel, edit the document and parse it again.
 struct ChannelConfig
 {
     ChannelId id;
     QString name;
     QString description;
     int revision = 0;
-    bool enabled = true; // exportData/metadata/enabled
+    bool enabled = true; ///< Whether Deploy All includes the channel.
     MetaDataId nextMetaDataId = 1;
     ConnectorConfig source;
-    std::vector<ConnectorConfig> destinations; // in table order
+    std::vector<ConnectorConfig> destinations; ///< In table order.
     ChannelScripts scripts;
     StorageMode storageMode = StorageMode::Development;
     InitialState initialState = InitialState::Started;
@@ -159,22 +180,24 @@ struct ChannelConfig
     bool removeAttachmentsOnCompletion = false;
     std::vector<MetaDataColumn> metaDataColumns;
     AttachmentHandlerConfig attachmentHandler;
-    std::vector<ChannelId> dependencyIds; // exportData: what this channel needs to run
-    std::vector<ChannelId> dependentIds;  // what needs it
+    std::vector<ChannelId> dependencyIds; ///< Channels that this one depends on.
+    std::vector<ChannelId> dependentIds; ///< Channels that depend on this one.
     PruningSettings pruning;
-    PropertyTree document; // <channel>, whole
+    PropertyTree document; ///< The complete `<channel>` element.
 
+    /// Returns the connector with this ID, or null. The pointer refers into this object.
     const ConnectorConfig *connector(MetaDataId metaDataId) const;
 };
 
-// Where a destination stands: chains numbered from 1 in table order over all destinations, then disabled ones and empty
-// chains dropped (decision O14); order from 1 within the chain.
+/// The position of a destination: its chain and its order in that chain, both counted from 1.
 struct ChainPlace
 {
     MetaDataId metaDataId = 0;
     int chainId = 0;
     int orderId = 0;
 };
+/// Returns the enabled destinations grouped into chains. Disabled destinations still start chains,
+/// so disabling one never merges two chains. Empty chains are omitted.
 std::vector<std::vector<ChainPlace>> destinationChains(const ChannelConfig &channel);
 
 } // namespace millrace

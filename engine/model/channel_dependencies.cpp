@@ -18,7 +18,7 @@ std::vector<ChannelId> ChannelDependencies::cycle() const
 {
     std::set<ChannelId> done;
     std::vector<ChannelId> path;
-    // Depth first; true when `path` ends where it began.
+    // Depth-first search. Returns true when `path` holds a cycle.
     const std::function<bool(const ChannelId &)> visit = [&](const ChannelId &id) {
         const auto before = std::find(path.begin(), path.end(), id);
         if (before != path.end()) {
@@ -75,7 +75,7 @@ std::set<ChannelId> ChannelDependencies::dependentsOf(const ChannelId &id) const
 ChannelDependencies::Plan ChannelDependencies::plan(const std::vector<ChannelId> &ids, Order order) const
 {
     const std::set<ChannelId> asked(ids.begin(), ids.end());
-    std::map<ChannelId, std::set<ChannelId>> needs; // among those asked for
+    std::map<ChannelId, std::set<ChannelId>> needs; // Restricted to `ids`.
     std::set<ChannelId> related;
     for (const ChannelId &id : asked) {
         for (const ChannelId &dependency : dependenciesOf(id)) {
@@ -98,7 +98,7 @@ ChannelDependencies::Plan ChannelDependencies::plan(const std::vector<ChannelId>
             if (std::none_of(needed.begin(), needed.end(), [&related](const ChannelId &one) { return related.count(one) > 0; }))
                 tier.push_back(id);
         }
-        if (tier.empty()) // a cycle, which is refused when channels are saved: no order is right
+        if (tier.empty()) // A cycle has no valid order. Saving rejects cycles.
             tier.assign(related.begin(), related.end());
         for (const ChannelId &id : tier)
             related.erase(id);

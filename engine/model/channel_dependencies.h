@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Which channels need which others to run, and the order in which a set of them is deployed, started or stopped because of it.
-// spec/engine.md section 13. Plain values: any thread.
-
 #include "engine/base/ids.h"
 #include "engine/model/channel_config.h"
 
@@ -14,38 +11,42 @@
 
 namespace millrace {
 
+/// The dependency graph of channels, used to order deployment, start and stop.
+///
+/// A plain value. No method fails: an unknown ID is a channel without dependencies.
 class ChannelDependencies
 {
 public:
-    // `dependent` needs `dependency`.
+    /// Records that `dependent` depends on `dependency`.
     void add(const ChannelId &dependent, const ChannelId &dependency) { m_dependencies[dependent].insert(dependency); }
-    // What a channel's file says of it.
+    /// Records the dependencies and dependents that `config` lists.
     void add(const ChannelConfig &config);
 
-    // Channels that need each other, each one the next and the last one the first, which is repeated at the end; empty where
-    // there are none.
+    /// Returns one cycle with its first channel repeated at the end, or an empty list.
     std::vector<ChannelId> cycle() const;
 
-    // All that a channel needs, directly or by others.
+    /// Returns the channels that `id` depends on, directly or indirectly.
     std::set<ChannelId> dependenciesOf(const ChannelId &id) const;
-    // All that need it.
+    /// Returns the channels that depend on `id`, directly or indirectly.
     std::set<ChannelId> dependentsOf(const ChannelId &id) const;
 
     enum class Order { DependenciesFirst, DependentsFirst };
+    /// The order in which to process a set of channels.
     struct Plan
     {
-        std::vector<ChannelId> unordered; // have nothing to do with the others: at once
-        std::vector<std::vector<ChannelId>> tiers; // one tier after the other
+        std::vector<ChannelId> unordered; ///< Independent of all others in the set.
+        std::vector<std::vector<ChannelId>> tiers; ///< Each tier waits for the previous one.
     };
-    // Of these channels and no others. What lies between two of them counts, though it is not touched itself.
+    /// Orders `ids`. Indirect dependencies through other channels count, but those channels are not
+    /// added. Channels in a cycle end up in the same tier.
     Plan plan(const std::vector<ChannelId> &ids, Order order) const;
 
 private:
-    std::map<ChannelId, std::set<ChannelId>> m_dependencies; // by dependent
+    std::map<ChannelId, std::set<ChannelId>> m_dependencies; ///< Keyed by the dependent channel.
 };
 
-// Channels that would need each other if `config` were in place of the one with its id, by their names: "A → B → A". Empty:
-// there would be none.
+/// Returns the cycle that saving `config` would create, as channel names ("A → B → A"), or an empty
+/// string. An entry of `others` with the same ID is ignored.
 QString dependencyCircle(const ChannelConfig &config, const std::vector<std::shared_ptr<const ChannelConfig>> &others);
 
 } // namespace millrace

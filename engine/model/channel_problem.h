@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What is wrong with a channel's settings and scripts, one by one: what deploying is refused for (errors), and what a person had
-// better look at (warnings). The engine's check makes them (Engine::checkChannel), deploying asks the same check.
-// spec/gui.md section 5.4; wish 41. Plain values: any thread.
+/// \file
+/// The results of validating a channel, as plain values. The Problems panel and deployment use the
+/// same validation.
 
 #include "engine/base/ids.h"
 
@@ -15,64 +15,69 @@
 
 namespace millrace {
 
-// An error blocks deploying, a warning never does.
+/// An error prevents deployment; a warning does not.
 enum class ProblemSeverity { Error, Warning };
 
+/// The category of a problem.
 enum class ProblemKind {
-    Name,          // twice
-    Storage,       // a queue that the storage mode does not keep what it needs for
+    Name, ///< A duplicate name.
+    Storage, ///< The storage mode does not support an enabled queue.
     Encryption,
-    ConnectorType, // unknown
-    DataType,      // unknown, or its settings
-    Property,      // a setting of a connector
-    Attachments,   // the attachment handler
-    Batch,         // Process Batch without a way to split
-    Step,          // of an unknown kind, or its settings
-    Script,        // syntax
-    File,          // of an External Script
-    Folder,        // not there, or not writable
-    Dependency,    // on a channel that is not there, or in a circle
+    ConnectorType, ///< An unknown connector type.
+    DataType, ///< An unknown data type or invalid data type settings.
+    Property, ///< An invalid connector setting.
+    Attachments, ///< An invalid attachment handler.
+    Batch, ///< Process Batch is enabled, but batches cannot be split.
+    Step, ///< An unknown or invalid step or rule.
+    Script, ///< A syntax error.
+    File, ///< The file of an External Script cannot be read.
+    Folder, ///< A directory is missing or not writable.
+    Dependency, ///< A missing or cyclic channel dependency.
     PortClash,
-    Destination,   // a name or number that no destination has
-    TargetChannel, // of a Channel Writer
-    Response,      // a response variable that nothing sets
-    Variable,      // that nothing sets
-    Word,          // in a value, that stands for nothing: a text without quotes
-    Function,      // that is nowhere
-    Unreachable,   // a destination's peer; only where a person asked
+    Destination, ///< A reference to an unknown destination.
+    TargetChannel, ///< A connector routes to an unknown channel.
+    Response, ///< The response variable is never set.
+    Variable, ///< A variable is never set.
+    Word, ///< An undefined identifier, probably text without quotes.
+    Function, ///< A call to an undefined function.
+    Unreachable, ///< A destination's peer accepts no connection.
 };
 
-// The part of the editor that shows it.
+/// The part of the channel editor that shows a problem.
 enum class ProblemPart { Summary, Storage, DataTypes, Attachments, Dependencies, Properties, Filter, Transformer, ResponseTransformer, Scripts };
 
+/// Identifies the setting or script line that has a problem.
 struct ProblemPlace
 {
-    std::optional<MetaDataId> connector; // none: the channel itself
+    std::optional<MetaDataId> connector; ///< Unset for the channel itself.
     ProblemPart part = ProblemPart::Summary;
-    // What there: a property's key (PropertySpec::key), a step's or rule's sequence number ("0-1"), a script's name ("Deploy",
-    // "Undeploy", "Preprocessor", "Postprocessor").
+    /// A PropertySpec::key, the sequence number of a step or rule ("0-1"), or a script name
+    /// ("Deploy", "Undeploy", "Preprocessor" or "Postprocessor"), depending on `part`.
     QString item = {};
-    int line = 0; // of what the person wrote, from 1; 0: the whole
-    // Of a step's or rule's form: which setting ("mapping"; "values" and "replacements", where `line` is the row).
+    int line = 0; ///< In the user's script, from 1. Zero means the whole item.
+    /// The field of a step or rule, such as "mapping". For the tables "values" and "replacements",
+    /// `line` is the row.
     QByteArray field = {};
 
     bool operator==(const ProblemPlace &) const = default;
 };
 
+/// One error or warning about a channel.
 struct ChannelProblem
 {
     ProblemSeverity severity = ProblemSeverity::Error;
     ProblemKind kind = ProblemKind::Property;
     ProblemPlace place;
-    QString where; // for people: "Destination 1 "Lab", step 2 'names', line 3"; empty: the text says it
-    QString text;  // what is wrong, then what is allowed; begins small where it follows `where`
+    QString where; ///< The location for display. May be empty.
+    QString text; ///< The description. Starts in lower case if it follows `where`.
 
     bool isError() const { return severity == ProblemSeverity::Error; }
+    /// Returns the location and the description as one message.
     QString sentence() const { return where.isEmpty() ? text : where + QStringLiteral(": ") + text; }
     bool operator==(const ChannelProblem &) const = default;
 };
 
-// The first that blocks deploying; null: none does.
+/// Returns a pointer to the first error in `problems`, or null if there is none.
 inline const ChannelProblem *firstError(const std::vector<ChannelProblem> &problems)
 {
     const auto found = std::find_if(problems.begin(), problems.end(), [](const ChannelProblem &problem) { return problem.isError(); });

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// States of a channel and of a connector (spec/engine.md section 13), and what the engine tells the outside about each.
+/// \file
+/// The run-time state of channels and connectors, as plain values.
 
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
@@ -15,6 +16,7 @@
 
 namespace millrace {
 
+/// The lifecycle state of a channel or connector.
 enum class ChannelState {
     Undeployed,
     Deploying,
@@ -27,42 +29,47 @@ enum class ChannelState {
     Stopped,
 };
 
-// "STARTED" …, as `millrace status` prints it.
+/// Returns the name that `millrace status` prints, such as "STARTED".
 QString channelStateName(ChannelState state);
 
-// What sets of channels are asked to do.
+/// A lifecycle operation on a channel.
 enum class ChannelVerb { Deploy, Undeploy, Start, Stop, Pause };
 
-// A channel of the set that did not.
+/// The reason why an operation on several channels failed for one of them.
 struct ChannelFailure
 {
     ChannelId id;
     Error error;
 };
 
+/// The current network activity of a connector.
 enum class ConnectionState { Idle, Connecting, Connected, Receiving, Sending, WaitingForResponse, Disconnected, Failure };
 
+/// Returns the name in upper case, such as "WAITING_FOR_RESPONSE".
 QString connectionStateName(ConnectionState state);
 
-// One event of a connector's life with its peer: the connection log.
+/// An entry of the connection log.
 struct ConnectionEvent
 {
-    qint64 number = 0; // ascending within the engine
+    qint64 number = 0; ///< Increases with each event of an engine.
     Timestamp time = 0;
     ChannelId channelId;
     QString channelName;
     MetaDataId metaDataId = 0;
     QString connectorName;
     ConnectionState state = ConnectionState::Idle;
-    QString text; // peer address, or what went wrong
+    QString text; ///< The peer's address or an error message.
 };
 
+/// The state of a connector at one moment.
 struct ConnectorSnapshot
 {
     MetaDataId metaDataId = 0;
     QString name;
     QString transportName;
-    QString endpoint; // "127.0.0.1:6661", "/data/out", "none" …; of a channel that is not deployed what its settings say for certain, else empty
+    /// An address or path, such as "127.0.0.1:6661". For an undeployed channel it is empty unless
+    /// the settings alone determine it.
+    QString endpoint;
     int chainId = 0;
     int orderId = 0;
     bool enabled = true;
@@ -74,26 +81,27 @@ struct ConnectorSnapshot
     bool operator==(const ConnectorSnapshot &) const = default;
 };
 
-// A channel as the dashboard shows it.
+/// The state of a channel at one moment, as shown on the dashboard.
 struct ChannelSnapshot
 {
     ChannelId id;
     QString name;
     QString description;
     int revision = 0;
-    int deployedRevision = 0; // 0 while not deployed
-    // What its scripts share that is saved otherwise than it was deployed with: "Dates / toIso", "Global preprocessor".
+    int deployedRevision = 0; ///< Zero if not deployed.
+    /// The code templates and global scripts that changed since deployment, such as "Dates / toIso"
+    /// or "Global preprocessor".
     QStringList changedCode;
     bool enabled = true;
     ChannelState state = ChannelState::Undeployed;
     StorageMode storageMode = StorageMode::Development;
-    QString problem; // why it would not deploy or start; empty when all is well
+    QString problem; ///< The error of the last lifecycle operation, if any.
     Timestamp deployedDate = 0;
-    Timestamp lastMessageDate = 0; // 0: none since start
+    Timestamp lastMessageDate = 0; ///< Zero if no message has arrived yet.
     ConnectorStatistics statistics;
-    std::vector<ConnectorSnapshot> connectors; // source first
+    std::vector<ConnectorSnapshot> connectors; ///< The source comes first.
 
-    // Whether deploying it would run something else.
+    /// Returns whether the deployed version differs from the saved one.
     bool isChangedSinceDeployed() const { return deployedRevision > 0 && (deployedRevision != revision || !changedCode.isEmpty()); }
     bool operator==(const ChannelSnapshot &) const = default;
 };

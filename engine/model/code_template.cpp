@@ -64,7 +64,7 @@ const T *withId(const std::vector<T> &items, const QString &id)
     return found == items.end() ? nullptr : &*found;
 }
 
-// With a number behind it where another one has it.
+// Appends a number to a name that is already taken.
 template<typename T>
 QString freeName(const std::vector<T> &items, const QString &id, const QString &name)
 {
@@ -82,8 +82,9 @@ bool runsTheSame(const CodeTemplate &a, const CodeTemplate &b)
     return a.code == b.code && a.contexts == b.contexts && a.type == b.type;
 }
 
-// A library that was changed on two servers is of one revision here and there, with other code. Then both are kept: the one that
-// comes is a version of the other, with its id and a mark of what it says behind it, so the same one each time it comes.
+// A library edited on two servers can have the same revision but different code. Both are kept: the
+// imported one gets the original ID plus this mark and a hash of its content, so importing it again
+// yields the same ID.
 constexpr QLatin1Char versionMark('~');
 
 QString originalId(const QString &libraryId)
@@ -105,7 +106,7 @@ CodeTemplateLibrary versionOf(CodeTemplateLibrary library)
     return library;
 }
 
-// Of the first template that has other code than ours of the same revision.
+// Returns the name of the first template whose code differs from ours at the same revision.
 std::optional<QString> nameOfOtherCode(const CodeTemplateLibrary &library, const CodeTemplateLibrary &ours)
 {
     for (const CodeTemplate &codeTemplate : library.templates) {
@@ -116,7 +117,7 @@ std::optional<QString> nameOfOtherCode(const CodeTemplateLibrary &library, const
     return std::nullopt;
 }
 
-// Of a library's versions a channel has one.
+// A channel may use only one version of a library.
 void switchOffOtherVersions(std::vector<CodeTemplateLibrary> &libraries, const CodeTemplateLibrary &of)
 {
     for (CodeTemplateLibrary &library : libraries) {
@@ -129,7 +130,7 @@ void switchOffOtherVersions(std::vector<CodeTemplateLibrary> &libraries, const C
     }
 }
 
-// A template that another library has gets an id of its own, the same one each time the file comes.
+// Gives a new, reproducible ID to each template that belongs to another library.
 CodeTemplateLibrary withOwnIds(CodeTemplateLibrary bundled, const std::vector<CodeTemplateLibrary> &libraries)
 {
     for (CodeTemplate &codeTemplate : bundled.templates) {
@@ -142,7 +143,7 @@ CodeTemplateLibrary withOwnIds(CodeTemplateLibrary bundled, const std::vector<Co
     return bundled;
 }
 
-// The templates of a bundled library as they fit to the others.
+// Returns the templates of a bundled library with conflicts against `known` resolved.
 std::vector<CodeTemplate> fittingTemplates(const CodeTemplateLibrary &bundled, const CodeTemplateLibrary *known, QStringList &notes)
 {
     std::vector<CodeTemplate> all = known ? known->templates : std::vector<CodeTemplate>();
@@ -269,7 +270,8 @@ QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries, c
         const CodeTemplateLibrary *known = withId(libraries, other.id);
         const std::optional<QString> changed = known ? nameOfOtherCode(other, *known) : std::nullopt;
         const CodeTemplateLibrary version = versionOf(bundled);
-        if (changed || withId(libraries, version.id)) { // or it came before, and ours has gone on since
+        // Ours may have changed since an earlier import.
+        if (changed || withId(libraries, version.id)) {
             other = withOwnIds(version, libraries);
             known = withId(libraries, other.id);
         }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Code templates: functions that scripts share, each with the places it is for, in libraries that belong to the workspace and
-// are on for some of its channels. spec/channels.md, "The file". Plain values and pure functions: any thread.
+/// \file
+/// Code templates (JavaScript shared between scripts) and their libraries. The types are plain
+/// values and the functions are reentrant. Only checkLibraries() reports errors.
 
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
@@ -16,22 +17,27 @@
 
 namespace millrace {
 
-// The place of a script, as code templates and the script reference tell them apart.
+/// The kind of script, which determines the available code templates and variables.
 enum class CodeContext {
-    None, // no code templates here
+    None, ///< No code templates apply.
     GlobalDeploy, GlobalUndeploy, GlobalPreprocessor, GlobalPostprocessor,
     Deploy, Undeploy, Preprocessor, Postprocessor, Attachment, Batch,
     SourceReceiver, SourceFilterTransformer, DestinationFilterTransformer, DestinationDispatcher, ResponseTransformer
 };
 
-// Their names in channel files: "SOURCE_FILTER_TRANSFORMER".
-QByteArray codeContextName(CodeContext context); // empty for None
+/// Returns the name used in channel files, such as "SOURCE_FILTER_TRANSFORMER", or an empty name
+/// for None.
+QByteArray codeContextName(CodeContext context);
+/// The inverse of codeContextName(). Returns nothing for an unknown name.
 std::optional<CodeContext> codeContextFromName(QByteArrayView name);
+/// Returns all contexts except None.
 const std::set<CodeContext> &allCodeContexts();
 
-// Function and CompiledCode run before the scripts of their contexts; DragAndDropCode is text to drag into an editor.
+/// Function and CompiledCode templates run before the scripts of their contexts. DragAndDropCode is
+/// a snippet for the editor and never runs.
 enum class CodeTemplateType { Function, DragAndDropCode, CompiledCode };
 
+/// A piece of JavaScript (UTF-8) and the contexts in which it is available.
 struct CodeTemplate
 {
     QString name;
@@ -40,42 +46,46 @@ struct CodeTemplate
     QString id = {};
     CodeTemplateType type = CodeTemplateType::Function;
     int revision = 1;
-    PropertyTree document = {}; // what it was read from; keeps what is not known here
+    PropertyTree document = {}; ///< The original element; preserves unknown settings.
 
     bool operator==(const CodeTemplate &) const = default;
 };
 
+/// A group of code templates that is enabled for a set of channels.
 struct CodeTemplateLibrary
 {
     QString id;
     QString name;
     QString description;
     int revision = 1;
-    bool includeNewChannels = false; // on for all channels that are not in disabledChannels
+    bool includeNewChannels = false; ///< Enables all channels not in `disabledChannels`.
     std::set<ChannelId> enabledChannels;
     std::set<ChannelId> disabledChannels;
     std::vector<CodeTemplate> templates;
-    PropertyTree document = {}; // as above
+    PropertyTree document = {}; ///< The original element; preserves unknown settings.
 
     bool isOnFor(const ChannelId &channel) const;
     void setOnFor(const ChannelId &channel, bool on);
     bool operator==(const CodeTemplateLibrary &) const = default;
 };
 
-// What runs of the libraries that are on for this channel, named "Dates / toIso": the library and the template.
+/// Returns the executable templates of the libraries enabled for `channel`, each renamed to
+/// "library / template".
 std::vector<CodeTemplate> codeTemplatesOf(const ChannelId &channel, const std::vector<CodeTemplateLibrary> &libraries);
-// The same for the global deploy and undeploy scripts, which belong to no channel: of all libraries.
+/// Returns the executable templates of all libraries, for the global deploy and undeploy scripts.
 std::vector<CodeTemplate> codeTemplatesOf(const std::vector<CodeTemplateLibrary> &libraries);
 
-// Takes in what a file brings. A library of the same id is replaced, but keeps its channels and the templates the file does
-// not have; a template that is only named (no code in the file) stays as it is.
+/// Merges the imported libraries `others` into `libraries`. A library with the same ID is replaced
+/// but keeps its channels and the templates that the import lacks. A template that is referenced
+/// without code is left unchanged.
 void mergeLibraries(std::vector<CodeTemplateLibrary> &libraries, const std::vector<CodeTemplateLibrary> &others);
-// The same for what a channel's file brings along, which always finds its place: what has an older revision stays as it is, a
-// name that another library or template has gets a number, a template that another library has an id of its own. What a person
-// should know of it, a sentence each.
+/// Merges libraries that were bundled with a channel, resolving all conflicts: older revisions are
+/// ignored, duplicate names get a number, and a template that belongs to another library gets a new
+/// ID. Returns warnings for the user.
 QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries, const std::vector<CodeTemplateLibrary> &others);
 
-// Ids once each; library names, and template names within a library, once each and none empty. Error: Invalid.
+/// Fails with Invalid if an ID, a library name, or a template name within a library is empty or not
+/// unique.
 Result<void> checkLibraries(const std::vector<CodeTemplateLibrary> &libraries);
 
 } // namespace millrace

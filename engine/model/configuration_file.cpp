@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The configuration map as a file of Java properties, which the reference writes and reads.
+// Reads and writes the configuration map as a Java properties file, as OIE does.
 #include "engine/model/workspace.h"
 
 namespace millrace {
@@ -22,7 +22,7 @@ void appendCharacter(QByteArray &out, char16_t c)
         out += "\\u" + QByteArray::number(uint(c), 16).rightJustified(4, '0').toUpper();
 }
 
-// `separators`: what would end a key, or be left out at the start of a value.
+// `separators` are the characters that would end a key or be skipped at the start of a value.
 QByteArray escaped(const QString &text, const char *separators, bool wholeText)
 {
     QByteArray out;
@@ -71,7 +71,7 @@ Result<ConfigurationMap> PropertiesReader::read()
         const qsizetype number = at + 1;
         const QString line = withoutLeadingSpace(m_lines[at]);
         if (line.isEmpty()) {
-            comment.clear(); // a comment belongs to what follows at once
+            comment.clear(); // A comment applies only to the entry directly below it.
             continue;
         }
         if (line.startsWith(QLatin1Char('#')) || line.startsWith(QLatin1Char('!'))) {
@@ -88,7 +88,8 @@ Result<ConfigurationMap> PropertiesReader::read()
     return map;
 }
 
-// The line at `at` with those that continue it: it ends in an odd number of backslashes. Leaves `at` on the last of them.
+// Joins line `at` with its continuation lines and leaves `at` on the last one. A line is continued
+// if it ends in an odd number of backslashes.
 QString PropertiesReader::logicalLine(qsizetype &at) const
 {
     QString line;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a stored content row holds. The number is what the database stores. spec/engine.md section 1.
-
 namespace millrace {
 
+/// The kind of a stored content row. The numbers are written to the database and must not change.
+/// See docs/storage.md.
 enum class ContentType {
     Raw = 1,
     ProcessedRaw = 2,

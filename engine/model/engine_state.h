@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the engine holds at one moment, for panes that look in: queues and the maps that scripts share. Plain values.
+/// \file
+/// Snapshots of the engine's queues and shared maps, as plain values.
 
 #include "engine/base/ids.h"
 #include "engine/model/value.h"
 
 namespace millrace {
 
-// A queue that is not empty.
+/// A non-empty source or destination queue.
 struct QueueState
 {
     ChannelId channelId;
     MetaDataId metaDataId = 0;
     qint64 count = 0;
-    MessageId oldest = 0;   // 0: gone since it was counted
-    Timestamp received = 0; // when the oldest came to the connector; 0 as above
+    MessageId oldest = 0; ///< Zero if the queue emptied after it was counted.
+    Timestamp received = 0; ///< When the connector received `oldest`, or zero.
 };
 
-// spec/engine.md section 21. The configuration map is not among them: it is Engine::configurationMap().
+/// The contents of the global map or of a global channel map.
 struct SharedMapState
 {
-    ChannelId channelId; // whose global channel map it is; empty: the global map
+    ChannelId channelId; ///< Empty for the global map.
     ValueMap values;
 };
 

@@ -5,8 +5,8 @@
 
 namespace millrace {
 
-// The text of an error in one line, for lists and the log: what failed and why, "Transformer error: no ward for this patient".
-// spec/engine.md section 5, layout of an error text. Pure; any thread.
+/// Shortens a stored error to one line for lists and the log, such as "Transformer error: no ward
+/// for this patient". Text without an "ERROR MESSAGE:" label yields its first line. Thread-safe.
 QString errorSummary(const QString &error);
 
 } // namespace millrace

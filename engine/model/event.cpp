@@ -77,7 +77,7 @@ QString eventOutcomeName(EventOutcome outcome)
 
 QString errorMessageLine(const QString &error)
 {
-    const QLatin1String mark("ERROR MESSAGE:"); // spec section 5, layout of an error text
+    const QLatin1String mark("ERROR MESSAGE:");
     const qsizetype marked = error.indexOf(mark);
     const qsizetype start = marked < 0 ? 0 : marked + mark.size();
     const qsizetype end = error.indexOf(QLatin1Char('\n'), start);

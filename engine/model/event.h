@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the engine tells whoever listens (engine/events/event_bus.h): errors of messages and scripts, states, connections,
-// counters, and what is written into the workspace's list of events. spec/engine.md section 23. Plain values: any thread.
+/// \file
+/// The events published on the EventBus, as plain values. The `FromName` functions return nothing
+/// for an unknown name.
 
 #include "engine/base/ids.h"
 #include "engine/model/channel_state.h"
@@ -16,14 +17,15 @@
 
 namespace millrace {
 
+/// The stage in which an error occurred.
 enum class ErrorEventType {
-    Any, // of an alert only: whichever it is
+    Any, ///< Used in alert triggers to match all types.
     SourceConnector,
     DestinationConnector,
     Serializer,
     Filter,
     Transformer,
-    UserDefinedTransformer, // a script called alerts.sendAlert
+    UserDefinedTransformer, ///< A script called `alerts.sendAlert()`.
     ResponseValidation,
     ResponseTransformer,
     AttachmentHandler,
@@ -33,27 +35,30 @@ enum class ErrorEventType {
     UndeployScript,
 };
 
-// "SOURCE_CONNECTOR" …, as alert files write it.
+/// Returns the name used in alert files, such as "SOURCE_CONNECTOR".
 QString errorEventTypeName(ErrorEventType type);
 std::optional<ErrorEventType> errorEventTypeFromName(const QString &name);
 
+/// An error in a connector or script, which may trigger alerts.
 struct ErrorEvent
 {
     Timestamp time = 0;
     ErrorEventType type = ErrorEventType::Any;
-    ChannelId channelId; // empty: a global script's
+    ChannelId channelId; ///< Empty for a global script.
     QString channelName;
-    std::optional<MetaDataId> metaDataId; // none: the channel's own scripts
+    std::optional<MetaDataId> metaDataId; ///< Unset for the channel's own scripts.
     std::optional<MessageId> messageId;
     QString connectorName;
-    QString connectorType; // "TCP Listener"
-    QString error;         // the whole text, as it is stored with the message
-    bool isFromAlert = false; // the message was made by an alert, which no alert is to answer
+    QString connectorType; ///< The transport name.
+    QString error; ///< The full text, as stored with the message.
+    /// Whether an alert created the message. Such errors trigger no alerts, to prevent loops.
+    bool isFromAlert = false;
 };
 
-// The one line of an error's text that says what happened.
+/// Returns the rest of the line after "ERROR MESSAGE:" in `error`, or else its first line.
 QString errorMessageLine(const QString &error);
 
+/// Reports that a channel changed its state.
 struct DeployedStateEvent
 {
     Timestamp time = 0;
@@ -62,45 +67,48 @@ struct DeployedStateEvent
     ChannelState state = ChannelState::Undeployed;
 };
 
-// A channel's counters have changed.
+/// Reports that a channel's statistics changed.
 struct MessageCountEvent
 {
     ChannelId channelId;
     ConnectorStatistics statistics;
 };
 
+/// The severity of a ServerEvent, in ascending order.
 enum class EventLevel { Information, Warning, Error };
 enum class EventOutcome { Success, Failure };
 
-// "INFORMATION" …
+/// Returns the name in upper case, such as "INFORMATION".
 QString eventLevelName(EventLevel level);
 std::optional<EventLevel> eventLevelFromName(const QString &name);
-QString eventOutcomeName(EventOutcome outcome); // "SUCCESS", "FAILURE"
+/// Returns "SUCCESS" or "FAILURE".
+QString eventOutcomeName(EventOutcome outcome);
 
-// A row of the workspace's list of events: what somebody asked for, and what happened to the engine.
+/// An entry of the workspace's persistent event log: a user action or an engine event.
 struct ServerEvent
 {
-    qint64 id = 0; // set by the store, ascending
+    qint64 id = 0; ///< Assigned by the store in ascending order.
     Timestamp time = 0;
-    QString name; // "Deploy channel"
+    QString name; ///< For example "Deploy channel".
     EventLevel level = EventLevel::Information;
     EventOutcome outcome = EventOutcome::Success;
-    QMap<QString, QString> attributes; // "channel" → "ADT in"
-    int userId = 0;                    // 0: the engine itself
+    QMap<QString, QString> attributes;
+    int userId = 0; ///< Zero means the engine itself.
     QString ipAddress;
-    QString serverId; // set by the store
+    QString serverId; ///< Assigned by the store.
 };
 
+/// A filter for the event log.
 struct EventQuery
 {
-    EventLevel level = EventLevel::Information; // this and what is worse
-    Timestamp since = 0;                        // this time and later
-    qint64 after = 0;                           // ids above it
+    EventLevel level = EventLevel::Information; ///< The minimum level.
+    Timestamp since = 0; ///< The earliest time, inclusive.
+    qint64 after = 0; ///< Only greater IDs match.
     int limit = 1000;
 };
 
 using Event = std::variant<MessageCountEvent, ErrorEvent, DeployedStateEvent, ConnectionEvent, ServerEvent>;
-// In the variant's order, a bit each.
+/// One bit for each alternative of Event, in the same order.
 enum class EventKind : unsigned { MessageCount = 1, Error = 2, DeployedState = 4, Connection = 8, Server = 16 };
 
 inline EventKind kindOf(const Event &event)

@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Writes JSON straight into bytes. Every message stores a dozen maps; building QJsonObjects for them took longer than the
-// database took to insert their rows. Plain functions: any thread.
+/// \file
+/// Appends JSON values (RFC 8259) to a UTF-8 buffer. Each message stores about a dozen maps, and
+/// building QJsonObjects for them costs more than inserting the rows. The functions are reentrant
+/// and do not validate their input.
 
 #include <QByteArray>
 #include <QStringView>
 
 namespace millrace {
 
-// With its quotes. A lone surrogate, which UTF-8 can't carry, becomes \uXXXX.
+/// Appends `text` as a quoted string. Lone surrogates are written as Unicode escapes.
 void appendJsonString(QByteArray &out, QStringView text);
-// The same for text that is valid UTF-8.
+/// Appends `utf8`, which must be valid UTF-8, as a quoted string.
 void appendJsonString(QByteArray &out, QByteArrayView utf8);
-// A finite number; a whole one without a fraction.
+/// Appends `number`, which must be finite. Integers are written without a fraction.
 void appendJsonNumber(QByteArray &out, double number);
 
 } // namespace millrace

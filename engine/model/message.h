@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The values that travel through a channel. All are plain values and cheap to copy (shared bytes, shared maps).
-// spec/engine.md section 1; seed 000, "Messages and connector messages".
+/// \file
+/// Messages as they pass through a channel; see docs/message_processing.md. All types are plain
+/// values that are cheap to copy, because content and maps are implicitly shared.
 
 #include "engine/base/ids.h"
 #include "engine/model/message_status.h"
@@ -18,22 +19,23 @@
 
 namespace millrace {
 
+/// Whether a source delivered text or binary data.
 enum class ContentForm { Text, Binary };
 
-// The errors a connector message can have; the values are the bits of its error code.
+/// The errors that a connector message can have. The values are the bits of its error code.
 enum class ErrorKind { Processing = 1, Postprocessor = 2, Response = 4 };
 Q_DECLARE_FLAGS(ErrorKinds, ErrorKind)
 inline constexpr ErrorKinds allErrorKinds{ErrorKind::Processing, ErrorKind::Postprocessor, ErrorKind::Response};
 
-// A message's place in the batch it was split from. spec/engine.md section 20.
+/// The position of a message in the batch that it was split from.
 struct BatchPlace
 {
-    std::optional<MessageId> firstId; // the first message's id; none: this is the first
+    std::optional<MessageId> firstId; ///< The batch's first message; unset for that message.
     int sequenceId = 1;
     bool isLast = false;
 };
 
-// Which stored message is run anew: as a new one that knows its original, or in its place. spec/engine.md section 16.
+/// Identifies the stored message to reprocess, and whether the result replaces it.
 struct Reprocessing
 {
     MessageId messageId = 0;
@@ -41,33 +43,36 @@ struct Reprocessing
     Target target = Target::NewMessage;
 };
 
-// What a source connector hands to its channel.
+/// The input that a source connector passes to its channel.
 struct RawMessage
 {
     QByteArray content;
     ContentForm form = ContentForm::Text;
-    ValueMap sourceMap;                                    // remoteAddress, originalFilename …
-    std::optional<std::vector<MetaDataId>> destinationIds; // none = all enabled destinations
-    // The channels whose process permits this dispatch already holds, outermost first (decision O27).
+    ValueMap sourceMap;
+    std::optional<std::vector<MetaDataId>> destinationIds; ///< Unset means all enabled ones.
+    /// The channels whose processing permit this message holds, outermost first. Routing back into
+    /// one of them could deadlock.
     std::vector<ChannelId> heldChannels;
     std::optional<BatchPlace> batch = {};
     std::optional<Reprocessing> reprocessing = {};
 };
 
+/// The content of a message at one processing stage.
 struct Content
 {
     QByteArray data;
-    QString dataType; // as channel files name it: "HL7V2", "XML", "RAW" …; empty for maps, errors, Sent
+    QString dataType; ///< For example "HL7V2". Empty for maps, errors and Sent content.
 };
 
-// One message at one connector. The source's has metaDataId 0.
+/// The state of one message at one connector. A content is unset if its stage was not reached or,
+/// for a loaded message, not stored.
 struct ConnectorMessage
 {
     MessageId messageId = 0;
     MetaDataId metaDataId = sourceMetaDataId;
     ChannelId channelId;
     QString channelName;
-    QString connectorName; // "Source" for the source
+    QString connectorName; ///< "Source" for the source.
     MessageStatus status = MessageStatus::Received;
     int chainId = 0;
     int orderId = 0;
@@ -80,7 +85,7 @@ struct ConnectorMessage
     std::optional<Content> processedRaw;
     std::optional<Content> transformed;
     std::optional<Content> encoded;
-    std::optional<Content> sent; // the connector's properties as channel files write them, templates replaced
+    std::optional<Content> sent; ///< The connector's properties as XML, with templates rendered.
     std::optional<Response> response;
     QString responseDataType;
     std::optional<Content> responseTransformed;
@@ -91,14 +96,14 @@ struct ConnectorMessage
     ValueMap connectorMap;
     ValueMap channelMap;
     ValueMap responseMap;
-    ValueMap metaData; // custom metadata columns: column name in upper case to a value of the column's type
+    ValueMap metaData; ///< Custom metadata, by upper-case column name.
 
     QString processingError;
     QString postprocessorError;
     QString responseError;
 
     bool isSource() const { return metaDataId == sourceMetaDataId; }
-    // The errors that are set, as ErrorKind bits.
+    /// Returns the ErrorKind bits of the errors that are set.
     int errorCode() const
     {
         ErrorKinds set;
@@ -109,45 +114,47 @@ struct ConnectorMessage
     }
 };
 
+/// Describes an attachment without loading its content.
 struct AttachmentInfo
 {
     QString id;
-    QString type; // MIME
-    qint64 size = 0;
+    QString type; ///< The MIME type.
+    qint64 size = 0; ///< In bytes.
 };
 
-// Content kept beside the message; a token in the message stands for it (channel/attachment_tokens.h). spec/engine.md section 18.
+/// Content that is stored separately and represented in the message by a token.
 struct Attachment
 {
     QString id;
-    QString type; // MIME
+    QString type; ///< The MIME type.
     QByteArray content;
 
-    static QString newId(); // ids sort in the order they were made
+    /// Returns a new UUID. IDs sort by creation time.
+    static QString newId();
 };
 
-// What becomes of the tokens in a message that is sent. A local token names an attachment of the message it stands in, an
-// absolute one the channel and message too.
+/// How attachment tokens are replaced when a message is sent. A local token refers to an attachment
+/// of the same message; an absolute token also names a channel and a message.
 enum class Reattach {
-    Contents,       // all become the attachments' contents
-    LocalContents,  // local ones do, absolute ones stay
-    AbsoluteTokens, // local ones become absolute
+    Contents, ///< Replaces all tokens with content.
+    LocalContents, ///< Replaces only local tokens with content.
+    AbsoluteTokens, ///< Converts local tokens to absolute ones.
 };
 
-// A whole message, as the store loads it.
+/// A message with all of its connector messages, as loaded from the store.
 struct Message
 {
     MessageId messageId = 0;
     ChannelId channelId;
     bool processed = false;
     Timestamp receivedDate = 0;
-    std::optional<MessageId> originalId;
-    std::optional<MessageId> importId;
-    std::vector<ConnectorMessage> connectorMessages; // ascending metaDataId
+    std::optional<MessageId> originalId; ///< The message that this one was reprocessed from.
+    std::optional<MessageId> importId; ///< The ID in the file that it was imported from.
+    std::vector<ConnectorMessage> connectorMessages; ///< Sorted by metadata ID.
     std::vector<AttachmentInfo> attachments;
 };
 
-// What the map key `destinationSet` and others are called; spec/engine.md section 21.
+/// The map keys that the engine itself sets.
 namespace MapKey {
 inline const QString destinationSet = QStringLiteral("destinationSet");
 inline const QString batchId = QStringLiteral("batchId");
@@ -156,7 +163,7 @@ inline const QString batchComplete = QStringLiteral("batchComplete");
 inline const QString reprocessed = QStringLiteral("reprocessed");
 inline const QString replaced = QStringLiteral("replaced");
 inline const QString postprocessor = QStringLiteral("Postprocessor");
-inline const QString alertId = QStringLiteral("alertId"); // of a message that an alert made
+inline const QString alertId = QStringLiteral("alertId"); ///< Set on messages created by an alert.
 } // namespace MapKey
 
 } // namespace millrace

@@ -1,22 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A whole message as an export file and the Data Pruner's archive keep it: a JSON object on one line, with nothing lost, unlike
-// the form of message_json.h that is made for reading. spec/engine.md sections 16 and 17. Plain functions: any thread.
+/// \file
+/// The lossless format of message exports and Data Pruner archives: one JSON object per line. See
+/// message_json.h for the display format. The functions are reentrant.
 
 #include "engine/base/result.h"
 #include "engine/model/message.h"
 
 namespace millrace {
 
+/// A message and the content of its attachments.
 struct MessageDocument
 {
-    Message message; // a destination's raw and source map are the source's, and not in the document
+    /// The raw content and source map of destinations derive from the source and are not written.
+    Message message;
     std::vector<Attachment> attachments;
 };
 
+/// Returns one line of JSON, without a line break.
 QByteArray messageToDocument(const MessageDocument &document);
-// Error: Invalid, what is wrong with it; Newer.
+/// Parses one line. Fails with Invalid if it is malformed, or Newer if a later version wrote it.
 Result<MessageDocument> messageFromDocument(const QByteArray &line);
 
 } // namespace millrace

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a person may have done with many messages at once, and what came of it. spec/engine.md section 16. Plain values.
+/// \file
+/// Requests for bulk operations on stored messages and their results, as plain values.
+/// MessageService runs them and documents their errors.
 
 #include "engine/model/content_type.h"
 #include "engine/model/message_query.h"
@@ -10,57 +12,67 @@
 
 namespace millrace {
 
+/// Processes stored messages again from their raw content.
 struct ReprocessRequest
 {
     MessageSelection messages;
-    std::optional<std::vector<MetaDataId>> destinations = {}; // none = all
+    std::optional<std::vector<MetaDataId>> destinations = {}; ///< Unset means all.
     enum class Target { NewMessages, Overwrite };
     Target target = Target::NewMessages;
 };
 
+/// Deletes messages, or some of their connector messages.
 struct DeleteRequest
 {
     MessageSelection messages;
-    // None, or one that has the source: the messages go whole. Else only these destinations' connector messages.
+    /// The destinations whose connector messages are deleted. If this is unset or includes the
+    /// source, entire messages are deleted.
     std::optional<std::vector<MetaDataId>> connectors = {};
 };
 
+/// Deletes all messages of a channel.
 struct DeleteAllRequest
 {
     ChannelId channelId;
     enum class WhenRunning { Refuse, StopAndRestart };
     WhenRunning whenRunning = WhenRunning::Refuse;
-    bool clearStatistics = false; // current ones
+    bool clearStatistics = false; ///< Also clears the current (not lifetime) statistics.
 };
 
+/// Writes messages to files on the engine's machine.
 struct ExportRequest
 {
     MessageSelection messages;
-    // A file that holds the messages whole, one a line, as import takes them; or, with `content`, a folder with a file a message.
+    /// The file that receives complete messages in the import format or, if `content` is set, the
+    /// directory that receives one file per message.
     QString path;
+    /// Selects one content of one connector for export.
     struct OneContent
     {
         ContentType type = ContentType::Raw;
         MetaDataId connector = sourceMetaDataId;
-        QString fileName = QStringLiteral("${messageId}.txt"); // may name ${messageId}, ${connector}, ${channelId}, ${channelName}
+        /// May contain ${messageId}, ${connector}, ${channelId} and ${channelName}.
+        QString fileName = QStringLiteral("${messageId}.txt");
     };
     std::optional<OneContent> content = {};
 };
 
+/// A message that a job could not handle.
 struct MessageFailure
 {
     MessageId messageId = 0;
     QString reason;
 };
 
+/// The result of a job that continues after individual messages fail.
 struct JobOutcome
 {
     static constexpr size_t failuresKept = 1000;
 
     qint64 done = 0;
     qint64 failed = 0;
-    std::vector<MessageFailure> failures; // the first of them
-    QString endedBecause; // empty: it went through to the end
+    std::vector<MessageFailure> failures; ///< At most the first `maxFailures`.
+    QString endedBecause; ///< Empty if the job ran to completion.
 
     void noteFailure(MessageId messageId, const QString &reason)
     {

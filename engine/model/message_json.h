@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A message as `millrace messages` prints it (design.md section 7). Plain values: any thread.
+/// \file
+/// The JSON that `millrace messages` prints; see docs/command_line.md. It is meant for reading and
+/// cannot be imported. The functions are reentrant and cannot fail.
 
 #include "engine/model/message.h"
 
@@ -9,10 +11,11 @@
 
 namespace millrace {
 
+/// Returns the message with its connector messages, contents and maps.
 QJsonObject messageToJson(const Message &message);
-// {"status", "message", "statusMessage", "error"}
+/// Returns an object with "status", "message", "statusMessage" and "error".
 QJsonObject responseToJson(const Response &response);
-// 2026-01-02T03:04:05.678Z; null for 0.
+/// Returns an ISO 8601 time in UTC, such as "2026-01-02T03:04:05.678Z", or null for zero.
 QJsonValue timestampToJson(Timestamp time);
 
 } // namespace millrace

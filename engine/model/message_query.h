@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the Message Browser asks the store for, and the rows it gets. Paging is by key: newest first, `before` the last id
-// seen. Plain values.
+/// \file
+/// Message searches and their results, as plain values. Results are sorted newest first; to get the
+/// next page, set MessageQuery::before to the last ID received. Queries are not validated until the
+/// store runs them.
 
 #include "engine/base/ids.h"
 #include "engine/model/content_type.h"
@@ -17,7 +19,7 @@
 
 namespace millrace {
 
-// From one number to another, both included.
+/// An inclusive range. An unset bound is unlimited.
 struct NumberRange
 {
     std::optional<qint64> from;
@@ -27,44 +29,50 @@ struct NumberRange
     bool operator==(const NumberRange &) const = default;
 };
 
+/// Whether a condition must match or must not match.
 enum class Wanted { Present, Absent };
 
-// A text or a regular expression in stored contents, in any case of letters.
+/// A case-insensitive search in stored content.
 struct ContentCondition
 {
     QString text;
-    enum class Kind { Text, Pattern }; // a pattern's ^ and $ are at each line, also where lines end in CR alone
+    /// A Pattern is a regular expression. Its ^ and $ match at each line, including lines that end
+    /// in CR alone.
+    enum class Kind { Text, Pattern };
     Kind kind = Kind::Text;
-    std::vector<ContentType> types = {}; // where; empty: anywhere
+    std::vector<ContentType> types = {}; ///< The contents to search; empty means all.
     Wanted wanted = Wanted::Present;
 };
 
-// A custom metadata column of any connector.
+/// A condition on a custom metadata column.
 struct ColumnCondition
 {
     QString column;
     enum class Comparison { Equal, Less, LessOrEqual, Greater, GreaterOrEqual, Within, Wildcards, Pattern, HasValue };
     Comparison comparison = Comparison::Equal;
-    Value value = {}; // of the column's type; Wildcards ("ADT^*") and Pattern (a regular expression): a text
-    Value end = {};   // Within: from value on and below this
-    Qt::CaseSensitivity letters = Qt::CaseInsensitive; // of texts
+    /// A value of the column's type, or text for Wildcards ("ADT^*") and Pattern (a regular
+    /// expression).
+    Value value = {};
+    Value end = {}; ///< The exclusive upper bound for Within.
+    Qt::CaseSensitivity letters = Qt::CaseInsensitive; ///< Applies to text.
     Wanted wanted = Wanted::Present;
 };
 
-// All of it has to be true of a message.
+/// A search in one channel. A message must meet all conditions that are set or non-empty.
 struct MessageQuery
 {
     ChannelId channelId;
-    std::optional<MessageId> before; // only ids below this
-    std::optional<MessageId> since;  // only ids from this on
-    std::vector<MessageId> ids;      // only these; empty = all
-    std::optional<Timestamp> receivedFrom;   // only messages received from this time on …
-    std::optional<Timestamp> receivedBefore; // … and before this
-    std::vector<MessageStatus> statuses;        // a connector message has one of these; empty = all
-    std::vector<MessageStatus> withoutStatuses; // none has one of these
-    // Statuses, attempts, errors, contents and columns are looked at at these connectors, and one of them has the message; empty = all.
+    std::optional<MessageId> before; ///< Exclusive upper bound of the ID.
+    std::optional<MessageId> since; ///< Inclusive lower bound of the ID.
+    std::vector<MessageId> ids;
+    std::optional<Timestamp> receivedFrom; ///< Inclusive.
+    std::optional<Timestamp> receivedBefore; ///< Exclusive.
+    std::vector<MessageStatus> statuses; ///< Some connector message has one of these.
+    std::vector<MessageStatus> withoutStatuses; ///< No connector message has one of these.
+    /// Restricts the conditions on status, attempts, errors, content and columns to these
+    /// connectors. The message must have reached one of them.
     std::vector<MetaDataId> connectors;
-    NumberRange attempts; // of the same connector message that has the status
+    NumberRange attempts; ///< Applies to the connector message that matches `statuses`.
     NumberRange originalId;
     NumberRange importId;
     std::optional<bool> hasError;
@@ -74,10 +82,11 @@ struct MessageQuery
     std::vector<ColumnCondition> columns;
     int limit = 200;
 
-    // Whether messages have to be looked at one by one, so that it may take long where few match; else an index finds them.
+    /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
 };
 
+/// A connector message without its contents and maps.
 struct ConnectorSummary
 {
     MetaDataId metaDataId = 0;
@@ -89,27 +98,30 @@ struct ConnectorSummary
     int errorCode = 0;
     Timestamp sendDate = 0;
     Timestamp responseDate = 0;
-    Timestamp receivedDate = 0; // by the connector; the source's is that of the last run, the message's that of the first
+    /// When the connector received the message. Reprocessing in place updates this date, but not
+    /// that of the message.
+    Timestamp receivedDate = 0;
 };
 
-// One row of the browser: a whole message without its contents.
+/// A message without its contents: one row of the Message Browser.
 struct MessageSummary
 {
     MessageId messageId = 0;
     bool processed = false;
     Timestamp receivedDate = 0;
-    qint64 rawSize = -1;                      // bytes; -1 when not stored
-    ValueMap metaData;                        // the source's custom metadata columns
-    QString note;                             // first line of the first error; empty when there is none
-    std::vector<ConnectorSummary> connectors; // ascending metaDataId
+    qint64 rawSize = -1; ///< In bytes, or -1 if not stored.
+    ValueMap metaData; ///< The source's custom metadata.
+    QString note; ///< A one-line summary of the first error, if any.
+    std::vector<ConnectorSummary> connectors; ///< Sorted by metadata ID.
 };
 
+/// One page of search results.
 struct MessagePage
 {
-    std::vector<MessageSummary> messages; // descending id
-    bool more = false;                    // there are older ones that match
-    MessageId newestId = 0; // of the channel, when the look began
-    MessageId lowestId = 0; // where dates bound the query: below it none can match; else 0
+    std::vector<MessageSummary> messages; ///< Newest first.
+    bool more = false; ///< Whether older messages match too.
+    MessageId newestId = 0; ///< The channel's highest ID when the search began.
+    MessageId lowestId = 0; ///< The lowest ID that the date range allows, or zero.
 };
 
 inline bool MessageQuery::isSearch() const
@@ -123,10 +135,11 @@ inline bool MessageQuery::isSearch() const
         || hasError || hasAttachment || isProcessed.value_or(false) || !contents.empty() || !columns.empty();
 }
 
-// What a job works on: the messages named, else all that the query finds (its `before` and `limit` are not looked at).
+/// The messages that a job works on: `ids` if set, or else all that match `query`, ignoring its
+/// `before` and `limit`.
 struct MessageSelection
 {
-    MessageQuery query; // names the channel
+    MessageQuery query; ///< Always supplies the channel.
     std::optional<std::vector<MessageId>> ids = {};
 };
 

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The status of a connector message. The letter is what the database stores; it never changes meaning.
-// spec/engine.md sections 1 and 4; seed 000, "Statuses". Plain values: any thread.
-
 #include <QString>
 
 #include <array>
@@ -11,6 +8,8 @@
 
 namespace millrace {
 
+/// The status of a connector message; see docs/message_processing.md. The letters are written to
+/// the database and must not change.
 enum class MessageStatus : char {
     Received = 'R',
     Filtered = 'F',
@@ -26,12 +25,14 @@ inline constexpr std::array allMessageStatuses{
     MessageStatus::Queued,   MessageStatus::Error,    MessageStatus::Pending,
 };
 
-// "RECEIVED", "FILTERED" …: as in the reference's files, scripts and API.
+/// Returns the name that OIE uses, such as "RECEIVED".
 QString statusName(MessageStatus status);
+/// The inverse of statusName(). Returns nothing for an unknown name.
 std::optional<MessageStatus> statusFromName(QStringView name);
+/// Returns the status stored as `letter`, or nothing for an unknown letter.
 std::optional<MessageStatus> statusFromLetter(QChar letter);
 
-// F, T and S: nothing more will happen to this connector message.
+/// Returns whether processing ended without an error.
 inline bool isCompleted(MessageStatus status)
 {
     return status == MessageStatus::Filtered || status == MessageStatus::Transformed || status == MessageStatus::Sent;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What settings a connector (or a data type) has, as pure data: the editor draws its form from it, the channel file
-// supplies the values by `key`, and the pipeline reads which of them are templates. No UI in here.
-// spec/channels.md, "Connectors". Built once, then const: any thread.
+/// \file
+/// Describes the settings of connectors and data types. The UI generates forms from these
+/// descriptions, and the engine uses them to validate values and find templates.
 
 #include <QByteArray>
 #include <QString>
@@ -14,52 +14,56 @@
 
 namespace millrace {
 
+/// The type of a setting, which determines its editor and its XML form. The list kinds (NameValues
+/// and later) have an empty default value.
 enum class PropertyKind {
-    Text,      // one line
-    MultiLine, // a template or other text of several lines
-    Script,    // JavaScript
-    Flag,      // true / false
-    Number,    // an integer, kept as text in the file
-    Choice,    // one of `choices`
+    Text, ///< A single line.
+    MultiLine, ///< Several lines, such as a template.
+    Script, ///< JavaScript.
+    Flag, ///< "true" or "false".
+    Number, ///< An integer.
+    Choice, ///< One of PropertySpec::choices.
     Password,
     Port,
     HostName,
     Folder,
-    Duration, // milliseconds
-    Encoding, // a character set's name, or DEFAULT_ENCODING
-    Channel,  // a channel id, or "none"
-    NameValues, // <entry> elements: a <string> name and a <list> of <string> values; its fallback is empty
-    TextList,   // <string> child elements, one line each; its fallback is always empty
-    NumberList, // <int> child elements, in the same way
-    WeekDays, // days to leave out: eight <boolean>, from the second on Sunday to Saturday; its fallback is empty: none
-    CronJobs, // elements with a <description> and an <expression> (base/cron_schedule.h); its fallback is empty
+    Duration, ///< In milliseconds.
+    Encoding, ///< A charset name or DEFAULT_ENCODING.
+    Channel, ///< A channel ID or "none".
+    NameValues, ///< `<entry>` elements with a `<string>` name and a `<list>` of values.
+    TextList, ///< `<string>` elements.
+    NumberList, ///< `<int>` elements.
+    WeekDays, ///< Excluded days: eight `<boolean>`s, one unused, then Sunday to Saturday.
+    CronJobs, ///< Elements with a `<description>` and an `<expression>`.
 };
 
-// Template: ${…} in the value is replaced before a send (Velocity); Literal: taken as it stands.
+/// Whether a value is used as written or rendered as a Velocity template before each send.
 enum class PropertyUse { Literal, Template };
 
-// Rare: few channels change it. A form may fold it away, as long as it says what it is set to.
+/// A form may collapse Rare settings, provided that it still shows their values.
 enum class PropertyRank { Usual, Rare };
 
+/// One option of a Choice setting.
 struct PropertyChoice
 {
-    QByteArray value; // as the file has it
+    QByteArray value; ///< As written in the channel file.
     QString label;
 };
 
+/// Describes one setting. Immutable once built, and then safe to use from any thread.
 struct PropertySpec
 {
-    QByteArray key; // path below the connector's <properties>, e.g. "listenerConnectorProperties/port"
+    QByteArray key; ///< The path below `<properties>`, separated by slashes.
     PropertyKind kind = PropertyKind::Text;
-    QByteArray fallback; // the reference's default
-    QString label;       // sentence case, no colon
-    QString help;        // one or two sentences
+    QByteArray fallback; ///< The same default as in OIE.
+    QString label; ///< Without a trailing colon.
+    QString help; ///< One or two sentences.
     PropertyUse use = PropertyUse::Literal;
     std::vector<PropertyChoice> choices = {};
-    // Shown only while `shownWhenKey` has one of these values; always when empty.
+    /// If set, the setting is shown only while this other setting has one of `shownWhenValues`.
     QByteArray shownWhenKey = {};
     std::vector<QByteArray> shownWhenValues = {};
-    // A sentence saying what is wrong with a value and what is allowed; nothing if it is right.
+    /// Returns an error message for an invalid value, or nothing for a valid one. May be null.
     std::function<std::optional<QString>(const QByteArray &)> validate = {};
     PropertyRank rank = PropertyRank::Usual;
 };

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// An XML element as a value: what a channel file says, kept whole. The engine reads settings from it by path, the writer
-// writes it back, so elements nobody here knows survive (decision 1). Text is UTF-8.
-// Plain values: any thread.
-
 #include <QByteArray>
 #include <QString>
 
@@ -14,40 +10,48 @@
 
 namespace millrace {
 
+/// An XML element as a plain value, with UTF-8 text. Channel files are kept in this form so that
+/// unknown elements survive editing and export.
+///
+/// Lookups do not fail: a missing element yields null or a default value. Returned pointers are
+/// valid until the tree is modified.
 struct PropertyTree
 {
     QByteArray name;
     std::vector<std::pair<QByteArray, QByteArray>> attributes;
-    QByteArray text; // of an element without child elements; white space is kept as it stands
+    QByteArray text; ///< Used only if there are no children. Whitespace is preserved.
     std::vector<PropertyTree> children;
 
-    // The first child element of that name, else nothing.
+    /// Returns the first child with this name, or null.
     const PropertyTree *child(QByteArrayView childName) const;
     PropertyTree *child(QByteArrayView childName);
-    // Path of element names with '/' between: "listenerConnectorProperties/port".
+    /// Returns the element at a path such as "listenerConnectorProperties/port", or null.
     const PropertyTree *find(QByteArrayView path) const;
     PropertyTree *find(QByteArrayView path);
+    /// Returns the value of an attribute, or an empty array if it is missing.
     QByteArray attribute(QByteArrayView attributeName) const;
 
-    // The text at `path`; `fallback` where there is no such element.
+    /// Returns the text at `path`, or `defaultValue` if there is no such element.
     QByteArray value(QByteArrayView path, const QByteArray &fallback = {}) const;
     QString string(QByteArrayView path, const QString &fallback = {}) const;
-    // Names, enums and numbers are trimmed: pretty-printed files put white space around them.
+    /// Like string(), without the surrounding whitespace that pretty-printed files may have.
     QString trimmed(QByteArrayView path, const QString &fallback = {}) const;
+    /// Returns whether the text is "true", or `defaultValue` if it is missing or blank.
     bool flag(QByteArrayView path, bool fallback) const;
+    /// Returns the text as an integer, or `defaultValue` if it is missing or malformed.
     qint64 number(QByteArrayView path, qint64 fallback) const;
 
-    // Sets the text at `path`, making missing elements at the end of their parents.
+    /// Sets the text at `path`. Missing elements are appended to their parents.
     void set(QByteArrayView path, const QByteArray &text);
 
     bool operator==(const PropertyTree &) const = default;
 };
 
-// Writes the element as the reference does: two-space indent, CR and other
-// control characters as &#xd;, quotes as entities, an empty element as
-// <a></a>. `depth` is the indent of the first line. Channel files and Sent contents are written with it.
+/// Serializes `tree` as OIE does: two spaces per level starting at level `depth`, quotes as
+/// entities, control characters other than tab and LF as character references, and empty elements
+/// as `<a></a>`.
 QByteArray writeProperties(const PropertyTree &tree, int depth = 0);
-// What writeProperties puts for a text, entities included.
+/// Escapes `text` as writeProperties() does.
 QByteArray escapePropertyText(const QByteArray &text);
 
 } // namespace millrace

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The Data Pruner's settings of a workspace, and what a run tells. What a channel lets it take is in the channel's file
-// (PruningSettings). spec/engine.md section 17. Plain values.
-
 #include "engine/base/ids.h"
 
 #include <QStringList>
@@ -13,30 +10,32 @@
 
 namespace millrace {
 
+/// The workspace-wide settings of the Data Pruner, validated when they are saved. Retention periods
+/// are set per channel in PruningSettings.
 struct PrunerSettings
 {
-    bool enabled = false; // by itself; a person may always start a run
-    QString schedule = QStringLiteral("0 0 * * * ?"); // a cron expression: every hour
-    int blockSize = 1000;                             // messages, 50 to 10000
-    bool archives = false;                            // first writes what goes to files
+    bool enabled = false; ///< Enables scheduled runs. Manual runs are always allowed.
+    QString schedule = QStringLiteral("0 0 * * * ?"); ///< A Quartz cron expression.
+    int blockSize = 1000; ///< Messages per block, from 50 to 10000.
+    bool archives = false; ///< Whether messages are archived before removal.
     QString archiveFolder;
-    std::optional<int> eventDays = {}; // older events of the workspace go too; none = never
+    std::optional<int> eventDays = {}; ///< Retention of the event log. Unset means forever.
 
     bool operator==(const PrunerSettings &) const = default;
 };
 
-// What became of one channel.
+/// The result of pruning one channel.
 struct PruneReport
 {
     ChannelId channelId;
     QString channelName;
-    std::optional<Timestamp> messagesBefore; // the thresholds
-    std::optional<Timestamp> contentsBefore;
-    qint64 messages = 0; // that went whole
-    qint64 contents = 0; // messages that lost their contents and attachments
-    QStringList archives; // the files that hold them
+    std::optional<Timestamp> messagesBefore; ///< The cutoff for removing messages.
+    std::optional<Timestamp> contentsBefore; ///< The cutoff for removing content.
+    qint64 messages = 0; ///< The number of messages removed.
+    qint64 contents = 0; ///< The number of messages whose content was removed.
+    QStringList archives; ///< The archive files written.
     bool isHalted = false;
-    QString problem; // empty: all went well
+    QString problem; ///< The error message; empty on success.
     qint64 milliseconds = 0;
 };
 

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a destination got back, or what goes back to a sender. A failed send is a Response too, not an Error.
-// spec/engine.md sections 1 and 9. Plain values: any thread.
-
 #include "engine/base/result.h"
 #include "engine/model/message_status.h"
 
@@ -12,21 +9,23 @@
 
 namespace millrace {
 
-// Whether the response text is to be checked by the data type's response validator (destination setting Validate Response).
+/// Whether the data type's response validator must check a response (Validate Response).
 enum class ResponseCheck { None, Validate };
 
+/// The result of a send, or the reply to a sender. A plain value. A failed send is reported as a
+/// Response with `error` set, not as an Error.
 struct Response
 {
     MessageStatus status = MessageStatus::Sent;
-    QByteArray message;       // the reply itself; never "null"
-    QString statusMessage;    // one line for a person
-    QString error;            // the whole story of a failure; empty when there is none
-    ResponseCheck check = ResponseCheck::None; // not stored
+    QByteArray message; ///< The content of the reply; empty if there is none.
+    QString statusMessage; ///< A one-line description for the user.
+    QString error; ///< The details of a failure, or empty.
+    ResponseCheck check = ResponseCheck::None; ///< Not stored.
 
-    // The stored form of Response, Processed Response and source Response rows: a JSON object. A message that is not UTF-8
-    // is base64 there.
+    /// Returns the JSON object that the database stores. A message that is not valid UTF-8 is
+    /// encoded as Base64.
     QByteArray toStored() const;
-    // Error: Corrupt.
+    /// Parses the output of toStored(). Fails with Corrupt.
     static Result<Response> fromStored(const QByteArray &stored);
 };
 

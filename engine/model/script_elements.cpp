@@ -7,7 +7,7 @@ namespace millrace {
 
 namespace {
 
-// The reference sorts by this: only the digits count, so "0-1" in an Iterator is 1.
+// OIE's sort key uses only the digits, so "0-1" in an Iterator is 1.
 qint64 sequence(const PropertyTree &element)
 {
     QByteArray digits = element.value("sequenceNumber");

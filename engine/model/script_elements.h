@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The steps or rules in a list of a channel file: a connector's, or the children of an Iterator. spec/channels.md, "Steps
-// and rules". Any thread.
+/// \file
+/// Reads the steps or rules of a transformer, filter or Iterator. The functions are reentrant and
+/// cannot fail: a missing sequence number counts as zero, and elements are validated later, when
+/// their script is generated.
 
 #include "engine/model/channel_config.h"
 
 namespace millrace {
 
-// Where the elements in `list` stand, in the order of their sequence numbers: the order in which they run.
+/// Returns the indexes of the children of `list` in execution order (by sequence number).
 std::vector<size_t> scriptElementOrder(const PropertyTree &list);
 
-// The elements in `list`, disabled ones too, in that order.
+/// Returns the children of `list` in execution order, including disabled ones.
 std::vector<ScriptElement> readScriptElements(const PropertyTree &list);
 
 } // namespace millrace

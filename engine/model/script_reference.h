@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What an editor of scripts needs to know: the names that scripts find, the members of their values, and what is wrong with a
-// script's syntax. The tables themselves are the script room's (engine/script/script_reference.h). Plain values: any thread.
+/// \file
+/// Plain values that describe the scripting API and syntax errors to script editors.
 
 #include "engine/model/code_template.h"
 
@@ -12,30 +12,34 @@
 
 namespace millrace {
 
+/// A global variable or function that scripts can use.
 struct ScriptName
 {
-    QString group;     // "Maps", "The message" …
-    QString name;      // "DateUtil.formatDate", "msg"
-    QString signature; // of a function: "(pattern, date)"; empty: a value
+    QString group; ///< The heading in the reference, such as "Maps".
+    QString name; ///< For example "DateUtil.formatDate" or "msg".
+    QString signature; ///< For example "(pattern, date)". Empty for a variable.
     std::vector<CodeContext> contexts;
-    QString text; // one line
-    QString type; // of a value: whose members it has, "Map"; empty: those in the table that begin with its name
+    QString text; ///< A one-line description.
+    /// The ScriptMember::type of a variable. If empty, its members are the names that have `name`
+    /// as their prefix.
+    QString type;
 };
 
+/// A method or property of a type that scripts can use.
 struct ScriptMember
 {
-    QString type; // "Map", "XML" …
+    QString type; ///< For example "Map" or "XML".
     QString name;
-    QString signature; // of a method: "(key, value)"; empty: a property
-    QString text;      // one line
+    QString signature; ///< For example "(key, value)". Empty for a property.
+    QString text; ///< A one-line description.
 };
 
-// The first thing in a script that cannot be compiled.
+/// A syntax error in a script.
 struct ScriptProblem
 {
-    int line = 1;   // of the script, from 1
-    int column = 0; // in characters, from 1; 0: only the line is known
-    QString text;   // "expecting ')'"
+    int line = 1; ///< Counted from 1.
+    int column = 0; ///< In characters, from 1. Zero if unknown.
+    QString text; ///< For example "expecting ')'".
 };
 
 } // namespace millrace

@@ -5,7 +5,7 @@ namespace millrace {
 
 bool countsAsNoScript(const QString &script)
 {
-    // The script without its comments and with white space collapsed. Only told apart from nothing: strings are not kept.
+    // Strip comments. String literals need no handling, as any quote makes the script non-empty.
     QString rest;
     for (qsizetype i = 0; i < script.size(); ++i) {
         const QStringView here = QStringView(script).mid(i);

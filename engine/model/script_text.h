@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Scripts as text. Pure functions: any thread.
-
 #include <QString>
 
 namespace millrace {
 
-// Equal to nothing but comments, white space and `return;` or `return message;`: then it is not run (decision O17).
+/// Returns whether `script` contains only comments, whitespace and at most a `return;` or `return
+/// message;`. Such scripts are not run. Returns false for an unterminated comment. Thread-safe.
 bool countsAsNoScript(const QString &script);
 
 } // namespace millrace

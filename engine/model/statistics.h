@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Counters as values. spec/engine.md section 15. RECEIVED, FILTERED, SENT and ERROR are counted; QUEUED is a queue's size.
+/// \file
+/// Message statistics, as plain values.
 
 #include "engine/base/ids.h"
 #include "engine/model/message_status.h"
@@ -12,6 +13,7 @@
 
 namespace millrace {
 
+/// Message counts by status. `queued` is the current queue size rather than a running total.
 struct Counters
 {
     qint64 received = 0;
@@ -23,6 +25,7 @@ struct Counters
     bool operator==(const Counters &) const = default;
 };
 
+/// The counts since statistics were last cleared, and over the channel's lifetime.
 struct ConnectorStatistics
 {
     Counters current;
@@ -31,6 +34,7 @@ struct ConnectorStatistics
     bool operator==(const ConnectorStatistics &) const = default;
 };
 
+/// The totals of a channel and the statistics of each of its connectors.
 struct ChannelStatistics
 {
     ConnectorStatistics channel;
@@ -39,12 +43,12 @@ struct ChannelStatistics
     bool operator==(const ChannelStatistics &) const = default;
 };
 
-// Which current counters to clear (spec section 15); QUEUED is a queue's size and can't be cleared.
+/// Selects the counters to reset. The queue size cannot be reset.
 struct StatisticsClearing
 {
     ChannelId channelId;
     std::vector<MessageStatus> statuses{MessageStatus::Received, MessageStatus::Filtered, MessageStatus::Sent, MessageStatus::Error};
-    std::optional<std::vector<MetaDataId>> connectors = {}; // none = all
+    std::optional<std::vector<MetaDataId>> connectors = {}; ///< Unset means all.
     bool channelTotals = true;
     bool lifetimeToo = false;
 };

@@ -50,7 +50,7 @@ StorageSettings StorageSettings::forMode(StorageMode mode)
     s.storeResponseTransformed = development;
     s.storeProcessedResponse = development;
     s.storeMaps = production;
-    s.storeSourceMap = raw; // decision O1
+    s.storeSourceMap = raw;
     s.storeCustomMetaData = metadata;
     s.storeAttachments = metadata;
     return s;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The five storage modes as flags: the one table that the store, the deploy check and the window read.
-// spec/engine.md section 2 with the decisions O1 to O3; seed 000, "Message storage modes". Plain values: any thread.
-
 #include <QString>
 
 #include <array>
@@ -13,24 +10,27 @@ namespace millrace {
 
 enum class ContentType;
 
-// The number is what the reference stores.
+/// How much of each message a channel stores. The numbers are the same as in OIE.
 enum class StorageMode { Disabled = 1, Metadata = 2, Raw = 3, Production = 4, Development = 5 };
 
 inline constexpr std::array allStorageModes{
     StorageMode::Development, StorageMode::Production, StorageMode::Raw, StorageMode::Metadata, StorageMode::Disabled,
 };
 
-// "DEVELOPMENT" …, as channel files write it.
+/// Returns the name used in channel files, such as "DEVELOPMENT".
 QString storageModeName(StorageMode mode);
+/// The inverse of storageModeName(). Returns nothing for an unknown name.
 std::optional<StorageMode> storageModeFromName(QStringView name);
 
+/// The data that a storage mode keeps and the commits that are synced to disk. A plain value,
+/// shared by the store, validation and the UI. See docs/storage.md.
 struct StorageSettings
 {
     StorageMode mode = StorageMode::Development;
-    bool enabled = true;         // message and connector message rows, and errors, are written
-    bool durable = true;         // each commit but the receive waits for the disk
-    bool rawDurable = true;      // the receive waits for the disk
-    bool messageRecovery = true; // unfinished messages are taken up again at start
+    bool enabled = true; ///< Message metadata and errors are stored.
+    bool durable = true; ///< Commits after the first wait for the disk.
+    bool rawDurable = true; ///< The commit on receipt waits for the disk.
+    bool messageRecovery = true; ///< Unfinished messages are resumed at start.
     bool storeRaw = true;
     bool storeProcessedRaw = true;
     bool storeTransformed = true;
@@ -41,17 +41,19 @@ struct StorageSettings
     bool storeSourceResponse = true;
     bool storeResponseTransformed = true;
     bool storeProcessedResponse = true;
-    bool storeMaps = true;      // connector, channel and response map; source map updates
-    bool storeSourceMap = true; // the source map at receive
+    bool storeMaps = true; ///< Connector, channel and response maps; source map updates.
+    bool storeSourceMap = true; ///< The source map as received.
     bool storeCustomMetaData = true;
-    bool storeAttachments = true; // the channel may turn it off in any mode
+    bool storeAttachments = true; ///< A channel can disable this in any mode.
 
     static StorageSettings forMode(StorageMode mode);
 
-    // Whether a content of this kind is kept. Errors are kept whenever anything is.
+    /// Returns whether content of this type is stored. Errors are stored unless storage is
+    /// disabled.
     bool stores(ContentType type, bool isSource) const;
-    // Spec section 2: deploy is refused where these are false and such a queue is on.
+    /// Returns whether enough is stored for a source queue. If not, enabling one is an error.
     bool allowsSourceQueue() const { return enabled && storeRaw && (storeMaps || rawDurable); }
+    /// Returns whether enough is stored for a destination queue.
     bool allowsDestinationQueue() const { return enabled && storeSourceEncoded && storeSent && storeMaps; }
 };
 

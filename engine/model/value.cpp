@@ -121,7 +121,7 @@ void appendTagged(QByteArray &out, const Value &value)
                 out += '}';
             });
         },
-        // Scripts' objects are stored as their JSON text, XML as its markup, as the reference does.
+        // As in OIE, script objects are stored as JSON text and XML as markup.
         [&](const auto &) { appendJsonString(out, QStringView(value.toText())); },
     }, value.variant());
 }
@@ -172,7 +172,7 @@ Value fromTagged(const QJsonValue &json)
     return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
 }
 
-// A list or object as JavaScript's JSON.stringify would give it: what the reference stores for them.
+// Converts a scalar as JSON.stringify() does.
 QJsonValue toScriptJson(const Value &value)
 {
     return std::visit(Overloaded{

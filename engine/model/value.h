@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A value in one of a message's maps, in no script engine's terms. Cheap to copy: text, bytes, lists and objects are
-// shared. spec/engine.md section 21; how scripts see them: spec/scripting.md, "Java values" and "Maps".
-// Plain values: any thread.
-
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 
@@ -23,25 +19,33 @@ namespace millrace {
 class Value;
 struct Response;
 
-using ValueMap = QMap<QString, Value>; // implicitly shared: a destination's copy costs nothing until it writes
+/// A message map. Implicitly shared, so copying it for a destination is cheap.
+using ValueMap = QMap<QString, Value>;
 using ValueList = std::vector<Value>;
-using ValueObject = std::vector<std::pair<QString, Value>>; // in insertion order, as JavaScript keeps it
+/// The members of a JavaScript object, in insertion order.
+using ValueObject = std::vector<std::pair<QString, Value>>;
 
-struct DateValue // a java.util.Date
+/// A java.util.Date.
+struct DateValue
 {
     Timestamp time = 0;
     bool operator==(const DateValue &) const = default;
 };
 
-// Something that lives in the script room (an XML node, say) and that maps carry without knowing what it is. Immutable or
-// guarded by itself. Stored as its text.
+/// An opaque object of the script engine, such as an XML node, held in a map. Implementations must
+/// be immutable or thread-safe.
 class ScriptObject
 {
 public:
     virtual ~ScriptObject() = default;
+    /// Returns the form in which the object is stored and displayed.
     virtual QString text() const = 0;
 };
 
+/// A value in a map, independent of the script engine. Cheap to copy; copies may be used from
+/// different threads. See docs/scripting.md.
+///
+/// get(), response() and list() return null if the value has another type.
 class Value
 {
 public:
@@ -49,14 +53,14 @@ public:
                                  std::shared_ptr<const Response>, std::shared_ptr<const ValueList>,
                                  std::shared_ptr<const ValueObject>, std::shared_ptr<const ScriptObject>>;
 
-    Value() = default; // null
+    Value() = default; ///< Null.
     Value(bool v) : m_v(v) {}
-    Value(qint32 v) : m_v(v) {} // a java.lang.Integer
-    Value(qint64 v) : m_v(v) {} // a java.lang.Long
-    Value(double v) : m_v(v) {} // any JavaScript number
+    Value(qint32 v) : m_v(v) {} ///< A java.lang.Integer.
+    Value(qint64 v) : m_v(v) {} ///< A java.lang.Long.
+    Value(double v) : m_v(v) {} ///< A JavaScript number.
     Value(QString v) : m_v(std::move(v)) {}
     Value(const char *) = delete;
-    Value(QByteArray v) : m_v(std::move(v)) {} // a byte[]
+    Value(QByteArray v) : m_v(std::move(v)) {} ///< A Java byte array.
     Value(DateValue v) : m_v(v) {}
     Value(Response v);
     Value(ValueList v) : m_v(std::make_shared<const ValueList>(std::move(v))) {}
@@ -69,21 +73,22 @@ public:
     const Response *response() const;
     const ValueList *list() const;
 
-    // Its text as the reference's String.valueOf gives it: a number 5 is "5.0" (a JavaScript number is a Double there),
-    // an Integer 5 is "5", null is "null"; lists and objects are JSON, a Response is its message.
+    /// Converts the value like Java's String.valueOf(): the double 5 is "5.0", the integer 5 is "5"
+    /// and null is "null". Lists and objects yield JSON, bytes Base64, and a Response its message.
     QString toText() const;
 
 private:
     Variant m_v;
 };
 
-// The stored form: JSON with type tags (decision O22). One map is one JSON object; it is what a content row of a map holds.
+/// Returns the form that the database stores: a JSON object whose values carry type tags.
 QByteArray mapToStored(const ValueMap &map);
-// Error: Corrupt. A value that is not understood is kept as its JSON text, so reading never fails on a newer type.
+/// Parses the output of mapToStored(). Fails with Corrupt if it is not a JSON object. A value with
+/// an unknown tag is returned as its JSON text.
 Result<ValueMap> mapFromStored(const QByteArray &stored);
 
-// Plain JSON as `millrace messages` prints it (cases/README.md): numbers without ".0", a Date as
-// "1970-01-01 00:00:00.0 UTC", bytes as base64, a Response as an object.
+/// Returns the JSON that `millrace messages` prints: numbers without ".0", dates as "1970-01-01
+/// 00:00:00.0 UTC", bytes as Base64 and a Response as an object.
 QJsonValue valueToPlainJson(const Value &value);
 
 } // namespace millrace

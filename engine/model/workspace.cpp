@@ -11,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-constexpr int leastScriptMegabytes = 16; // the runtime itself takes some
+constexpr int leastScriptMegabytes = 16; // Includes the runtime's own memory.
 
 Error invalid(const QString &text)
 {
@@ -29,7 +29,7 @@ T *sameAs(std::vector<T> &items, const T &wanted)
     return byName == items.end() ? nullptr : &*byName;
 }
 
-// The name of the file, unless another one has it.
+// Adopts the imported name unless another item has it.
 template<typename T>
 void takeName(T &known, const QString &name, const std::vector<T> &items)
 {

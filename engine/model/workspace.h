@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a workspace holds besides its channels, their messages and the code templates (code_template.h): groups, tags, the
-// configuration map and settings. spec/channels.md, "Wrappers". Plain values and pure functions: any thread.
+/// \file
+/// Channel groups, tags, the configuration map and workspace settings. The types are plain values
+/// and the functions are reentrant.
 
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
@@ -18,7 +19,7 @@
 
 namespace millrace {
 
-// Channels shown together. A channel is in one group, or in none.
+/// Channels that are displayed together. A channel belongs to at most one group.
 struct ChannelGroup
 {
     QString id;
@@ -26,11 +27,12 @@ struct ChannelGroup
     QString description;
     int revision = 1;
     std::vector<ChannelId> channels;
-    PropertyTree document = {}; // what it was read from; keeps what is not known here
+    PropertyTree document = {}; ///< The original element; preserves unknown settings.
 
     bool operator==(const ChannelGroup &) const = default;
 };
 
+/// An RGBA color with components from 0 to 255.
 struct TagColour
 {
     int red = 0;
@@ -41,7 +43,7 @@ struct TagColour
     bool operator==(const TagColour &) const = default;
 };
 
-// A word on any number of channels.
+/// A label that can be attached to any number of channels.
 struct ChannelTag
 {
     QString id;
@@ -52,7 +54,7 @@ struct ChannelTag
     bool operator==(const ChannelTag &) const = default;
 };
 
-// A value that scripts of all channels read by configurationMap.get(key).
+/// A value that all scripts can read with `configurationMap.get(key)`.
 struct ConfigurationEntry
 {
     QString key;
@@ -61,70 +63,80 @@ struct ConfigurationEntry
 
     bool operator==(const ConfigurationEntry &) const = default;
 };
-using ConfigurationMap = std::vector<ConfigurationEntry>; // in the order a person gave them
+using ConfigurationMap = std::vector<ConfigurationEntry>; ///< In the order entered by the user.
 
+/// Settings that apply to all channels of a workspace.
 struct WorkspaceSettings
 {
-    bool deployAtStart = true;            // all enabled channels, when the workspace is opened to run
-    bool clearGlobalMapAtRedeploy = true; // redeployAll()
-    // What scripts may reach, and how far they may go. Channels have it from their next deployment on.
+    bool deployAtStart = true; ///< Deploys all enabled channels at startup.
+    bool clearGlobalMapAtRedeploy = true; ///< Applies to Redeploy All.
+    // Script permissions and limits take effect when a channel is next deployed.
     bool scriptsMayUseFiles = true;
     bool scriptsMayUseNetwork = true;
     bool scriptsMayRunPrograms = true;
-    int scriptSeconds = 0;       // a script that runs longer fails; 0: no limit
-    int scriptMegabytes = 256;   // memory of one script runtime, at least 16
-    // What channels that are made here begin with.
+    int scriptSeconds = 0; ///< The script timeout. Zero means none.
+    int scriptMegabytes = 256; ///< The memory limit per script runtime, at least 16.
+    /// The default custom metadata columns of new channels.
     std::vector<MetaDataColumn> newChannelColumns = {{QStringLiteral("SOURCE"), MetaDataColumnType::String, QStringLiteral("mirth_source")},
                                                      {QStringLiteral("TYPE"), MetaDataColumnType::String, QStringLiteral("mirth_type")}};
 
     bool operator==(const WorkspaceSettings &) const = default;
 };
 
-// One setting, as text: "true" and "false", a number, or columns as [{"mapping":"mirth_type","name":"TYPE","type":"STRING"}].
+/// Gives access to one member of WorkspaceSettings as text: "true" or "false", a number, or columns
+/// as `[{"mapping":"mirth_type","name":"TYPE","type":"STRING"}]`.
 struct WorkspaceSetting
 {
     using Flag = bool WorkspaceSettings::*;
     using Number = int WorkspaceSettings::*;
     using Columns = std::vector<MetaDataColumn> WorkspaceSettings::*;
 
-    QString name;       // for people and scripts
-    QString storedName; // where it is stored and exported: the reference's name where it has the setting
+    QString name; ///< The name on the command line.
+    QString storedName; ///< The name in the database and in backups; OIE's if it has one.
     std::variant<Flag, Number, Columns> value;
 
     bool isFlag() const { return std::holds_alternative<Flag>(value); }
     bool isNumber() const { return std::holds_alternative<Number>(value); }
     QString text(const WorkspaceSettings &settings) const;
-    bool set(WorkspaceSettings &settings, const QString &text) const; // false, with nothing changed, where the text is none
+    /// Parses `text` into `settings`. Returns false and changes nothing if it is malformed.
+    bool set(WorkspaceSettings &settings, const QString &text) const;
 };
-const std::vector<WorkspaceSetting> &workspaceSettingList(); // all there are
+/// Returns all settings.
+const std::vector<WorkspaceSetting> &workspaceSettingList();
 
-// Settings by the names they are stored under. What is missing or makes no sense stays as in `known`.
+/// Returns the settings as text, by stored name.
 std::map<QString, QString> settingValues(const WorkspaceSettings &settings);
+/// The inverse of settingValues(). Missing or invalid values are taken from `known`.
 WorkspaceSettings settingsFrom(const std::map<QString, QString> &values, WorkspaceSettings known = {});
-// Error: Invalid, naming what is wrong.
+/// Fails with Invalid if a limit is out of range or a column name is empty or not unique.
 Result<void> checkSettings(const WorkspaceSettings &settings);
 
-// --- groups: channels leave the group they were in -----------------------------------------------------------------------
-const ChannelGroup *groupOf(const std::vector<ChannelGroup> &groups, const ChannelId &channel); // null: in none
-void moveToGroup(std::vector<ChannelGroup> &groups, const std::vector<ChannelId> &channels, const QString &groupId); // empty: to none
-// Takes in what a file brings: a group of the same id or name is replaced, but keeps its channels.
+/// Returns a pointer to the group that contains `channel`, or null.
+const ChannelGroup *groupOf(const std::vector<ChannelGroup> &groups, const ChannelId &channel);
+/// Moves `channels` to a group. An empty or unknown `groupId` leaves them in no group.
+void moveToGroup(std::vector<ChannelGroup> &groups, const std::vector<ChannelId> &channels, const QString &groupId);
+/// Merges the imported groups `others` into `groups`. A group with the same ID or name is updated
+/// and keeps its channels.
 void mergeGroups(std::vector<ChannelGroup> &groups, const std::vector<ChannelGroup> &others);
 
-// --- tags ----------------------------------------------------------------------------------------------------------------
+/// Returns the tags attached to `channel`.
 std::vector<ChannelTag> tagsOf(const std::vector<ChannelTag> &tags, const ChannelId &channel);
-// A tag of the same id or name is replaced, but keeps its channels, and its name where another has the new one.
+/// Merges imported tags like mergeGroups(). A tag keeps its name if the new one is taken.
 void mergeTags(std::vector<ChannelTag> &tags, const std::vector<ChannelTag> &others);
 
-// --- configuration map ---------------------------------------------------------------------------------------------------
-void mergeConfiguration(ConfigurationMap &map, const ConfigurationMap &others); // the same key is replaced
-// The file that the reference's settings export and import: key = value, with the comment as a line before it.
+/// Adds `others` to `map`, replacing entries with the same key.
+void mergeConfiguration(ConfigurationMap &map, const ConfigurationMap &others);
+/// Returns `map` as the Java properties file that OIE imports, with each comment above its entry.
 QByteArray writeConfigurationFile(const ConfigurationMap &map);
-// Error: Invalid, naming the line.
+/// Parses a Java properties file. Fails with Invalid, giving the line number.
 Result<ConfigurationMap> readConfigurationFile(const QByteArray &text);
 
-// Each name once, and none empty. Error: Invalid. Keys are compared as they are, names of groups and tags without case.
-Result<void> checkGroups(const std::vector<ChannelGroup> &groups); // and no channel in two
+/// Fails with Invalid if a name is empty or not unique (ignoring case), or if a channel is in two
+/// groups.
+Result<void> checkGroups(const std::vector<ChannelGroup> &groups);
+/// Fails with Invalid if a name is empty or not unique (ignoring case).
 Result<void> checkTags(const std::vector<ChannelTag> &tags);
+/// Fails with Invalid if a key is empty or not unique.
 Result<void> checkConfiguration(const ConfigurationMap &map);
 
 } // namespace millrace

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Connections that wait for their next use. A sender takes one out, so none is ever used by two threads, and puts it back.
-// Idle ones are closed after a time by a thread of the pool's own. All functions: any thread; start and stop: one thread.
-
 #include "engine/net/socket.h"
 
 #include <condition_variable>
@@ -14,32 +11,38 @@
 
 namespace millrace {
 
-// Whom a connection goes to, and from where.
+/// The endpoints of a pooled connection.
 struct ConnectionKey
 {
     SocketAddress remote;
-    SocketAddress local; // empty and 0: any
+    SocketAddress local; ///< An empty host and port 0 mean any.
 
     bool operator==(const ConnectionKey &) const = default;
 };
 
-// Whose connection may be taken. Own: only one that this thread put back, which keeps the order of what a thread sends.
-// Any: another thread's too, where there is none of its own; for threads that come and go but send one at a time.
+/// Which connections take() may return. Own allows only those that the calling thread put back,
+/// which preserves the order of its sends. Any falls back to those of other threads.
 enum class ConnectionOwner { Own, Any };
 
+/// Keeps idle TCP connections for reuse and closes them after a timeout. Broken connections are
+/// discarded, so no method fails.
+///
+/// take() and put() are thread-safe. Call start() and stop() from one thread.
 class ConnectionPool
 {
 public:
     using Closed = std::function<void(const ConnectionKey &)>;
 
-    // Connections idle for `idleTime` are closed; zero keeps them. `closed` is told of each that the pool closes; it is
-    // called on any thread.
+    /// Starts pooling. Connections are closed after `idleTime`, or never if it is zero. `closed` is
+    /// called, on any thread, for each one that the pool closes.
     void start(Socket::Timeout idleTime, Closed closed);
-    // Closes what is idle; what is put back later is closed at once.
+    /// Closes the idle connections and any that are put back later.
     void stop();
 
-    // A connection that the peer has not closed, what came unasked dropped; nothing: make a new one.
+    /// Removes and returns a live connection, with unread input discarded, or nothing if there is
+    /// none.
     std::optional<Socket> take(const ConnectionKey &key, ConnectionOwner owner);
+    /// Adds an idle connection, closing the oldest if the pool is full.
     void put(const ConnectionKey &key, Socket socket);
 
 private:
@@ -53,14 +56,15 @@ private:
     };
     void closeOldOnes(std::stop_token stop);
     std::optional<Socket> pick(const ConnectionKey &key, ConnectionOwner owner);
-    void close(std::list<Idle> connections); // m_mutex is not held
+    // Call without m_mutex.
+    void close(std::list<Idle> connections);
 
     std::mutex m_mutex;
     std::condition_variable_any m_changed;
-    std::list<Idle> m_idle;        // guarded by m_mutex; the one put back last is last
-    bool m_isStarted = false;      // guarded by m_mutex
-    Socket::Timeout m_idleTime{0}; // constant after start
-    Closed m_closed;               // constant after start
+    std::list<Idle> m_idle; ///< Oldest first. Guarded by m_mutex.
+    bool m_isStarted = false; ///< Guarded by m_mutex.
+    Socket::Timeout m_idleTime{0}; ///< Constant after start().
+    Closed m_closed; ///< Constant after start().
     std::jthread m_closer;
 };
 

@@ -9,7 +9,7 @@ namespace millrace {
 
 namespace {
 
-// "Digest realm=\"x\", nonce=\"y\", qop=\"auth\"": the parameters behind the scheme's name.
+// Returns the parameters of the WWW-Authenticate challenge for `scheme`.
 std::optional<QHash<QByteArray, QByteArray>> challenge(const HttpHeaders &headers, QByteArrayView scheme)
 {
     for (const auto &[name, value] : headers) {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Answers to a server that asks who is there: Basic (RFC 7617) and Digest (RFC 7616, with MD5 and SHA-256). libcurl's own
-// Digest asks with an empty body first, which a server that does not ask back takes for a message. Pure functions.
+/// \file
+/// Builds Authorization headers for HTTP Basic (RFC 7617) and Digest (RFC 7616, MD5 and SHA-256).
+/// libcurl's Digest is not used because it probes with an empty body, which a server that needs no
+/// authentication would accept as a message. The functions can be called from any thread.
 
 #include "engine/net/http_client.h"
 
@@ -12,18 +14,19 @@
 
 namespace millrace {
 
+/// A user name and password in UTF-8.
 struct HttpCredentials
 {
     QByteArray userName;
     QByteArray password;
 };
 
-// The value of an Authorization header.
+/// Returns the Authorization header value for Basic.
 QByteArray basicAuthorization(const HttpCredentials &credentials);
-// Whether a 401 response asks for Basic.
+/// Returns whether the headers of a 401 response contain a Basic challenge.
 bool asksForBasic(const HttpHeaders &headers);
-// The answer to a 401 response's Digest challenge for `method` on `uri` (path and query). Nothing where it has none that can be
-// answered. `clientNonce` is random text.
+/// Returns the Authorization header value for the Digest challenge in `headers`, or nothing if
+/// there is no supported challenge. `uri` is the path and query; `clientNonce` must be random.
 std::optional<QByteArray> digestAuthorization(const HttpHeaders &headers, const HttpCredentials &credentials, const QByteArray &method,
                                               const QByteArray &uri, const QByteArray &clientNonce);
 

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One HTTP exchange at a time over libcurl, on connections that stay open for the next one; and the clients of a connector
-// that are at rest. spec/channels.md, "HTTP Sender".
-// HttpClient: one thread at a time. HttpClientPool: any thread.
-
 #include "engine/base/result.h"
 
 #include <QByteArray>
@@ -19,30 +15,35 @@
 
 namespace millrace {
 
-using HttpHeaders = std::vector<std::pair<QByteArray, QByteArray>>; // name and value, as they were sent
+/// Header names and values in wire order. A name may repeat.
+using HttpHeaders = std::vector<std::pair<QByteArray, QByteArray>>;
 
-// The first value of `name`, whatever its case; empty where there is none.
+/// Returns the first value of header `name`, ignoring case, or an empty value.
 QByteArray headerValue(const HttpHeaders &headers, QByteArrayView name);
 
+/// A request and the limits for sending it.
 struct HttpRequest
 {
-    QByteArray method; // "POST"
+    QByteArray method; ///< In upper case.
     QByteArray url;
     HttpHeaders headers;
     std::optional<QByteArray> body;
-    QByteArray proxy;                     // "host:port"; empty: none
-    std::chrono::milliseconds timeout{0}; // for connecting, and for each silence of the peer; 0: none
-    qint64 maxResponseBytes = 0;          // a longer response fails; 0: no limit
+    QByteArray proxy; ///< "host:port", or empty to connect directly.
+    std::chrono::milliseconds timeout{0}; ///< For connecting and for inactivity; 0 means none.
+    qint64 maxResponseBytes = 0; ///< A longer response fails; 0 means no limit.
 };
 
+/// A complete response of any status.
 struct HttpResponse
 {
     int statusCode = 0;
-    QByteArray statusLine; // "HTTP/1.1 200 OK"
+    QByteArray statusLine; ///< For example "HTTP/1.1 200 OK".
     HttpHeaders headers;
-    QByteArray body; // compression undone
+    QByteArray body; ///< Decompressed.
 };
 
+/// A blocking HTTP/1.1 client that keeps its connections open between requests. Use it from one
+/// thread at a time.
 class HttpClient
 {
 public:
@@ -51,8 +52,9 @@ public:
     HttpClient(const HttpClient &) = delete;
     HttpClient &operator=(const HttpClient &) = delete;
 
-    // Errors: Io (no connection, or it broke), Timeout, Stopped (`stop` was requested; within a moment), Invalid (the request
-    // can't be sent: URL, header). No redirect is followed, no challenge answered.
+    /// Sends `request` and returns the response, without following redirects or answering
+    /// challenges. Fails with Io (connection failure or oversized response), Timeout, Stopped
+    /// (`stop` was requested) or Invalid (bad URL or header name).
     Result<HttpResponse> exchange(const HttpRequest &request, std::stop_token stop);
 
 private:
@@ -60,21 +62,24 @@ private:
     Result<void> prepare(const HttpRequest &request, Transfer &transfer);
     Result<void> run(Transfer &transfer, std::stop_token stop);
 
-    void *m_multi; // CURLM: keeps the open connections
-    void *m_easy;  // CURL
+    void *m_multi;
+    void *m_easy;
 };
 
+/// Keeps idle clients so that their connections are reused. Thread-safe.
 class HttpClientPool
 {
 public:
-    // One that is at rest, the last used first, or a new one.
+    /// Returns the most recently used idle client, or a new one.
     std::unique_ptr<HttpClient> take();
+    /// Returns `client` to the pool.
     void put(std::unique_ptr<HttpClient> client);
-    void clear(); // closes what is at rest
+    /// Closes all idle clients.
+    void clear();
 
 private:
     std::mutex m_mutex;
-    std::vector<std::unique_ptr<HttpClient>> m_atRest; // guarded by m_mutex
+    std::vector<std::unique_ptr<HttpClient>> m_atRest; ///< Guarded by m_mutex.
 };
 
 } // namespace millrace

@@ -13,7 +13,7 @@ namespace {
 
 constexpr int maxMultipartDepth = 20;
 
-// Parts of ";" that are not within quotes.
+// Splits at semicolons outside quotes.
 QByteArrayList splitParameters(const QByteArray &text)
 {
     QByteArrayList parts(1);
@@ -33,7 +33,7 @@ void appendElement(QByteArray &out, const QByteArray &name, const QByteArray &te
     out += '<' + name + '>' + escapePropertyText(text) + "</" + name + '>';
 }
 
-// Header names may have characters that no element's may.
+// Replaces the characters of a header name that are invalid in an XML name.
 QByteArray elementName(QByteArray name)
 {
     for (char &c : name) {
@@ -49,7 +49,7 @@ struct Part
     QByteArray body;
 };
 
-// What stands between the boundaries; the first is the preamble.
+// Returns the parts between the boundaries, starting with the preamble.
 QByteArrayList splitAtBoundary(const QByteArray &body, const QByteArray &boundary)
 {
     const QByteArray delimiter = "--" + boundary;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Bodies of requests and responses: content types, forms, multipart, and the XML that a response may be wrapped in.
-// spec/channels.md, "HTTP Sender". Pure functions.
+/// \file
+/// Encodes and decodes HTTP bodies. Parsing is lenient: malformed input gives partial results, not
+/// errors. The functions can be called from any thread.
 
 #include "engine/text/charset.h"
 #include "engine/net/http_client.h"
@@ -15,21 +16,22 @@
 
 namespace millrace {
 
-// "text/plain; charset=UTF-8"
+/// A parsed Content-Type header, such as "text/plain; charset=UTF-8".
 struct HttpContentType
 {
-    QByteArray mimeType;                      // in lower case
-    QHash<QByteArray, QByteArray> parameters; // names in lower case
+    QByteArray mimeType; ///< In lower case.
+    QHash<QByteArray, QByteArray> parameters; ///< Names are in lower case.
     static HttpContentType parse(const QByteArray &text);
-    // Of its parameter; `fallback` where there is none, or none that is known.
+    /// Returns the charset parameter, or `defaultValue` if it is missing or unknown.
     Charset charset(const Charset &fallback) const;
 };
 
-// Which responses are bytes rather than text: a regular expression, or a list with commas of how their types begin.
+/// The set of MIME types whose content is treated as binary.
 class BinaryMimeTypes
 {
 public:
-    // Error: Invalid, for a regular expression that is none.
+    /// Parses a regular expression or a comma-separated list of prefixes. Fails with Invalid for a
+    /// malformed expression.
     static Result<BinaryMimeTypes> from(const QString &text, bool isRegex);
     bool contains(const QByteArray &mimeType) const;
 
@@ -39,19 +41,21 @@ private:
     bool m_isRegex = false;
 };
 
-// name=value&…, in `charset`.
+/// Encodes `parameters` as application/x-www-form-urlencoded in `charset`.
 QByteArray encodedForm(const HttpHeaders &parameters, const Charset &charset);
-// `content` as the only part of a multipart/form-data body, and the content type of that.
+/// Returns a multipart/form-data body with `content` as its only part, and its content type.
 std::pair<QByteArray, QByteArray> multipartBody(const QByteArray &content, const QByteArray &contentType, const QByteArray &partName,
                                                 const QByteArray &boundary);
+/// Compresses `content` in gzip format.
 QByteArray gzipped(const QByteArray &content);
 
+/// Selects what responseXml() includes. Metadata is the status line and headers.
 struct ResponseXmlOptions
 {
     bool parseMultipart = true;
     bool includeMetadata = false;
 };
-// The response as the reference's <HttpResponse>. `charset` is for text that does not say its own.
+/// Converts `response` to OIE's `<HttpResponse>` XML. `charset` applies to text that declares none.
 QByteArray responseXml(const HttpResponse &response, const Charset &charset, const BinaryMimeTypes &binary, const ResponseXmlOptions &options);
 
 } // namespace millrace

@@ -77,8 +77,8 @@ void turnOn(const FileDescriptor &fd, int level, int option)
 
 void configureStream(const FileDescriptor &fd)
 {
-    turnOn(fd, IPPROTO_TCP, TCP_NODELAY); // a reply is one small write that somebody waits for
-    turnOn(fd, SOL_SOCKET, SO_KEEPALIVE); // a peer that vanished without a word ends the read some day
+    turnOn(fd, IPPROTO_TCP, TCP_NODELAY); // Replies are small and latency matters.
+    turnOn(fd, SOL_SOCKET, SO_KEEPALIVE); // Eventually detects a vanished peer.
 }
 
 Result<void> bindTo(const FileDescriptor &fd, const QString &host, quint16 port)
@@ -129,7 +129,7 @@ StopSignal::StopSignal() : m_event(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)) {}
 void StopSignal::raise()
 {
     m_raised = true;
-    // Not read by those who wait, so it wakes them all.
+    // Waiters do not read the event, so it wakes all of them.
     [[maybe_unused]] const int result = eventfd_write(m_event.get(), 1);
 }
 

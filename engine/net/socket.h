@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Plain sockets for blocking work on the thread that calls, with a way to wake it. Sockets are non-blocking underneath;
-// every wait is a poll() on the socket and on a StopSignal. design.md section 6.6.
-// A Socket belongs to one thread at a time; a StopSignal may be raised from any thread.
-
 #include "engine/base/result.h"
 
 #include <QByteArray>
@@ -17,6 +13,7 @@
 
 namespace millrace {
 
+/// Owns a POSIX file descriptor.
 class FileDescriptor
 {
 public:
@@ -33,15 +30,16 @@ private:
     int m_fd = -1;
 };
 
-// Raised once, stays raised until reset, and wakes everyone who waits with it.
+/// A flag that interrupts blocking Socket calls. It stays raised until reset(). Thread-safe.
 class StopSignal
 {
 public:
     StopSignal();
     void raise();
-    void reset(); // while nobody waits
+    /// Lowers the flag. No thread may be waiting.
+    void reset();
     bool isRaised() const { return m_raised; }
-    // Sleeps that long unless raised; true: raised.
+    /// Sleeps for `time` or until raised. Returns whether the flag is raised.
     bool waitFor(std::chrono::milliseconds time) const;
     int descriptor() const { return m_event.get(); }
 
@@ -50,45 +48,52 @@ private:
     std::atomic<bool> m_raised = false;
 };
 
+/// A host and a TCP port.
 struct SocketAddress
 {
-    QString host; // numeric
+    QString host;
     quint16 port = 0;
 
     QString text() const { return host + QLatin1Char(':') + QString::number(port); }
     bool operator==(const SocketAddress &) const = default;
 };
 
-// What ended a wait, a read or a write.
+/// How a socket operation ended. Closed means closed by the peer. For Failed, see
+/// Socket::errorText().
 enum class SocketOutcome { Done, TimedOut, Stopped, Closed, Failed };
 
+/// A TCP socket with blocking calls that a timeout or a StopSignal can interrupt. Use it from one
+/// thread at a time.
 class Socket
 {
 public:
-    // Zero waits for ever.
+    /// Zero means no timeout.
     using Timeout = std::chrono::milliseconds;
 
-    // Listens. An empty host is every address of the machine. Errors: Busy (in use), Invalid (no such address), Io.
+    /// Opens a listening socket, on all interfaces if `host` is empty. Fails with Busy (port in
+    /// use), Invalid (unknown address) or Io.
     static Result<Socket> listenOn(const QString &host, quint16 port);
-    // Connects, trying each address of the name. `localHost` empty: any; `localPort` 0: any. Errors: Timeout, Stopped, Io.
+    /// Connects, trying each address of `host`. An empty `localHost` and a `localPort` of 0 let the
+    /// system choose. Fails with Timeout, Stopped, Io or Invalid (unknown local address).
     static Result<Socket> connectTo(const QString &host, quint16 port, const QString &localHost, quint16 localPort, Timeout timeout,
                                     const StopSignal &stop);
 
-    // The next connection, or nothing: `stop` was raised, or the connection was gone again.
+    /// Waits for a connection. Returns nothing if `stop` is raised or accepting fails.
     std::optional<Socket> accept(const StopSignal &stop);
-    // Takes what there is, waiting for at least one byte. `received` is empty unless Done. `stop` wins over data.
+    /// Waits for at least one byte and reads into `buffer`, up to its size. `received` views the
+    /// bytes read and is empty unless the outcome is Done. `stop` takes precedence over data.
     SocketOutcome receive(QByteArray &buffer, QByteArrayView &received, Timeout timeout, const StopSignal &stop);
-    // Sends all of it; `stall` is how long the peer may take none of it.
+    /// Sends all of `bytes`. Times out if the peer accepts nothing for `stall`.
     SocketOutcome send(const QByteArray &bytes, Timeout stall, const StopSignal &stop);
-    // Drops what has come and was not asked for. Closed or Failed: the peer has gone. TimedOut: it sends faster than that,
-    // and must not hold the caller for ever.
+    /// Discards pending input without blocking. Returns Closed or Failed if the peer is gone, or
+    /// TimedOut if it keeps sending.
     SocketOutcome discardInput();
-    // Lets the peer read all that was sent before the connection goes, also where it is still sending.
+    /// Shuts down the sending side so that the peer can read everything before the socket closes.
     void finishSending();
 
     SocketAddress localAddress() const;
     SocketAddress peerAddress() const;
-    // The operating system's words for the last Failed.
+    /// Returns the system's message for the last failure.
     QString errorText() const;
 
 private:

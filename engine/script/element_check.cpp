@@ -21,7 +21,7 @@ public:
                 check(child, QStringLiteral("%1, '%2' in it").arg(name, child.name));
         }
         if (m_problems.size() > before)
-            return; // what is wrong inside an Iterator is wrong with it too
+            return; // The Iterator would repeat its children's problems.
         const Result<QByteArray> script = m_list == ElementList::Steps ? stepScript(element) : ruleScript(element);
         if (!script) {
             const bool isFile = script.error().code == ErrorCode::NotFound || script.error().code == ErrorCode::Io;

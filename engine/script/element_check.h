@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What keeps the steps of a transformer, or the rules of a filter, from being compiled, each by itself and at its own place, where
-// the compiler stops at the first. Reads the files of External Scripts. Pure but for that; any thread; milliseconds.
+/// \file
+/// Validates filter rules and transformer steps without running them. Thread-safe.
 
 #include "engine/model/channel_config.h"
 
@@ -10,25 +10,29 @@
 
 namespace millrace {
 
+/// Whether a list of elements is a filter or a transformer.
 enum class ElementList { Rules, Steps };
 
+/// A reason why a rule or step does not compile.
 struct ElementProblem
 {
-    enum class Kind { Element, Syntax, File }; // Element: its kind, or a setting of it
+    /// Element is an unknown type or bad setting. File is an unreadable External Script.
+    enum class Kind { Element, Syntax, File };
     Kind kind = Kind::Element;
-    QString sequenceNumber; // of the element; one in an Iterator has its own
-    int line = 0;           // of its script; 0: it has none
-    QString where;          // "step 2 'edit', line 3"; a form has no lines
+    QString sequenceNumber; ///< Identifies the element, even inside an Iterator.
+    int line = 0; ///< 1-based line in the element's script, or 0.
+    QString where; ///< For display, such as "step 2 'edit', line 3".
     QString text;
 };
 
-// Disabled ones are passed over.
+/// Returns at most one problem for each enabled element, whereas the compiler stops at the first.
+/// Reads the files of External Scripts.
 std::vector<ElementProblem> checkElements(const std::vector<ScriptElement> &elements, ElementList list);
 
-// Whether its script is a person's own, with lines that mean something, and not what a form stands for.
+/// Returns true if the user wrote the element's script, and false if it is generated from a form.
 bool hasOwnScript(const ScriptElement &element);
 
-// "step 2 'edit'", numbered as people count.
+/// Returns a display name such as "step 2 'edit'" for the element at 0-based `index`.
 QString elementName(ElementList list, size_t index, const ScriptElement &element);
 
 } // namespace millrace

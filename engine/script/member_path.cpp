@@ -7,7 +7,7 @@ namespace millrace {
 
 namespace {
 
-// The end of the bracket that opens at `open`: where its partner starts. -1: there is none.
+// Returns the offset of the bracket that matches `open`, or -1.
 qsizetype closingBracket(Lexer &lexer, const Token &open)
 {
     int depth = 1;

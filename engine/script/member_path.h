@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a Message Builder writes to, taken apart: "tmp['OBX'][i].x" is `tmp` and the keys 'OBX', i and 'x'. So the step can
-// make the parents that are not there. Used by the deploying thread.
-
 #include <QByteArray>
 #include <QList>
 
@@ -11,13 +8,16 @@
 
 namespace millrace {
 
+/// A JavaScript member expression: `tmp['OBX'][i].x` has the root `tmp` and the keys `'OBX'`, `i`
+/// and `'x'`. Message Builder steps use it to create missing parents of their target.
 struct MemberPath
 {
-    QByteArray root;        // a name
-    QList<QByteArray> keys; // expressions
+    QByteArray root; ///< An identifier.
+    QList<QByteArray> keys; ///< JavaScript expressions.
 };
 
-// Nothing where `expression` is something else than a name with members behind it.
+/// Parses `expression`. Returns std::nullopt unless it is an identifier followed by member
+/// accesses. Thread-safe.
 std::optional<MemberPath> memberPath(const QByteArray &expression);
 
 } // namespace millrace

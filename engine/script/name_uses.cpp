@@ -201,7 +201,7 @@ using In = NameUse::In;
 struct MapName
 {
     const char *name;
-    std::optional<In> reads; // none: what is in it comes from elsewhere too
+    std::optional<In> reads; // Empty if the map is also filled from outside the channel.
 };
 
 constexpr std::array<MapName, 7> mapObjects{{{"channelMap", In::ChannelMap}, {"connectorMap", In::ConnectorMap}, {"responseMap", In::ResponseMap},
@@ -260,7 +260,8 @@ private:
             call(i);
     }
 
-    // What follows a map: `.get('key')`, `.put('key', …)`; anything else may put what can't be seen.
+    // Handles `.get('key')` and `.put('key', value)` after a map. Any other use may put unknown
+    // keys.
     void mapObject(size_t next, std::optional<In> reads)
     {
         if (m_tokens.is(next, "[")) {
@@ -363,7 +364,7 @@ private:
             use(In::Functions, function);
     }
 
-    // `list.(name() == 'x')`: there, an element's own methods come without a name before them.
+    // In an E4X filter such as `list.(name() == 'x')`, XML methods look like global functions.
     bool isInXmlFilter(size_t i)
     {
         for (; m_filterChecked < i; ++m_filterChecked) {

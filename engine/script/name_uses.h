@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Which map variables a script puts and reads, which destinations it names and which functions it calls, told from its tokens
-// without running it: for finding names that nothing defines. Made to err on the side of silence: what can't be told counts as
-// "may put anything". Pure; any thread. Time is linear in the script. spec/gui.md section 5.4, "Problems".
+/// \file
+/// Finds the map variables, destinations and functions that a script refers to, from its tokens
+/// alone, so that validation can warn about undefined names. Thread-safe.
 
 #include <QByteArray>
 #include <QString>
@@ -13,31 +13,36 @@
 
 namespace millrace {
 
+/// One reference to a name.
 struct NameUse
 {
-    // Where the name is looked up. AllMaps: $('name').
+    /// Where the name is looked up. AllMaps is `$('name')`.
     enum class In { AllMaps, ChannelMap, ConnectorMap, ResponseMap, Destinations, Functions };
     In in = In::AllMaps;
     QString name;
-    int line = 1; // of the script
+    int line = 1; ///< 1-based.
 
     bool operator==(const NameUse &) const = default;
 };
 
+/// The names that a script uses and defines.
 struct NameUses
 {
     std::vector<NameUse> uses;
-    std::set<QString> put;        // keys of maps that the script sets, or asks for first (containsKey)
-    std::set<QString> mentioned;  // names that stand for something other than a call: what it declares, assigns, passes on
-    bool mayPutAnything = false;  // a key is computed, or a map goes where the tokens don't show it
-    bool mayDefineAnything = false; // eval, with, or what could not be read
+    std::set<QString> put; ///< Map keys that it sets or tests with containsKey().
+    std::set<QString> mentioned; ///< Identifiers that occur other than in a call.
+    bool mayPutAnything = false; ///< It computes a key or passes a map to other code.
+    bool mayDefineAnything = false; ///< It uses `eval` or `with`, or cannot be tokenized.
 
-    void add(const NameUses &other); // all of it but `uses`
+    /// Merges everything except `uses`.
+    void add(const NameUses &other);
 };
 
+/// Analyzes UTF-8 source in linear time. Never fails: code that cannot be analyzed sets the
+/// `may...` flags, so that callers can avoid false warnings.
 NameUses namesIn(const QByteArray &script);
 
-// Functions that scripts find though nothing in the channel defines them.
+/// Returns true if `name` is a built-in function.
 bool isKnownFunction(const QString &name);
 
 } // namespace millrace

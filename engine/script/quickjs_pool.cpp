@@ -31,7 +31,8 @@ std::unique_ptr<ScriptRealm> QuickJsPool::takeRealm()
     {
         const std::lock_guard lock(m_mutex);
         if (!m_idle.empty()) {
-            std::unique_ptr<ScriptRealm> realm = std::move(m_idle.back()); // the one whose memory is warm
+            // Most likely to be in the CPU cache.
+            std::unique_ptr<ScriptRealm> realm = std::move(m_idle.back());
             m_idle.pop_back();
             return realm;
         }
@@ -57,7 +58,7 @@ namespace {
 
 const ScriptProgram noProgram;
 
-// Calls one function of a script; what promises left is finished before it returns. JS_EXCEPTION on failure.
+// Calls one function of a script, then runs pending promise jobs. Returns JS_EXCEPTION on failure.
 JSValue callFunction(ScriptRealm &realm, JSValueConst functions, int index)
 {
     JSContext *context = realm.context();
@@ -69,7 +70,7 @@ JSValue callFunction(ScriptRealm &realm, JSValueConst functions, int index)
     return result.isException() || realm.finishJobs() ? result.release() : JS_EXCEPTION;
 }
 
-// What a script returned, as text: XML as markup, null as "null".
+// Converts a script's result to text: XML as markup, null as "null".
 std::optional<QByteArray> resultText(JSContext *context, JSValueConst value)
 {
     if (isXmlValue(value))
@@ -127,7 +128,7 @@ void startNamespace(ScriptRealm &realm)
 // Rules joined from left to right; AND binds tighter than OR, and both stop as soon as the answer is known.
 std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions, const std::vector<RuleOperator> &operators)
 {
-    bool group = true; // the AND group at hand
+    bool group = true; // The value of the current AND group.
     for (size_t i = 0; i < operators.size(); ++i) {
         if (i > 0 && operators[i] == RuleOperator::Or) {
             if (group)
@@ -151,7 +152,7 @@ bool isAbsent(JSValueConst value)
     return JS_IsNull(value) || JS_IsUndefined(value);
 }
 
-// What a batch script sees of its data type's settings: primitives of its own, where a map would hand out Java's.
+// Converts to a JavaScript primitive, whereas a variable map would return a Java object.
 JSValue plainValue(Host &host, const Value &value)
 {
     if (const bool *flag = value.get<bool>())
@@ -163,7 +164,7 @@ JSValue plainValue(Host &host, const Value &value)
     return valueToScript(host, value);
 }
 
-// Calls the script, which returns a text, or null or nothing. The outer one is empty where it failed.
+// Calls a script that may return text. The outer optional is empty on failure.
 std::optional<std::optional<QByteArray>> optionalText(ScriptRealm &realm, JSValueConst functions)
 {
     const js::Owned result(realm.context(), callFunction(realm, functions, 0));
@@ -281,7 +282,7 @@ std::optional<QString> responseText(ScriptRealm &realm, const char *name)
     return js::toQString(realm.context(), value, text) ? std::optional(text) : std::nullopt;
 }
 
-// What the response transformer left in its variables. A status that is none goes into `statusText` as it is.
+// Reads back the response variables. An invalid status is copied to `statusText`.
 bool readResponseVariables(ScriptRealm &realm, Response &response, QString *statusText)
 {
     const std::optional<QString> statusMessage = responseText(realm, "responseStatusMessage");

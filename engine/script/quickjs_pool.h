@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// ScriptPool on QuickJS. Realms are made when a thread asks and none is idle, and kept: so there are at most as many as
-// threads that ran scripts at the same time. Locks: m_mutex guards the idle realms and the list of scripts, and is never
-// held while a script runs.
-
 #include "engine/script/script_pool.h"
 #include "engine/script/script_program.h"
 #include "engine/script/script_realm.h"
@@ -14,6 +10,11 @@
 
 namespace millrace {
 
+/// Implements ScriptPool with QuickJS; create it with ScriptPool::create().
+///
+/// Each run leases an idle ScriptRealm or creates one, so the pool grows to the peak number of
+/// concurrent runs. Compile errors are Invalid, and run errors are returned as a ScriptFailure.
+/// Thread-safe; no lock is held while a script runs.
 class QuickJsPool final : public ScriptPool
 {
 public:
@@ -43,15 +44,16 @@ private:
         QString place; // "Destination 2 'Lab'"
         ScriptProgram program;
         QByteArray bytecode;
-        std::vector<RuleOperator> ruleOperators; // one a rule
+        std::vector<RuleOperator> ruleOperators; ///< One per enabled rule.
         bool hasSteps = false;
-        // It could reach built-ins: the realm is thrown away after a run, so that no change to them is seen by the next.
+        /// If set, the realm is discarded after each run, so that changes cannot leak into the
+        /// next.
         bool mayChangeBuiltIns = false;
-        bool usesLegacyRegExp = false; // has RegExp.$1 put on, which changes built-ins too
+        bool usesLegacyRegExp = false; ///< Needs RegExp.$1, which also changes built-ins.
         FunctionSources functions;
     };
 
-    // A realm in the hands of one thread; goes back to the pool at the end.
+    /// Exclusive use of a realm, which returns to the pool on destruction.
     class Lease
     {
     public:
@@ -60,7 +62,7 @@ private:
         Lease(const Lease &) = delete;
         Lease &operator=(const Lease &) = delete;
 
-        explicit operator bool() const { return m_realm != nullptr; } // false: no memory for one
+        explicit operator bool() const { return m_realm != nullptr; } ///< False if out of memory.
         ScriptRealm &operator*() const { return *m_realm; }
         ScriptRealm *operator->() const { return m_realm.get(); }
 

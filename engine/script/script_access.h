@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What scripts may reach outside the engine. All of it by default, as in the reference; each can be switched off for a
-// workspace. Asked in one place, mayAccess (host/access.h). A value, any thread.
-
 namespace millrace {
 
+/// A kind of resource outside the engine.
 enum class AccessKind { Files, Network, Processes };
 
+/// The kinds of external resource that a workspace's scripts may use. Everything is allowed by
+/// default, as in OIE.
+///
+/// A plain value that cannot fail. The functions in host/access.h enforce it by throwing in the
+/// script.
 class ScriptAccess
 {
 public:

@@ -14,7 +14,7 @@ namespace millrace {
 namespace {
 
 constexpr size_t memoryLimit = 64u << 20;
-constexpr size_t checkStackBytes = 512u << 10; // the pool threads of a window have less stack than others
+constexpr size_t checkStackBytes = 512u << 10; // Thread pool threads may have small stacks.
 
 struct FreeRuntime
 {
@@ -37,7 +37,7 @@ QByteArray lineOf(const QByteArray &text, int line)
     return text.mid(start, end < 0 ? -1 : end - start);
 }
 
-// "at script:3:11" of a syntax error: where, in the program.
+// Returns the program line and column from QuickJS's "at script:3:11".
 std::pair<int, int> placeIn(const QString &stack)
 {
     static const QRegularExpression frame(QStringLiteral("\\b%1:(\\d+)(?::(\\d+))?").arg(QLatin1String(programFileName)));
@@ -74,7 +74,8 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
     const auto [line, column] = placeIn(stackText);
     const ScriptPlace place = program.placeOf(line);
     problem.line = std::max(1, place.line);
-    // An error that shows behind the script (a brace that is missing) is on its last line, at no column of it.
+    // An error past the end, such as a missing brace, is reported on the last line without a
+    // column.
     const bool isInside = place.line > 0 && program.placeOf(line - 1).line != place.line;
     problem.column = isInside ? column : 0;
     return problem;
@@ -89,7 +90,7 @@ std::optional<ScriptProblem> checkScript(const QString &script)
     if (rewritten.problem && rewritten.usesE4x)
         return ScriptProblem{rewritten.problem->line, rewritten.problem->column, rewritten.problem->message};
     std::optional<ScriptProblem> problem = compileProblem(rewritten.source);
-    if (problem && rewritten.problem) // it knows where in the script, and says it in our words
+    if (problem && rewritten.problem) // The rewriter's position and message are more precise.
         return ScriptProblem{rewritten.problem->line, rewritten.problem->column, rewritten.problem->message};
     // Where the line was rewritten, its columns are not the script's.
     if (problem && lineOf(source, problem->line) != lineOf(rewritten.source, problem->line))

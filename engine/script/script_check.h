@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Whether a script can be compiled, for an editor: the rewriter and QuickJS, and no realm. Pure; any thread. Takes
-// milliseconds; the script does not run. spec/gui.md section 5.4.
-
 #include "engine/model/script_reference.h"
 
 #include <optional>
 
 namespace millrace {
 
-// `script` is the body of a function, as all scripts of channels are: `return` may stand at its top.
+/// Returns the first syntax error in `script`, without running it. Returns std::nullopt if there is
+/// none, or if no runtime could be allocated. The script is a function body, so it may use
+/// `return`, and may contain E4X.
+///
+/// Thread-safe. Typically takes a few milliseconds.
 std::optional<ScriptProblem> checkScript(const QString &script);
 
 } // namespace millrace

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The compiling half of QuickJsPool: from steps, rules and scripts to bytecode.
 
 #include "engine/model/script_text.h"
 #include "engine/script/e4x/rewriter.h"
@@ -44,7 +43,7 @@ struct PieceBuilder
     bool usesLegacyRegExp = false;
     FunctionSources functions = {};
 
-    // Rewrites the pieces of one place, which share what they know of XML. Error: Invalid with place and line.
+    // Rewrites E4X in fragments that run together and so may pass XML values to each other.
     Result<std::vector<ScriptPiece>> rewrite(std::vector<ScriptPiece> pieces)
     {
         XmlValues values = XmlValues::None;
@@ -81,7 +80,7 @@ Result<ScriptId> QuickJsPool::compile(Script script, const std::vector<ScriptPie
             message.remove(0, 13);
         return scriptError(script.place, failure.place, message);
     };
-    // Each script must be whole by itself: a brace too many would close the function around it.
+    // Compile each fragment alone first: an extra closing brace would end the enclosing function.
     for (const ScriptPiece &piece : pieces) {
         ScriptProgram alone;
         alone.addFunction({piece});

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What one script run sees of the message it works on: pointers into values that the caller owns for the length of the run.
-// The script room knows no channel; the pipeline fills one of these and hands it to ScriptPool::run….
-// Used by one thread, for one run. spec/engine.md sections 9, 14 and 21; spec/scripting.md.
-
 #include "engine/base/ids.h"
 #include "engine/model/event.h"
 #include "engine/model/message.h"
@@ -20,7 +16,8 @@
 
 namespace millrace {
 
-// A map shared by messages (global map, global channel map): guarded by itself.
+/// A thread-safe variable map, used for the global map and the global channel maps. get() returns a
+/// null Value for a missing key; put() and remove() return the previous value.
 class SharedMap
 {
 public:
@@ -42,7 +39,8 @@ private:
     ValueMap m_values; // guarded by m_mutex
 };
 
-// The configuration map. It is replaced whole when a person saves it; a run keeps the one it began with.
+/// Holds the configuration map. Saving replaces the whole map, and a running script keeps the
+/// version it started with. Thread-safe.
 class ConfigurationValues
 {
 public:
@@ -59,12 +57,12 @@ private:
     std::shared_ptr<const ValueMap> m_values = std::make_shared<const ValueMap>(); // guarded by m_mutex
 };
 
-// Which maps a script may write. In the postprocessor source and channel map are read-only (a write fails the script) and
-// there is no connector map.
+/// The variable maps that a script can access. The raw pointers are not owned, and null means that
+/// the map is unavailable. Writing to a read-only map fails the script.
 struct ScriptMaps
 {
-    ValueMap *source = nullptr;    // always read-only to scripts, but for destinationSet
-    ValueMap *connector = nullptr; // null: not defined in this place
+    ValueMap *source = nullptr; ///< Read-only, except through destinationSet.
+    ValueMap *connector = nullptr;
     ValueMap *channel = nullptr;
     ValueMap *response = nullptr;
     bool channelIsReadOnly = false;
@@ -72,7 +70,8 @@ struct ScriptMaps
     SharedMap *global = nullptr;
     std::shared_ptr<const ValueMap> configuration;
 
-    // Looks in the maps that messages share: global channel, global, configuration map. Null: in none of them.
+    /// Looks up `key` in the global channel, global and configuration maps, in that order. Returns
+    /// a null Value if none has it.
     Value shared(const QString &key) const
     {
         for (const SharedMap *map : {globalChannel, global}) {
@@ -83,55 +82,62 @@ struct ScriptMaps
     }
 };
 
-// router.routeMessage(…): hands a message to another channel and waits. Supplied by the engine.
+/// Implements `router.routeMessage()`: sends a message to another channel and waits for the
+/// response.
 using ScriptRouter = std::function<Response(const QString &channelNameOrId, bool byId, RawMessage message)>;
 
-// The attachments of this message and of any other, for AttachmentUtil and its like. Each call is a transaction of its own.
-// Supplied by the pipeline; used by the thread of the run. spec/engine.md section 18.
+/// Gives scripts access to stored attachments, for AttachmentUtil. Each call is a separate
+/// transaction on the script's thread and can fail with Io or Corrupt.
 class ScriptAttachments
 {
 public:
     virtual ~ScriptAttachments() = default;
-    // Nothing where there is no such channel or message. Errors: Io, Corrupt.
+    /// Returns an empty list for an unknown channel or message.
     virtual Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId, MessageId messageId) = 0;
-    virtual Result<Attachment> read(const ChannelId &channelId, MessageId messageId, const QString &id) = 0; // NotFound
-    // Inserts or replaces. Error: NotFound (no such channel or message).
+    /// Fails with NotFound if the attachment does not exist.
+    virtual Result<Attachment> read(const ChannelId &channelId, MessageId messageId, const QString &id) = 0;
+    /// Inserts or replaces an attachment. Fails with NotFound for an unknown channel or message.
     virtual Result<void> store(const ChannelId &channelId, MessageId messageId, Attachment attachment) = 0;
-    // `text` as that message of this channel would send it.
+    /// Returns `text` with its attachment tokens replaced, as when the given message is sent.
     virtual Result<QByteArray> reattached(MessageId messageId, const QByteArray &text, Reattach what) = 0;
 };
 
-// Tells of an error besides storing it: alerts.sendAlert(…), and what stops a message. Supplied by the engine; returns at once.
+/// Publishes an error event, which can trigger alerts. Must not block.
 using ScriptErrorReport = std::function<void(ErrorEventType type, const QString &error)>;
 
-// replacer.replaceValues(…): a text with its ${…} replaced by the values of the message at hand. Supplied by the pipeline.
+/// Implements `replacer.replaceValues()`: expands `${...}` for the current message.
 using ScriptReplacer = std::function<QByteArray(const QByteArray &text)>;
 
-// One enabled destination, for destinationSet.remove("name") and for responseMap reads by name.
+/// Identifies an enabled destination, so that scripts can refer to it by name.
 struct DestinationName
 {
     MetaDataId metaDataId = 0;
     QString name;
 };
 
+/// The environment of one script run. The caller owns everything that the raw pointers refer to and
+/// keeps it alive during the run. Used by one thread.
 struct ScriptContext
 {
     ChannelId channelId;
     QString channelName;
     ScriptMaps maps;
-    const ConnectorMessage *connectorMessage = nullptr; // connectorMessage.getRawData() …; null in deploy scripts
-    const Message *message = nullptr;                   // postprocessor: all connector messages
-    std::vector<DestinationName> destinations;          // all of the channel
-    bool mayEditDestinationSet = false;                 // preprocessor, source filter and transformer
+    const ConnectorMessage *connectorMessage = nullptr; ///< Null in deploy scripts.
+    const Message *message = nullptr; ///< Set for postprocessors.
+    std::vector<DestinationName> destinations;
+    bool mayEditDestinationSet = false; ///< True in the preprocessor and the source's scripts.
     ScriptServices services;
     ScriptRouter router;
     ScriptReplacer replacer;
     std::shared_ptr<ScriptAttachments> attachments;
-    std::vector<Attachment> *extracted = nullptr; // attachment handler: takes what addAttachment makes
+    /// In an attachment script, receives the results of `addAttachment()`.
+    std::vector<Attachment> *extracted = nullptr;
     ScriptErrorReport report;
-    const std::optional<Response> *postprocessorResponse = nullptr; // global postprocessor: `response`, the channel's answer
-    std::vector<ChannelId> heldChannels; // for the router, decision O27
-    ValueMap variables;                  // batch script: what the data type tells it besides
+    /// In the global postprocessor, the response of the channel's postprocessor.
+    const std::optional<Response> *postprocessorResponse = nullptr;
+    /// Channels whose permit this message holds. Routing back into one could deadlock.
+    std::vector<ChannelId> heldChannels;
+    ValueMap variables; ///< Extra variables that the data type gives a batch script.
 
     void reportError(ErrorEventType type, const QString &error) const
     {

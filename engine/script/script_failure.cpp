@@ -18,7 +18,7 @@ QString property(JSContext *context, JSValueConst object, const char *name)
     return text;
 }
 
-// Puts the scripts' own lines where the program's are: "at edit (script:12:5)" is "at edit (step 2 'edit', line 3)".
+// Maps program lines to script lines: "(script:12:5)" becomes "(step 2 'edit', line 3)".
 QString translatedStack(const QString &stack, const ScriptProgram &program, QString &firstPlace)
 {
     static const QRegularExpression frame(QStringLiteral("\\(?\\b%1:(\\d+)(?::\\d+)?\\)?").arg(QLatin1String(programFileName)));

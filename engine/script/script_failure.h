@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// From a JavaScript exception to the words that people read. Used by the thread that holds the runtime.
-
 #include "engine/script/host/js.h"
 #include "engine/script/script_pool.h"
 #include "engine/script/script_program.h"
 
 namespace millrace {
 
-// The file name that our programs are compiled under; stack frames with it are translated by the program's place().
+/// The file name under which a ScriptProgram is compiled. It identifies the program's stack frames.
 inline constexpr char programFileName[] = "script";
 
-// Takes the pending exception of `context`.
+/// Clears the pending exception of `context` and describes it, with program lines mapped back to
+/// the user's scripts. An unprintable exception gets a generic message. Call it on the thread that
+/// is using the runtime.
 ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program);
 
 } // namespace millrace

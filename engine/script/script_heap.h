@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The memory of one JavaScript runtime, with a limit. QuickJS' own limit makes every allocation fail at once, the ones
-// that it needs to tell about it too, and it does not always survive that. Here, past the limit, large allocations fail,
-// small ones still get through for a while, and the script is stopped at its next poll.
-// Used by the thread that holds the runtime.
-
 #include <quickjs/quickjs.h>
 
 #include <cstddef>
 
 namespace millrace {
 
+/// The allocator of one QuickJS runtime, with a soft memory limit.
+///
+/// QuickJS's own limit also fails the allocations needed to report the error, which can crash it.
+/// Here, large allocations fail past the limit, while small ones draw on a reserve until the owner
+/// sees used() exceed limit() and interrupts the script. Sizes are in bytes. Use from one thread at
+/// a time.
 class ScriptHeap
 {
 public:
@@ -19,15 +20,17 @@ public:
     ScriptHeap(const ScriptHeap &) = delete;
     ScriptHeap &operator=(const ScriptHeap &) = delete;
 
-    JSRuntime *newRuntime(); // null where there is no memory
+    /// Creates a runtime, which the caller must free before the heap. Returns null if out of
+    /// memory.
+    JSRuntime *newRuntime();
     size_t used() const { return m_used; }
     size_t limit() const { return m_limit; }
 
 private:
-    // What may pass the limit between two polls of a script.
+    /// How far small allocations may exceed the limit.
     static constexpr size_t reserve = 32u << 20;
     static constexpr size_t smallAllocation = 4096;
-    // After an allocation had to fail, this much more for the error that tells of it; a few times.
+    /// Extra memory for reporting a failed allocation, granted up to maxGrants times.
     static constexpr size_t grant = 256u << 10;
     static constexpr int maxGrants = 32;
 

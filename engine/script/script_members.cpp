@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The second table of the script reference: what values have.
+// The members of each type in the script reference.
 
 #include "engine/script/script_reference.h"
 

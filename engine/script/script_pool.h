@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// All scripts of one channel, compiled once at deploy, run by any number of threads. Behind it: one QuickJS runtime a lease,
-// at most as many as threads that run scripts at the same time; bytecode shared in memory. QuickJS is seen nowhere outside
-// this room. design.md section 8.
-//
-// compile: once, on the deploying thread. run…: any thread, several at once. requestStop: any thread.
-
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/code_template.h"
@@ -24,69 +18,76 @@
 
 namespace millrace {
 
-// Why a script ended without a result: the text stored as an error of the message. Has the step's or rule's name, the
-// script's own line and the JavaScript stack.
+/// Describes why a script run produced no result.
 struct ScriptFailure
 {
     enum class Kind { Threw, SyntaxError, TimedOut, OutOfMemory, Stopped };
     Kind kind = Kind::Threw;
-    QString message; // "TypeError: x is undefined"
+    QString message; ///< For example, "TypeError: x is undefined".
     QString place;   // "step 2 'edit', line 3"; empty where unknown
     QString stack;
-    bool inFilter = false; // a rule failed, not a step
+    bool inFilter = false; ///< A filter rule failed, rather than a transformer step.
 
-    // Several lines: "<type> error", place, message, stack (spec/engine.md section 5, error text layout).
+    /// Formats the error as it is stored with a message: "<type> error", the location, the message
+    /// and the stack, on separate lines.
     QString text(const QString &type) const;
 };
 
+/// The resource limits of each script run.
 struct ScriptLimits
 {
-    std::chrono::milliseconds timeout{0}; // 0: none, as in the reference
-    size_t memoryBytes = 256u << 20;      // of one runtime, native XML included
+    std::chrono::milliseconds timeout{0}; ///< 0 means no timeout, as in OIE.
+    size_t memoryBytes = 256u << 20; ///< Per runtime, including E4X documents.
     ScriptAccess access{};
 };
 
-// What a place (connector) of a channel has compiled.
+/// The rules and steps of one connector, which are compiled together.
 struct FilterTransformerSource
 {
-    QString place; // "Source", "Destination 2 'Lab'", "Response of destination 2 'Lab'"
+    QString place; ///< For error messages, such as "Destination 2 'Lab'".
     std::vector<ScriptElement> rules;
     std::vector<ScriptElement> steps;
-    CodeContext context = CodeContext::None; // which code templates it sees
+    CodeContext context = CodeContext::None; ///< Selects the code templates.
 };
 
-// A compiled script's number within its pool; not valid by default: "there is no such script".
+/// Identifies a compiled script within its pool. An invalid ID means that there is nothing to run.
 struct ScriptId
 {
     int number = -1;
     bool valid() const { return number >= 0; }
 };
 
-enum class MessageForm { Xml, Json, Raw }; // what `msg` and `tmp` are
+/// How `msg` and `tmp` appear to scripts: as E4X XML, a JavaScript object or a string.
+enum class MessageForm { Xml, Json, Raw };
 
+/// The input of a filter and transformer run. The pointers are optional and not owned.
 struct FilterTransformerInput
 {
-    QByteArray message; // serialized
+    QByteArray message; ///< Already serialized to `form`.
     MessageForm form = MessageForm::Xml;
-    std::optional<QByteArray> outboundTemplate; // serialized; `tmp` exists only with it
+    std::optional<QByteArray> outboundTemplate; ///< Serialized; `tmp` exists only if set.
     MessageForm outboundForm = MessageForm::Xml;
-    // Response transformers: responseStatus, responseStatusMessage, responseErrorMessage and response; read back after.
+    /// For response transformers: supplies the response variables and receives their final values.
     Response *response = nullptr;
-    // The final status a response transformer asked for by name when it is not one of MessageStatus ("null", junk).
+    /// Receives the text of `responseStatus` if the script set it to something that is not a
+    /// status.
     QString *responseStatusText = nullptr;
 };
 
+/// The result of a filter and transformer run.
 struct FilterTransformerOutput
 {
     bool accepted = true;
-    QByteArray message; // tmp with an outbound template, else msg; also when rejected
+    QByteArray message; ///< `tmp` if it exists, otherwise `msg`. Also set if rejected.
 };
 
+/// The result of a JavaScript Writer's script.
 struct JavaScriptWriterResult
 {
-    Response response; // status SENT unless the script said otherwise
+    Response response; ///< SENT unless the script returned another status.
 };
 
+/// The result of a script run. Exactly one member is set.
 template<typename T>
 struct ScriptOutcome
 {
@@ -94,38 +95,48 @@ struct ScriptOutcome
     std::optional<ScriptFailure> failure;
 };
 
+/// Compiles the scripts of one channel and runs them. See docs/scripting.md.
+///
+/// Compile on the deploying thread. After that, any number of threads may run scripts at once. A
+/// run blocks, and returns a ScriptFailure if the script throws, exceeds a limit or is stopped.
 class ScriptPool
 {
 public:
     virtual ~ScriptPool() = default;
 
-    // An empty pool for one channel. `limits` hold for each run; `templates` are what its scripts share.
+    /// Creates an empty pool whose scripts can call the given code templates.
     static std::unique_ptr<ScriptPool> create(const QString &channelName, const ScriptLimits &limits, std::vector<CodeTemplate> templates = {});
 
-    // Compiling. Error: Invalid with the place and the script's own line ("Source, step 2 'edit', line 3: unexpected token").
-    // A type of step or rule that this build does not know is an error that names it. No valid id where nothing is to run.
+    /// Compiles the enabled rules and steps, or returns an invalid ID if there are none. Fails with
+    /// Invalid on a syntax error or unusable element, for example "Source, step 2 'edit', line 3:
+    /// unexpected token".
     virtual Result<ScriptId> compileFilterTransformer(const FilterTransformerSource &source) = 0;
-    // A script equal to nothing but comments, white space and `return;` or `return message;` counts as absent (decision O17).
+    /// Compiles a function body; the first argument names it in errors. Returns an invalid ID if it
+    /// has only comments and `return;` or `return message;`. Fails with Invalid on a syntax error.
     virtual Result<ScriptId> compileScript(const QString &place, const QString &script, CodeContext context = CodeContext::None) = 0;
 
+    /// Runs the rules and, if they accept the message, the steps.
     virtual ScriptOutcome<FilterTransformerOutput> runFilterTransformer(ScriptId id, ScriptContext &context, const FilterTransformerInput &input) = 0;
-    // The new message, or none where the script returned null or nothing.
+    /// Returns the new message, or std::nullopt if the script returned null or undefined.
     virtual ScriptOutcome<std::optional<QByteArray>> runPreprocessor(ScriptId id, ScriptContext &context, const QByteArray &message) = 0;
-    // A Response as it is; undefined and null are none; anything else is Response(SENT, its text).
+    /// Returns the script's Response, or std::nullopt for null or undefined. Any other value
+    /// becomes the text of a SENT response.
     virtual ScriptOutcome<std::optional<Response>> runPostprocessor(ScriptId id, ScriptContext &context) = 0;
-    // What the script returned is the message's new text ("undefined" where it returned nothing). A binary message comes as
-    // base64. What addAttachment makes goes to context.extracted.
+    /// Returns the script's result as text, even "undefined". A binary message is passed in as
+    /// Base64. New attachments are added to `context.extracted`.
     virtual ScriptOutcome<QByteArray> runAttachmentHandler(ScriptId id, ScriptContext &context, const QByteArray &message, ContentForm form) = 0;
+    /// Runs the script of a JavaScript Writer.
     virtual ScriptOutcome<JavaScriptWriterResult> runWriter(ScriptId id, ScriptContext &context) = 0;
-    // The messages that the script of a JavaScript Reader returned: a text, a RawMessage, a list of them; none for null, nothing
-    // and empty texts.
+    /// Runs the script of a JavaScript Reader, which may return a string, a RawMessage or a list of
+    /// them. Null, undefined and empty strings yield no message.
     virtual ScriptOutcome<std::vector<RawMessage>> runReader(ScriptId id, ScriptContext &context) = 0;
-    // The next message of the payload behind `reader`, or none where the script returned null or nothing.
+    /// Returns the next message of a batch, or std::nullopt if the script returned null or
+    /// undefined.
     virtual ScriptOutcome<std::optional<QByteArray>> runBatchScript(ScriptId id, ScriptContext &context, TextReader &reader) = 0;
-    // Deploy and undeploy scripts.
+    /// Runs a deploy or undeploy script.
     virtual ScriptOutcome<bool> runLifecycle(ScriptId id, ScriptContext &context) = 0;
 
-    // Ends all running scripts (halt); later runs end at once with Stopped until reset().
+    /// Interrupts all running scripts. They, and all later runs until reset(), fail with Stopped.
     virtual void requestStop() = 0;
     virtual void reset() = 0;
 };

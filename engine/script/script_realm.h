@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One JavaScript runtime with one realm in it: heap, built-ins, host objects, and the functions of the scripts it has run.
-// ScriptPool leases it to one thread at a time. design.md section 8.
-
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/runtime_code.h"
@@ -18,11 +15,15 @@
 
 namespace millrace {
 
+/// One QuickJS runtime and context, with the host objects and the scripts loaded so far. It
+/// enforces the time and memory limits by interrupting the script.
+///
+/// Errors leave a pending JavaScript exception for takeFailure(). Use from one thread at a time.
 class ScriptRealm
 {
 public:
-    // `stop` ends what runs here when it becomes true; it and `code` outlive the realm. Null where the memory limit is too small for
-    // the realm itself.
+    /// Creates a realm, or returns null if the memory limit is too small. Setting `stop` interrupts
+    /// the running script. `stop` and `code` must outlive the realm.
     static std::unique_ptr<ScriptRealm> create(const ScriptLimits &limits, const std::atomic<bool> &stop, RuntimeCode &code);
     static QString noMemoryText() { return QStringLiteral("There is not enough memory to run a script"); }
     ~ScriptRealm();
@@ -32,23 +33,27 @@ public:
     JSContext *context() const { return m_context; }
     Host &host() { return *m_host; }
 
-    // The functions of script `number`, read from `bytecode` the first time: an array. JS_EXCEPTION on failure; borrowed.
+    /// Returns the evaluated ScriptProgram of script `number`, loading `bytecode` on first use, or
+    /// JS_EXCEPTION. The realm owns the value.
     JSValueConst functions(int number, const QByteArray &bytecode);
 
-    // Those of them that run now: what shared scripts make is made once a run, when the first function is called. Borrowed.
+    /// Returns the array of functions for the current run, given the result of functions(). Runs
+    /// the code templates once per run. The value is valid until endRun().
     JSValueConst functionsOfRun(JSValueConst functions);
     void endRun();
 
-    // Called by the thread that leases the realm, before and after each run: stack limit and clock.
+    /// Sets the stack limit for the calling thread and restarts the timeout. Call it before each
+    /// run.
     void enter();
-    // Runs what promises left behind. False, with an exception pending, where that had to be ended.
+    /// Runs pending promise jobs. Returns false, with an exception pending, if interrupted.
     bool finishJobs();
 
-    // The pending exception as a failure. A script that hit a limit left things half done: the realm is spoiled then.
+    /// Clears and describes the pending exception. Invalidates the realm if the script was
+    /// interrupted or ran out of memory.
     ScriptFailure takeFailure(const ScriptProgram &program);
-    // Whether a limit or a stop ended something since enter().
+    /// Returns true if a limit or a stop request interrupted a script since enter().
     bool wasInterrupted() const { return m_interruption.has_value(); }
-    // The realm hit a limit or cannot be cleaned: it must not be leased again.
+    /// Marks the realm as unsafe to reuse.
     void spoil() { m_isSpoiled = true; }
     bool isSpoiled() const { return m_isSpoiled; }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// All that a script may name besides JavaScript's own and Java's classes: one table, from which the reference page
-// (docs/script_reference.md) is made, which the editor's completion reads, and which the tests compare with what scripts
-// find. spec/scripting.md; issue 4. Constant: any thread.
+/// \file
+/// Describes the API available to scripts, for code completion and for generating
+/// docs/script_reference.md. The data is constant; these functions are thread-safe and cannot fail.
 
 #include "engine/model/script_reference.h"
 
@@ -11,15 +11,15 @@
 
 namespace millrace {
 
-// In the order of the page: by groups, a name before its members.
+/// Returns the global names by group, each followed by its members.
 const std::vector<ScriptName> &scriptNames();
-// What values have, type by type: those of names above (ScriptName::type), and JavaScript's texts, lists and utilities.
+/// Returns the members of each ScriptName::type and of common JavaScript types.
 const std::vector<ScriptMember> &scriptMembers();
 
-// "Source filter and transformer".
+/// Returns a display name such as "Source filter and transformer".
 QString codeContextLabel(CodeContext context);
 
-// Both tables as a page in Markdown.
+/// Renders both tables as Markdown.
 QByteArray scriptReferencePage();
 
 } // namespace millrace

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What scripts get from the rest of the engine besides the message at hand: data types, the other channels, databases. The
-// script room names these interfaces; the rooms that own the things implement them. spec/scripting.md, "Script API".
-// Used by the threads that run scripts, several at once.
+/// \file
+/// Interfaces through which scripts reach the rest of the engine. Other modules implement them.
+/// Except for ScriptDatabase, implementations must be thread-safe.
 
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
@@ -19,27 +19,33 @@
 
 namespace millrace {
 
+/// An ordered list of names and values.
 using TextPairs = std::vector<std::pair<QString, QString>>;
 
-// For SerializerFactory and ACKGenerator.
+/// Data type conversions, for SerializerFactory, ACKGenerator and DICOMUtil.
 class ScriptDataTypes
 {
 public:
     virtual ~ScriptDataTypes() = default;
 
     virtual bool exists(const QString &dataType) const = 0;
-    // The names and defaults of its serialization or deserialization properties.
     enum class Direction { Serialization, Deserialization };
+    /// Returns the names and default values of the data type's properties.
     virtual TextPairs defaults(const QString &dataType, Direction direction) const = 0;
-    // With properties that differ from the defaults. No value: the data type has no XML form. Error: Invalid.
+    /// Serializes a message to XML; `properties` override the defaults. Returns std::nullopt if the
+    /// data type has no XML form. Fails with Invalid on malformed input.
     virtual Result<std::optional<QByteArray>> toXml(const QString &dataType, const TextPairs &properties, const QByteArray &message) const = 0;
+    /// The inverse of toXml().
     virtual Result<std::optional<QByteArray>> fromXml(const QString &dataType, const TextPairs &properties, const QByteArray &xml) const = 0;
-    // A DICOM file, as Base64, with pixel data: one piece, or fragments. Error: Invalid.
+    /// Adds pixel data, whole or in fragments, to a DICOM file and returns it as Base64. Fails with
+    /// Invalid.
     virtual Result<QByteArray> withPixelData(const QByteArray &dicom, std::vector<QByteArray> pieces) const = 0;
-    virtual Result<int> frameCount(const QByteArray &dicom) const = 0; // of its image. Error: Invalid.
-    // "type", "version" and "source", as far as the message tells them.
+    /// Returns the number of image frames. Fails with Invalid.
+    virtual Result<int> frameCount(const QByteArray &dicom) const = 0;
+    /// Returns those of "type", "version" and "source" that the message contains.
     virtual TextPairs metaData(const QString &dataType, const QByteArray &message) const = 0;
 
+    /// The arguments of ACKGenerator.
     struct Acknowledgement
     {
         QString dataType = QStringLiteral("HL7V2");
@@ -48,11 +54,11 @@ public:
         QString dateFormat = QStringLiteral("yyyyMMddHHmmss");
         QString error;
     };
-    // Error: Invalid, where the message has no header to answer to.
+    /// Builds an acknowledgment of `message`. Fails with Invalid if it has no header.
     virtual Result<QByteArray> acknowledge(const QByteArray &message, const Acknowledgement &answer) const = 0;
 };
 
-// For ChannelUtil.
+/// Channel status and control, for ChannelUtil.
 class ScriptChannels
 {
 public:
@@ -62,16 +68,18 @@ public:
     {
         ChannelId id;
         QString name;
-        QString state; // "Started"; empty: not deployed
+        QString state; ///< For example, "Started". Empty if not deployed.
         qint64 received = 0, filtered = 0, sent = 0, errored = 0, queued = 0;
     };
     virtual std::vector<Info> channels() const = 0;
     enum class Operation { Deploy, Undeploy, Start, Stop, Pause, Resume, Halt };
-    // Posts it and returns at once: a script must not wait for its own channel. Error: NotFound.
+    /// Queues the operation without waiting, since a script must not wait for its own channel.
+    /// Fails with NotFound.
     virtual Result<void> operate(const ChannelId &channel, Operation operation) = 0;
 };
 
-// A connection to a database, for DatabaseConnectionFactory. Used by one thread; closed when it goes.
+/// A script's database connection, closed on destruction. Methods fail with Io and the database's
+/// message. Use it on the thread that opened it.
 class ScriptDatabase
 {
 public:
@@ -82,10 +90,13 @@ public:
         std::vector<QString> columns;
         std::vector<ValueList> values;
     };
-    // `parameters` stand for the `?` of the statement. Error: Io, in the database's words.
+    /// Runs a query, binding `parameters` to its `?` placeholders, and returns all rows.
     virtual Result<Rows> query(const QString &statement, const ValueList &parameters) = 0;
-    virtual Result<int> update(const QString &statement, const ValueList &parameters) = 0; // rows changed
+    /// Returns the number of rows changed, or -1 if the statement is a query.
+    virtual Result<int> update(const QString &statement, const ValueList &parameters) = 0;
+    /// Runs an INSERT and returns the generated keys.
     virtual Result<Rows> insertedKeys(const QString &statement, const ValueList &parameters) = 0;
+    /// Whether each statement commits automatically.
     enum class Commit { Each, ByHand };
     virtual Result<void> setCommit(Commit commit) = 0;
     virtual Result<void> commit() = 0;
@@ -93,6 +104,7 @@ public:
     virtual void close() = 0;
 };
 
+/// Opens database connections, for DatabaseConnectionFactory.
 class ScriptDatabases
 {
 public:
@@ -100,27 +112,27 @@ public:
 
     struct Address
     {
-        QString driver; // a Java class, or empty
-        QString url;    // jdbc:postgresql://host:5432/name
+        QString driver; ///< A Java class name, or empty.
+        QString url; ///< A JDBC URL.
         QString user;
         QString password;
         TextPairs properties;
     };
-    // Errors: Invalid, naming a driver or URL that this build cannot serve; Io.
+    /// Fails with Invalid (unsupported URL), NotFound (driver not installed) or Io.
     virtual Result<std::unique_ptr<ScriptDatabase>> connect(const Address &address) = 0;
 };
 
-// For EncryptionUtil.
+/// Supplies the key for EncryptionUtil.
 class ScriptKeys
 {
 public:
     virtual ~ScriptKeys() = default;
 
-    // The workspace's own, 32 bytes, made when first asked for. Error: Io.
+    /// Returns the workspace's 32-byte key, generating it on first use. Fails with Io.
     virtual Result<QByteArray> encryptionKey() = 0;
 };
 
-// Each may be null: then a script that asks for it is told that there is none here.
+/// The services available to a run; not owned. A script that uses a null service gets an error.
 struct ScriptServices
 {
     const ScriptDataTypes *dataTypes = nullptr;

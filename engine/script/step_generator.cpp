@@ -13,12 +13,12 @@ namespace millrace {
 
 namespace {
 
-// Where a step stands: what a step in an Iterator puts into a map is collected, an array for all its rounds.
+// Inside an Iterator, the values that a step puts into a map are collected into an array.
 struct ElementScope
 {
     bool inIterator = false;
-    QList<QByteArray> before; // the collected arrays, made before the outermost Iterator …
-    QList<QByteArray> after;  // … and put into their maps behind it
+    QList<QByteArray> before; // Declares the arrays before the outermost Iterator.
+    QList<QByteArray> after; // Puts them into their maps after it.
 };
 
 using StepGenerator = Result<QByteArray> (*)(const ScriptElement &, ElementScope &);
@@ -47,7 +47,7 @@ QByteArray quoted(const QByteArray &text)
     return result + "'";
 }
 
-// An expression that a person wrote, in parentheses; the line break ends a comment.
+// Parenthesizes a user's expression. The line break ends any trailing comment.
 QByteArray expression(const QByteArray &source, const QByteArray &whenBlank = "''")
 {
     return source.trimmed().isEmpty() ? whenBlank : "(" + source + "\n)";
@@ -97,7 +97,7 @@ Result<QByteArray> externalScript(const ScriptElement &step, ElementScope &)
     return fileText(step);
 }
 
-// Puts `value`, an expression, into a map: at once, or into the array that the Iterator around it puts there at its end.
+// Puts the expression `value` into a map or, inside an Iterator, appends it to the collected array.
 QByteArray putIntoMap(ElementScope &place, const QByteArray &map, const QByteArray &key, const QByteArray &value)
 {
     if (!place.inIterator)
@@ -134,13 +134,13 @@ Result<QByteArray> messageBuilder(const ScriptElement &step, ElementScope &place
         return Error{ErrorCode::Invalid, QStringLiteral("the message segment is empty")};
     QByteArray parents;
     const std::optional<MemberPath> path = memberPath(target);
-    if (place.inIterator && path) // outside of one, missing parents are E4X's matter
+    if (place.inIterator && path) // Elsewhere, E4X handles missing parents.
         parents = "__steps.makeParents(" + path->root + ", [" + path->keys.join(", ") + "]);\n";
     return parents + target + " = validate(" + expression(step.properties.value("mapping")) + ", "
            + expression(step.properties.value("defaultValue")) + ", " + replacements(step) + ");";
 }
 
-// A factory's name means nothing here: there is one XSLT processor.
+// The custom factory setting does not apply: there is only one XSLT processor.
 Result<QByteArray> xslt(const ScriptElement &step, ElementScope &place)
 {
     return putIntoMap(place, "channelMap", quoted(step.properties.value("resultVariable")),
@@ -164,7 +164,7 @@ struct IteratorHead
         children = childElements(element);
     }
 
-    // The length is asked for in each round: a round may change it.
+    // The length is evaluated on every iteration, because the body may change it.
     QByteArray loop() const
     {
         return "for (var " + indexVariable + " = 0; " + indexVariable + " < getArrayOrXmlLength(" + target + "); " + indexVariable + "++)";
@@ -279,7 +279,7 @@ Result<QByteArray> externalRule(const ScriptElement &rule)
     return fileText(rule);
 }
 
-// The rules in it, each a function, are joined as those of a filter are; so are its rounds, by `or` or by `and`.
+// Child rules are combined like those of a filter. The iterations are combined by AND or by OR.
 Result<QByteArray> iteratorRule(const ScriptElement &rule)
 {
     const IteratorHead head(rule);
@@ -298,7 +298,8 @@ Result<QByteArray> iteratorRule(const ScriptElement &rule)
     }
     if (test.isEmpty())
         return QByteArray("return false;");
-    const QByteArray decisive = head.intersects ? "false" : "true"; // the round's result that decides
+    // The result that ends the loop.
+    const QByteArray decisive = head.intersects ? "false" : "true";
     const QByteArray start = head.intersects ? "true" : "false";
     return "var __result = " + start + ";\n" + head.loop() + " {\nif ((" + test + ") === " + decisive + ") {\n__result = " + decisive + ";\n"
            + (head.breaksEarly ? "break;\n" : "") + "}\n}\nreturn __result;";

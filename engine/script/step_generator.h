@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The JavaScript that a step or rule of a channel file stands for. spec/channels.md, "Steps and rules"; spec/scripting.md,
-// "Steps and rules". Reads the files of External Script steps. Used by the deploying thread.
+/// \file
+/// Generates the JavaScript for transformer steps and filter rules. Thread-safe.
 
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
@@ -11,17 +11,19 @@
 
 namespace millrace {
 
-// The body of the step. Error: Invalid, naming a kind that this build does not know; Io, NotFound: a script's file.
+/// Returns the statements of a step. Fails with Invalid for an unknown type or bad setting, and
+/// with NotFound or Io if an External Script's file cannot be read.
 Result<QByteArray> stepScript(const ScriptElement &step);
-// The body of the rule's function, which returns whether the message passes. Errors as for stepScript.
+/// Returns a function body that returns whether the rule accepts the message. Fails like
+/// stepScript().
 Result<QByteArray> ruleScript(const ScriptElement &rule);
-// Of a step or a rule, whichever it is.
+/// Calls stepScript() or ruleScript(), depending on the element's type.
 Result<QByteArray> elementScript(const ScriptElement &element);
 
-// The steps or rules in an Iterator, in their order, disabled ones too; none for other kinds.
+/// Returns the children of an Iterator, including disabled ones. Empty for other types.
 std::vector<ScriptElement> childElements(const ScriptElement &element);
 
-// "rb.RuleBuilderRule" is "RuleBuilderRule".
+/// Returns the element's class name without the package, such as "RuleBuilderRule".
 QByteArray elementKind(const ScriptElement &element);
 
 } // namespace millrace

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What batch scripts read from: the text of a payload, as it comes, in the words of java.io.BufferedReader. Holds what was read
-// ahead, and what a mark keeps; not the payload. spec/datatypes.md 0.9. Scripts see it as `reader` (host/reader_object.h).
-// Used by one thread, for one payload.
-
 #include "engine/base/byte_source.h"
 
 #include <QString>
@@ -14,37 +10,42 @@
 
 namespace millrace {
 
+/// Reads a UTF-8 stream incrementally, like java.io.BufferedReader. Batch scripts see it as
+/// `reader`. Counts are in UTF-16 code units.
+///
+/// A read error looks like the end of input; check failure() to distinguish them. Not thread-safe.
 class TextReader
 {
 public:
+    /// `utf8` must outlive the reader.
     explicit TextReader(ByteSource &utf8) : m_source(utf8) {}
 
-    // The next UTF-16 unit; -1: the end, or a failure.
+    /// Returns the next code unit, or -1 at the end.
     int read();
-    // The next line without its LF, CR or CRLF; none: the end, or a failure.
+    /// Returns the next line without its LF, CR or CRLF, or std::nullopt at the end.
     std::optional<QString> readLine();
-    // At most so many units; none: the end, or a failure.
+    /// Returns up to `most` code units, or std::nullopt at the end.
     std::optional<QString> read(qsizetype most);
-    // How many units were passed over.
+    /// Skips up to `count` code units and returns the number skipped.
     qsizetype skip(qsizetype count);
-    // Makes reset() come back to this place, as long as no more than `limit` units are read.
+    /// Marks the position for reset(). The mark stays valid for at least `limit` code units.
     void mark(qsizetype limit);
-    // False: there is no mark, or it is too far back.
+    /// Returns to the mark. Returns false if there is no valid mark.
     bool reset();
 
-    // Set once the source has failed.
+    /// Returns the source's error, if reading has failed.
     const std::optional<Error> &failure() const { return m_failure; }
 
 private:
-    bool fill(); // false: there is no more
+    bool fill(); ///< Returns false at the end.
     bool hasNext() { return m_at < m_text.size() || fill(); }
     void skipLineFeed();
 
     ByteSource &m_source;
     QStringDecoder m_decoder{QStringDecoder::Utf8};
-    QString m_text; // what was read ahead; from the mark on, where there is one
+    QString m_text; ///< Buffered text, including everything since the mark.
     qsizetype m_at = 0;
-    std::optional<qsizetype> m_mark; // place in m_text
+    std::optional<qsizetype> m_mark; ///< An index into m_text.
     qsizetype m_markLimit = 0;
     bool m_skipsLineFeed = false; // a line ended with CR: an LF that follows belongs to it
     bool m_markSkipsLineFeed = false;

@@ -143,7 +143,7 @@ public:
         if (m_isInTransaction)
             m_database.rollback();
         m_database.close();
-        m_database = QSqlDatabase(); // the registry wants to hold the last one
+        m_database = QSqlDatabase(); // removeDatabase() requires that no copy remains.
         QSqlDatabase::removeDatabase(m_name);
         m_name.clear();
     }
@@ -189,7 +189,7 @@ private:
         m_isInTransaction = isInTransaction;
         return {};
     }
-    // One transaction is over, the next begins: commits stay by hand.
+    // Manual commit mode always has an open transaction, so start the next one.
     Result<void> next(bool worked) { return ended(worked && m_database.transaction(), true); }
 
     const bool m_isPostgres;

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The databases that scripts connect to by JDBC URLs: SQLite and PostgreSQL, by Qt's drivers. They are the user's, not the
-// workspace's own; nothing of the store is seen from here. A room of its own, so that the script room stays free of SQL and
-// the store of scripts. spec/scripting.md, "Census" (DatabaseConnectionFactory).
-// connect: any thread; a connection: the thread that made it.
-
 #include "engine/script/script_services.h"
 
 namespace millrace {
 
+/// Connects scripts to the user's SQLite and PostgreSQL databases through Qt SQL, for
+/// DatabaseConnectionFactory. Independent of the workspace's own database.
+///
+/// Thread-safe, but each connection must stay on the thread that opened it.
 class SqlScriptDatabases final : public ScriptDatabases
 {
 public:
+    /// Fails with Invalid for an unsupported URL, NotFound if Qt's driver is not installed, and Io
+    /// if the database cannot be opened.
     Result<std::unique_ptr<ScriptDatabase>> connect(const Address &address) override;
 };
 

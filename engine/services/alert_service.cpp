@@ -14,7 +14,7 @@ namespace millrace {
 
 namespace {
 
-const QString alertCategory = QStringLiteral("alert"); // a setting each: id → file
+const QString alertCategory = QStringLiteral("alert"); // Maps alert IDs to XML.
 
 const Alert *find(const std::vector<Alert> &alerts, const QString &id)
 {
@@ -32,7 +32,7 @@ void sortByName(std::vector<Alert> &alerts)
     std::sort(alerts.begin(), alerts.end(), [](const Alert &a, const Alert &b) { return a.name.localeAwareCompare(b.name) < 0; });
 }
 
-// The variables that subject and text may name, put where templates look first.
+// Returns the variables for the subject and body templates, as a channel map.
 ConnectorMessage variables(const Alert &alert, const ErrorEvent &error, const QString &serverId)
 {
     const QDateTime now = QDateTime::currentDateTime();
@@ -95,7 +95,7 @@ void AlertService::start()
         for (const auto &event : events) {
             const ErrorEvent &error = std::get<ErrorEvent>(*event);
             if (error.isFromAlert)
-                continue; // an alert that answered its own messages would never come to an end
+                continue; // Prevents an endless loop of alerts.
             const auto alerts = current();
             for (const Alert &alert : *alerts) {
                 if (alert.enabled && alert.trigger.matches(error))
@@ -170,7 +170,7 @@ void AlertService::answer(const Alert &alert, const ErrorEvent &error)
 {
     const ConnectorMessage scope = variables(alert, error, m_serverId);
     for (const AlertActionGroup &group : alert.actionGroups) {
-        const QString subject = group.subject.trimmed().isEmpty() ? QStringLiteral("Millrace Alert") // decision O23
+        const QString subject = group.subject.trimmed().isEmpty() ? QStringLiteral("Millrace Alert")
                                                                   : QString::fromUtf8(filledIn(group.subject, scope));
         const QByteArray text = filledIn(group.bodyTemplate, scope);
         for (const AlertAction &action : group.actions) {

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The workspace's alerts: keeps them, watches the errors of channels and scripts, and sends what they say to channels.
-// spec/engine.md section 23. One worker thread answers one error after the other. All functions: any thread.
-
 #include "engine/services/channel_directory.h"
 #include "engine/events/event_bus.h"
 #include "engine/model/alert.h"
@@ -15,39 +12,48 @@
 
 namespace millrace {
 
+/// Stores the workspace's alerts and sends them when an error event matches.
+///
+/// One worker thread handles errors in order. A failed notification is logged and recorded in the
+/// event log, and is not retried. Methods that access the store can fail with Io. Thread-safe.
 class AlertService
 {
 public:
-    // All outlive the service; `directory` is where alerts are sent to.
+    /// The arguments must outlive this object.
     AlertService(ConfigurationStore &store, ChannelDirectory &directory, EventBus &events);
-    ~AlertService(); // what has come is answered first
+    /// Handles the errors that are still queued.
+    ~AlertService();
 
-    // Reads what the workspace holds. An alert that can't be read any more is named in the log and left where it is.
+    /// Loads the stored alerts. Unreadable ones are logged, skipped and left in the store.
     Result<void> load();
-    // Starts to watch.
+    /// Starts listening for errors.
     void start();
 
-    std::vector<Alert> alerts() const; // by name
-    // Replaces the same id. Error: Invalid, where another alert has the name.
+    /// Returns all alerts, sorted by name.
+    std::vector<Alert> alerts() const;
+    /// Adds or replaces an alert. Fails with Invalid if another alert has the same name.
     Result<void> save(Alert alert);
-    // Errors: NotFound.
+    /// Enables or disables an alert. Fails with NotFound.
     Result<void> setEnabled(const QString &id, bool enabled);
+    /// Deletes an alert. Fails with NotFound.
     Result<void> remove(const QString &id);
 
 private:
     using Alerts = std::vector<Alert>;
     std::shared_ptr<const Alerts> current() const;
-    Result<void> store(Alert alert); // m_saveMutex is held
+    Result<void> store(Alert alert); ///< Requires m_saveMutex.
     void answer(const Alert &alert, const ErrorEvent &error);
     Result<void> send(const Alert &alert, const AlertAction &action, const QByteArray &text);
 
     ConfigurationStore &m_store;
     ChannelDirectory &m_directory;
     EventBus &m_events;
-    QString m_serverId;     // constant after load()
-    std::mutex m_saveMutex; // one change at a time: it looks, then writes; held over the store's call, taken before m_mutex
+    QString m_serverId; ///< Constant after load().
+    /// Serializes changes. Held while writing to the store; locked before m_mutex.
+    std::mutex m_saveMutex;
     mutable std::mutex m_mutex;
-    std::shared_ptr<const Alerts> m_alerts = std::make_shared<const Alerts>(); // by name; replaced, never changed; guarded by m_mutex
+    /// Sorted by name and copied on write. Guarded by m_mutex.
+    std::shared_ptr<const Alerts> m_alerts = std::make_shared<const Alerts>();
     std::unique_ptr<EventListener> m_listener;
 };
 

@@ -9,7 +9,8 @@ namespace millrace {
 
 namespace {
 
-// Who is left out when `id` has failed: going up, those that need it; going down, those that it needs and still uses.
+// Returns the channels to skip after `id` failed: its dependents when starting, its dependencies
+// when stopping.
 std::set<ChannelId> heldBackBy(const ChannelId &id, ChannelDirectory::Task task, const ChannelDependencies &dependencies)
 {
     switch (task) {
@@ -60,7 +61,7 @@ void ChannelOperations::redeployAll(GlobalMap map, Done done)
             return std::any_of(failures.begin(), failures.end(), [&id](const ChannelFailure &refused) { return refused.id == id; });
         });
         undeploy(deployed, stop);
-        if (map == GlobalMap::Clear && failures.empty()) // it is also that of those that go on
+        if (map == GlobalMap::Clear && failures.empty()) // Channels that keep running still use it.
             m_directory.clearGlobalMap();
         const Failures others = deploy(std::move(enabled), stop);
         failures.insert(failures.end(), others.begin(), others.end());
@@ -91,8 +92,9 @@ ChannelOperations::Failures ChannelOperations::runVerb(ChannelVerb verb, const s
     return {};
 }
 
-// Those that run, and go on because what is saved of them can't: they are none of `ids` any more. `along`: what is redeployed
-// with them. One that goes on keeps its port, so the others are looked at again.
+// Removes from `ids` the deployed channels whose saved version is invalid, and returns their
+// errors. `along` lists all channels being redeployed. A rejected channel keeps its port, so the
+// others are checked again.
 ChannelOperations::Failures ChannelOperations::takeRefused(std::vector<ChannelId> &ids, std::vector<ChannelId> along)
 {
     Failures refused;
@@ -113,7 +115,7 @@ ChannelOperations::Failures ChannelOperations::takeRefused(std::vector<ChannelId
     }
 }
 
-// Those that are deployed are undeployed first.
+// Channels that are already deployed are undeployed first.
 ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids, const std::stop_token &stop)
 {
     Failures failures = takeRefused(ids, ids);
@@ -145,7 +147,7 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task, const std::ve
     const ChannelDependencies dependencies = m_directory.dependencies();
     const auto plan = dependencies.plan(ids, goesUp(task) ? ChannelDependencies::Order::DependenciesFirst : ChannelDependencies::Order::DependentsFirst);
     Failures failures;
-    std::map<ChannelId, ChannelId> heldBack; // and by whom
+    std::map<ChannelId, ChannelId> heldBack; // Maps to the channel that failed.
 
     using Running = std::vector<std::pair<ChannelId, std::future<Result<void>>>>;
     const auto begin = [&](const std::vector<ChannelId> &tier) {

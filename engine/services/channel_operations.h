@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Deploys, starts and stops sets of channels in the order their dependencies ask for, with the global deploy and undeploy
-// script once an operation. One operation after the other, on a thread that goes when there is nothing to do; the channels'
-// own tasks run on theirs. spec/engine.md sections 13 (last third) and 14. All functions: any thread.
-
 #include "engine/channel/channel_tasks.h"
 #include "engine/services/channel_directory.h"
 #include "engine/model/channel_state.h"
@@ -16,25 +12,31 @@
 
 namespace millrace {
 
+/// Applies lifecycle actions to sets of channels in dependency order, running the global deploy and
+/// undeploy scripts once per operation.
+///
+/// Methods return immediately. Operations run one at a time on a background thread and report the
+/// channels that failed to `done`. A deployed channel whose saved version is invalid counts as
+/// failed and keeps running. Thread-safe.
 class ChannelOperations
 {
 public:
     explicit ChannelOperations(ChannelDirectory &directory) : m_directory(directory) {}
-    // Runs what is waiting to the end.
+    /// Waits for all queued operations.
     ~ChannelOperations() { m_tasks.finish(); }
 
     using Failures = std::vector<ChannelFailure>;
-    using Done = std::function<void(const Failures &)>; // on the operation's thread
+    using Done = std::function<void(const Failures &)>; ///< Called on the background thread.
 
-    // These channels and no others. A channel that fails takes those that depend on it out of later tiers (deploy, start); one
-    // that will not stop keeps what it depends on running (stop, pause).
+    /// Applies an action to exactly these channels. If a channel fails to deploy or start, its
+    /// dependents are skipped. If it fails to stop or pause, its dependencies keep running.
     void run(ChannelVerb verb, std::vector<ChannelId> ids, Done done);
-    // All that are enabled. Here and below, a channel that runs and whose saved version can't run is a failure, and goes on.
+    /// Deploys all enabled channels.
     void deployAll(Done done);
-    // Undeploys all others; then, with Clear, empties the global map; then deploys all that are enabled.
     enum class GlobalMap { Keep, Clear };
+    /// Undeploys all channels, optionally clears the global map, and deploys the enabled ones.
     void redeployAll(GlobalMap map, Done done);
-    // Cuts short what else waits or runs: no channel is deployed any more that another operation has not begun with.
+    /// Undeploys all channels. Earlier operations skip the tiers that they have not started.
     void undeployAll(Done done);
 
 private:
@@ -48,8 +50,8 @@ private:
 
     ChannelDirectory &m_directory;
     std::mutex m_mutex;
-    std::stop_source m_superseded; // requested by undeployAll for all operations before it; guarded by m_mutex
-    ChannelTasks m_tasks;          // last: its thread uses what stands above
+    std::stop_source m_superseded; ///< Cancels earlier operations. Guarded by m_mutex.
+    ChannelTasks m_tasks; ///< Declared last because its thread uses the other members.
 };
 
 } // namespace millrace

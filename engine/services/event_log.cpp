@@ -7,7 +7,7 @@ namespace millrace {
 
 namespace {
 
-// Nothing for errors that are not a script's around messages: those are with their messages.
+// Only channel and global script errors are logged. Other errors are stored with their message.
 std::optional<ServerEvent> scriptErrorEvent(const ErrorEvent &error)
 {
     QString script;

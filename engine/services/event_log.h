@@ -1,25 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Writes what happens to the engine into the workspace's list of events: what was asked of it, start and end, alerts, the pruner,
-// and scripts around messages that failed. spec/engine.md section 23. Made and destroyed by the engine; its thread is its own.
-
 #include "engine/events/event_bus.h"
 #include "engine/store/event_store.h"
 
 namespace millrace {
 
+/// Writes server events and the errors of channel and global scripts to the persistent event log,
+/// on its own thread. If a write fails, the error is logged and those events are lost.
 class EventLog
 {
 public:
+    /// Starts listening. Both arguments must outlive this object.
     EventLog(EventBus &bus, EventStore &store);
-    ~EventLog(); // what has come is written first
+    /// Writes the events that are still queued.
+    ~EventLog();
 
 private:
     std::unique_ptr<EventListener> m_listener;
 };
 
-// An event of something that was asked for, as of now.
+/// Returns an event with the current time that records the outcome of the action `name`.
 ServerEvent auditEvent(const QString &name, const Result<void> &outcome, const QMap<QString, QString> &attributes);
 
 } // namespace millrace

@@ -13,8 +13,8 @@ const QString storeCategory = QStringLiteral("Global");
 
 struct GlobalScriptSlot
 {
-    QString storeName; // as backups call it
-    QString place;     // as errors do
+    QString storeName; // The name in backups.
+    QString place; // The name in error messages.
     QString ChannelScripts::*text;
 };
 
@@ -84,7 +84,7 @@ void GlobalScripts::runUndeploy()
     run(QStringLiteral("Global undeploy script"), CodeContext::GlobalUndeploy, texts().undeploy, ErrorEventType::UndeployScript);
 }
 
-// Compiled anew each time: they run seldom, and may have been replaced.
+// Compiles on each run, because these scripts run rarely and may have changed.
 void GlobalScripts::run(const QString &place, CodeContext codeContext, const QString &text, ErrorEventType errorType)
 {
     const std::shared_ptr<ScriptPool> pool
@@ -128,7 +128,7 @@ void GlobalScripts::interrupt()
 {
     const std::lock_guard lock(m_mutex);
     for (const auto &pool : m_running)
-        pool->requestStop(); // sets a flag
+        pool->requestStop(); // Only sets a flag, so it is safe under the lock.
 }
 
 } // namespace millrace

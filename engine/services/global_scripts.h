@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The workspace's four global scripts. Preprocessor and postprocessor are compiled into each channel when it is deployed;
-// deploy and undeploy script run here, once an operation. What fails in them is logged and told to alerts, and stops nothing.
-// spec/engine.md section 14. All functions: any thread.
-
 #include "engine/events/event_bus.h"
 #include "engine/model/channel_config.h"
 #include "engine/script/script_pool.h"
@@ -19,21 +15,30 @@
 
 namespace millrace {
 
+/// Stores the four global scripts and runs the deploy and undeploy scripts. The preprocessor and
+/// postprocessor are compiled into each channel at deployment. Thread-safe.
 class GlobalScripts
 {
 public:
+    /// The arguments must outlive this object.
     GlobalScripts(ConfigurationStore &store, EventBus &events, const WorkspaceService &workspace, SharedMap &globalMap);
 
+    /// Loads the scripts from the store. Fails with Io.
     Result<void> load();
     ChannelScripts texts() const;
-    int version() const; // counts what was saved
-    // Stores them. Returns what is wrong with them, a sentence each: they are kept, but a channel is not deployed while its
-    // global pre- or postprocessor does not compile.
+    /// Returns a counter that increases with each save.
+    int version() const;
+    /// Saves the scripts, even if they are invalid, and returns one message per syntax error. No
+    /// channel deploys while the preprocessor or postprocessor is invalid. Fails with Io.
     Result<QStringList> save(const ChannelScripts &texts);
 
+    /// Runs the deploy script on the calling thread. An error is logged and published for alerts,
+    /// but does not prevent deployment.
     void runDeploy();
+    /// Runs the undeploy script in the same way.
     void runUndeploy();
-    void interrupt(); // ends those that run
+    /// Aborts the scripts that are running.
+    void interrupt();
 
 private:
     void run(const QString &place, CodeContext codeContext, const QString &text, ErrorEventType errorType);
@@ -44,9 +49,9 @@ private:
     SharedMap &m_globalMap;
 
     mutable std::mutex m_mutex;
-    ChannelScripts m_texts;                                // guarded by m_mutex
-    int m_version = 0;                                     // guarded by m_mutex
-    std::set<std::shared_ptr<ScriptPool>> m_running;       // guarded by m_mutex
+    ChannelScripts m_texts; ///< Guarded by m_mutex.
+    int m_version = 0; ///< Guarded by m_mutex.
+    std::set<std::shared_ptr<ScriptPool>> m_running; ///< Guarded by m_mutex.
 };
 
 } // namespace millrace

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The half of MessageJobs that writes messages to files and takes them in again.
 #include "engine/services/message_jobs.h"
 
 #include "engine/base/log.h"
@@ -19,14 +18,14 @@ namespace millrace {
 
 namespace {
 
-constexpr size_t importsUnderWay = 100; // messages handed to the store and not waited for yet
+constexpr size_t importsUnderWay = 100; // Submitted to the store but not yet awaited.
 
 Error ioError(const QFileDevice &file, const QString &what)
 {
     return {ErrorCode::Io, QStringLiteral("%1 can't be %2: %3").arg(file.fileName(), what, file.errorString())};
 }
 
-// The content asked for, as bytes; nothing where it is not stored.
+// Returns nothing if the content is not stored.
 std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType type)
 {
     const auto bytes = [](const std::optional<Content> &content) { return content ? std::optional(content->data) : std::nullopt; };
@@ -53,7 +52,7 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
     return std::nullopt;
 }
 
-// A name from a person's pattern stays inside the folder.
+// Expands the user's pattern to a name that cannot escape the export directory.
 QString fileNameFor(const ExportRequest::OneContent &content, const ChannelConfig &channel, MessageId messageId)
 {
     QString name = content.fileName;
@@ -81,7 +80,7 @@ Result<bool> exportContent(MessageReader &reader, const ExportRequest &request, 
     return true;
 }
 
-// A whole message, as one line.
+// Writes a complete message as one line.
 Result<bool> exportDocument(MessageReader &reader, const ChannelId &channelId, MessageId id, QSaveFile &file)
 {
     const Result<MessageDocument> document = loadDocument(reader, channelId, id);
@@ -120,7 +119,7 @@ Result<qint64> MessageJobs::exportMessages(const ExportRequest &request, const J
     const Result<std::vector<MessageId>> ids = selected(*reader, request.messages, control);
     if (!ids)
         return ids.error();
-    QSaveFile file(request.path); // one that is there already is replaced when all is written
+    QSaveFile file(request.path); // Replaces an existing file only on success.
     if (request.content && !QDir().mkpath(request.path))
         return Error{ErrorCode::Io, QStringLiteral("The folder %1 can't be created").arg(request.path)};
     if (!request.content && !file.open(QIODevice::WriteOnly))
@@ -134,7 +133,8 @@ Result<qint64> MessageJobs::exportMessages(const ExportRequest &request, const J
         const Result<bool> exported = request.content ? exportContent(*reader, request, *channel, id) : exportDocument(*reader, channel->id, id, file);
         if (exported)
             written += *exported ? 1 : 0;
-        else if (exported.error().code != ErrorCode::NotFound) // removed meanwhile: not a failure
+        // Skip messages deleted in the meantime.
+        else if (exported.error().code != ErrorCode::NotFound)
             return exported.error();
     }
     if (!request.content && !file.commit())
@@ -152,7 +152,7 @@ Result<JobOutcome> MessageJobs::importMessages(const ChannelId &channelId, const
     if (!StorageSettings::forMode(channel->storageMode).enabled)
         return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" stores no messages").arg(channel->name)};
     JobOutcome outcome;
-    qint64 bytes = 0; // of all files
+    qint64 bytes = 0;
     for (const QString &path : files)
         bytes += QFileInfo(path).size();
     qint64 before = 0;
@@ -184,7 +184,8 @@ Result<void> MessageJobs::importFile(const ChannelConfig &channel, const QString
                 failed(underWay.front().first, stored.error().message);
         }
     };
-    std::optional<std::pair<qint64, WriteBatch>> last; // held back: the last one is durable, and so are those before it
+    // The last batch is committed durably, which also syncs all earlier ones.
+    std::optional<std::pair<qint64, WriteBatch>> last;
     for (qint64 number = 1; !file.atEnd() && control.goesOn(file.pos(), file.size()); ++number) {
         const QByteArray line = file.readLine().trimmed();
         if (line.isEmpty())
@@ -202,7 +203,7 @@ Result<void> MessageJobs::importFile(const ChannelConfig &channel, const QString
         message.messageId = *id;
         for (ConnectorMessage &row : message.connectorMessages) {
             row.messageId = *id;
-            castMetaDataColumns(row, channel.metaDataColumns); // the channel it comes from may have others
+            castMetaDataColumns(row, channel.metaDataColumns); // The original channel's may differ.
         }
         WriteBatch batch(channel.id, storage);
         batch.importMessage(message, document->attachments, importId, message.channelId == channel.id ? ChannelId() : message.channelId);

@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-// A deletion holds the channel's task thread for so many messages (spec section 16).
+// Limits how long a deletion occupies the channel's task thread.
 constexpr size_t deletedPerTask = 50'000;
 constexpr int idsPerPage = 10'000;
 
@@ -102,7 +102,7 @@ Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessReq
     Result<DispatchResult> result = m_channels.dispatchAnew(channelId, std::move(raw));
     if (!result)
         return result.error();
-    result->delivered({}); // a reprocessed message's reply counts as delivered (spec section 12)
+    result->delivered({}); // There is no sender to reply to.
     return {};
 }
 

@@ -21,7 +21,7 @@ namespace millrace {
 
 namespace {
 
-constexpr int attempts = 4; // the first, and three more (spec section 17)
+constexpr int attempts = 4; // Includes three retries.
 constexpr int leastBlock = 50;
 constexpr int mostBlock = 10'000;
 constexpr qint64 dayMilliseconds = 86'400'000;
@@ -45,7 +45,7 @@ Result<void> check(const PrunerSettings &settings)
     return {};
 }
 
-// All or nothing: a file that could not be written whole leaves none.
+// Writes the archive atomically.
 Result<void> writeArchive(MessageReader &reader, const ChannelId &channelId, const std::vector<MessageId> &ids, const QString &path,
                           const std::stop_token &stop)
 {
@@ -60,7 +60,7 @@ Result<void> writeArchive(MessageReader &reader, const ChannelId &channelId, con
             return Error{ErrorCode::Stopped, QStringLiteral("Halted while archiving")};
         const Result<MessageDocument> document = loadDocument(reader, channelId, id);
         if (!document && document.error().code == ErrorCode::NotFound)
-            continue; // a person was faster
+            continue; // Deleted in the meantime.
         if (!document)
             return document.error();
         const QByteArray line = messageToDocument(*document) + '\n';
@@ -80,7 +80,7 @@ PrunerService::PrunerService(ChannelDirectory &channels, const Stores &stores, E
 PrunerService::~PrunerService()
 {
     close();
-    m_thread = {}; // asks it to stop, and joins it
+    m_thread = {}; // Stops and joins the thread.
 }
 
 void PrunerService::start()
@@ -172,7 +172,7 @@ PruneReport PrunerService::pruneChannel(const ChannelConfig &channel, const Prun
     PruneRules rules;
     rules.channelId = channel.id;
     rules.messagesBefore = daysAgo(channel.pruning.metadataDays);
-    if (channel.storageMode != StorageMode::Metadata) // which has no contents
+    if (channel.storageMode != StorageMode::Metadata) // That mode stores no content.
         rules.contentsBefore = daysAgo(channel.pruning.contentDays);
     rules.pruneErrored = channel.pruning.pruneErrored;
     rules.blockSize = settings.blockSize;
@@ -185,7 +185,8 @@ PruneReport PrunerService::pruneChannel(const ChannelConfig &channel, const Prun
     PruneFigures figures;
     DataPruner pruner(m_stores.messages);
     for (int attempt = 1; attempt <= attempts; ++attempt) {
-        // A file of its own for each attempt: what an earlier one archived may be gone from the store already.
+        // Each attempt needs its own file, because an earlier one may have archived and removed
+        // messages.
         const QString path = QStringLiteral("%1/%2/messages%3.jsonl").arg(archiveFolder, channel.id, attempt == 1 ? QString() : QStringLiteral("-%1").arg(attempt));
         DataPruner::Archive archive;
         if (!archiveFolder.isEmpty()) {
@@ -288,7 +289,7 @@ void PrunerService::work(const std::stop_token &stop)
         }
         const auto due = std::chrono::system_clock::time_point(std::chrono::milliseconds(*next));
         if (m_changed.wait_until(lock, stop, due, changed) || stop.stop_requested())
-            continue; // other settings, or the end
+            continue; // The settings changed, or the engine is closing.
         lock.unlock();
         if (const auto reports = run(); !reports)
             Log::warning("pruner", QStringLiteral("A scheduled run was skipped: ") + reports.error().message);

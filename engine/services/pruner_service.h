@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The Data Pruner of a workspace: its settings, the thread that starts it on schedule, and one run over all channels, deployed or
-// not. spec/engine.md section 17. All functions: any thread; run() stays on the calling one until it is done.
-
 #include "engine/base/result.h"
 #include "engine/model/pruner_settings.h"
 
@@ -21,6 +18,8 @@ class EventStore;
 class MessageStore;
 struct ChannelConfig;
 
+/// Keeps the Data Pruner's settings and runs it over all channels, deployed or not, on schedule or
+/// on request. The result for each channel is published as a server event. Thread-safe.
 class PrunerService
 {
 public:
@@ -30,23 +29,26 @@ public:
         ConfigurationStore &configuration;
         EventStore &events;
     };
-    // Each channel that a run has done with is an event on the bus.
+    /// The objects referred to must outlive this one.
     PrunerService(ChannelDirectory &channels, const Stores &stores, EventBus &bus);
-    ~PrunerService(); // after close()
+    /// Calls close() and joins the scheduler thread.
+    ~PrunerService();
 
-    // From now on runs start on schedule, where the settings say so.
+    /// Starts the scheduler thread.
     void start();
 
+    /// Reads the settings from the store. Fails with Io.
     Result<PrunerSettings> settings() const;
-    // Error: Invalid, naming what is wrong; Io.
+    /// Saves the settings and reschedules. Fails with Invalid or Io.
     Result<void> setSettings(const PrunerSettings &settings);
 
-    // Prunes now, enabled or not. Error: Busy (one runs already), Stopped (the engine closes), or the settings can't be read. What goes wrong in a channel is in
-    // its report, and the others follow.
+    /// Prunes on the calling thread, even if scheduling is disabled. Fails with Busy during another
+    /// run, Stopped after close(), or Io. An error in one channel appears in its report and does
+    /// not end the run.
     Result<std::vector<PruneReport>> run();
-    // Ends the run after the block it is at.
+    /// Ends the current run after the block in progress.
     void halt();
-    // As halt(), and no run starts any more.
+    /// Like halt(), and also rejects further runs.
     void close();
 
 private:
@@ -61,11 +63,11 @@ private:
 
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
-    bool m_isRunning = false;  // guarded by m_mutex
-    bool m_isClosing = false;  // guarded by m_mutex
-    int m_settingsVersion = 0; // counts changes; guarded by m_mutex
-    std::stop_source m_halt;   // anew for each run; guarded by m_mutex
-    std::jthread m_thread;     // last: it uses all of the above
+    bool m_isRunning = false; ///< Guarded by m_mutex.
+    bool m_isClosing = false; ///< Guarded by m_mutex.
+    int m_settingsVersion = 0; ///< Counts changes. Guarded by m_mutex.
+    std::stop_source m_halt; ///< Replaced for each run. Guarded by m_mutex.
+    std::jthread m_thread; ///< Declared last because it uses the other members.
 };
 
 } // namespace millrace

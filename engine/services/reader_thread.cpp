@@ -29,7 +29,7 @@ void ReaderThread::read(std::function<void(MessageReader &)> job)
 void ReaderThread::work(MessageStore &store)
 {
     const ThreadName name(QStringLiteral("Message Reader Thread"));
-    std::unique_ptr<MessageReader> reader; // opened when first needed: most command lines never read
+    std::unique_ptr<MessageReader> reader; // Opened lazily; most commands never read.
     std::unique_lock lock(m_mutex);
     for (;;) {
         m_changed.wait(lock, [this] { return m_closing || !m_jobs.empty(); });

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One thread that reads messages for the window and the command line, in the order asked, with a connection of its own
-// (a connection belongs to the thread that made it). Made and destroyed by the engine; read: any thread.
-
 #include "engine/store/message_store.h"
 
 #include <condition_variable>
@@ -14,12 +11,17 @@
 
 namespace millrace {
 
+/// Runs message queries in order on one thread with its own database connection, because a
+/// connection may be used only by the thread that opened it. Thread-safe.
 class ReaderThread
 {
 public:
+    /// `store` must outlive this object.
     explicit ReaderThread(MessageStore &store);
-    ~ReaderThread(); // runs what is waiting to the end
+    /// Waits for all queued jobs.
+    ~ReaderThread();
 
+    /// Queues `job` and returns. Every job runs; it sees database errors in the reader's results.
     void read(std::function<void(MessageReader &)> job);
 
 private:
@@ -27,8 +29,8 @@ private:
 
     std::mutex m_mutex;
     std::condition_variable m_changed;
-    std::deque<std::function<void(MessageReader &)>> m_jobs; // guarded by m_mutex
-    bool m_closing = false;                                  // guarded by m_mutex
+    std::deque<std::function<void(MessageReader &)>> m_jobs; ///< Guarded by m_mutex.
+    bool m_closing = false; ///< Guarded by m_mutex.
     std::thread m_thread;
 };
 

@@ -7,7 +7,8 @@ namespace millrace {
 
 namespace {
 
-// Global deploy and undeploy scripts belong to no channel: they run with the code templates of the moment.
+// The global deploy and undeploy scripts always use the current templates, so changes to those need
+// no redeployment.
 std::set<CodeContext> channelContexts(std::set<CodeContext> contexts)
 {
     contexts.erase(CodeContext::GlobalDeploy);

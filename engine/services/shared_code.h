@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a channel's scripts take from the workspace, as it was at one moment: the code templates that are on for it and the global
-// pre- and postprocessor, which are all compiled into it when it is deployed. Tells what was changed since; wish 36 of
-// spec/gui.md section 2. A value: any thread.
-
 #include "engine/model/channel_config.h"
 #include "engine/model/code_template.h"
 
@@ -14,13 +10,17 @@
 
 namespace millrace {
 
+/// A snapshot of the workspace code that is compiled into a channel: its code templates and the
+/// global preprocessor and postprocessor. Used to detect that a channel needs redeployment.
+///
+/// An immutable value. No method can fail.
 class SharedCode
 {
 public:
     SharedCode(const std::vector<CodeTemplate> &templates, const ChannelScripts &globalScripts);
 
-    // The names of what says something else in `newer`, has come or has gone: "Dates / toIso", "Global preprocessor". A new name
-    // alone is no change.
+    /// Returns the sorted names of the parts that were added, changed or removed in `newer`, such
+    /// as "Dates / toIso" or "Global preprocessor". Renaming is not a change.
     QStringList changesTo(const SharedCode &newer) const;
 
 private:
@@ -30,7 +30,7 @@ private:
         QByteArray code;
         std::set<CodeContext> contexts;
     };
-    std::map<QString, Part> m_parts; // by the template's id, or the script's name
+    std::map<QString, Part> m_parts; ///< By template ID or script name.
 };
 
 } // namespace millrace

@@ -33,7 +33,7 @@ Result<QByteArray> WorkspaceKeys::encryptionKey()
     if (!saved)
         return saved.error();
     QByteArray key = QByteArray::fromBase64(saved->value_or(QString()).toLatin1());
-    if (*saved && key.size() != keyBytes) // a new one would make unreadable what was encrypted with it
+    if (*saved && key.size() != keyBytes) // A new key could not decrypt existing data.
         return Error{ErrorCode::Corrupt, QStringLiteral("The workspace's encryption key is damaged: the setting %1 of %2").arg(keyName, category)};
     if (!*saved) {
         key = newKey();

@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-const QString settingsCategory = QStringLiteral("core"); // the reference's
+const QString settingsCategory = QStringLiteral("core"); // The same as in OIE.
 const QString partsCategory = QStringLiteral("workspace");
 const QString groupsName = QStringLiteral("channelGroups");
 const QString tagsName = QStringLiteral("channelTags");
@@ -25,7 +25,7 @@ ValueMap valuesOf(const ConfigurationMap &map)
     return values;
 }
 
-// More than the old one had where anything else differs; that of a newer file stays.
+// Increments the revision if the item changed. A higher revision from an imported file is kept.
 template<typename T>
 void countRevision(T &item, const std::vector<T> &old)
 {
@@ -34,7 +34,7 @@ void countRevision(T &item, const std::vector<T> &old)
         return;
     T compared = item;
     compared.revision = before->revision;
-    compared.document = before->document; // what it was read from says revisions and times of its own
+    compared.document = before->document; // Ignore its revisions and timestamps.
     item.revision = std::max(item.revision, compared == *before ? before->revision : nextRevision(before->revision));
 }
 

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a workspace holds besides channels, messages and alerts: settings, groups, tags, code template libraries and the
-// configuration map. Kept in the store as XML, a document each; read from memory. spec/channels.md, "Wrappers"; spec/engine.md
-// section 21. All functions: any thread. What saves returns Invalid where a check of model/workspace.h or code_template.h says
-// so, else Io.
-
 #include "engine/base/result.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/model/code_template.h"
@@ -18,43 +13,52 @@
 
 namespace millrace {
 
+/// Stores the workspace's settings, channel groups, tags, code template libraries and configuration
+/// map. Reads are served from memory; writes block until they are stored.
+///
+/// Writes fail with Invalid if a check in model/workspace.h or model/code_template.h rejects the
+/// value, or with Io. Thread-safe.
 class WorkspaceService
 {
 public:
     explicit WorkspaceService(ConfigurationStore &store) : m_store(store) {}
 
-    // What can't be read is named in the log and stays in the store as it is, whatever is saved.
+    /// Loads everything from the store. Unreadable items are logged and skipped, and later saves
+    /// preserve them.
     Result<void> load();
-    // Counts what was saved: whoever shows these things looks again when it has grown.
+    /// Returns a counter that increases with each change.
     int version() const;
 
     WorkspaceSettings settings() const;
     Result<void> saveSettings(const WorkspaceSettings &settings);
-    ScriptLimits scriptLimits() const; // as the settings say now
+    /// Returns the script permissions and limits of the current settings.
+    ScriptLimits scriptLimits() const;
 
     std::vector<ChannelGroup> groups() const;
     std::vector<ChannelTag> tags() const;
     std::vector<CodeTemplateLibrary> libraries() const;
     ConfigurationMap configurationMap() const;
-    const ConfigurationValues &configurationValues() const { return m_configurationValues; } // the same, as scripts see it
+    /// Returns the configuration map in the form that scripts read.
+    const ConfigurationValues &configurationValues() const { return m_configurationValues; }
 
-    // Each replaces all there were. Revisions of groups, libraries and templates that changed grow by one.
+    // These methods replace the whole list and increment the revisions of changed items.
     Result<void> saveGroups(std::vector<ChannelGroup> groups);
     Result<void> saveTags(std::vector<ChannelTag> tags);
     Result<void> saveLibraries(std::vector<CodeTemplateLibrary> libraries);
     Result<void> saveConfigurationMap(ConfigurationMap map);
 
-    // What files bring, put to what is there.
+    // These methods merge imported items into the existing ones.
     Result<void> takeGroups(const std::vector<ChannelGroup> &groups);
     Result<void> takeTags(const std::vector<ChannelTag> &tags);
     Result<void> takeLibraries(const std::vector<CodeTemplateLibrary> &libraries);
-    Result<QStringList> takeBundledLibraries(const std::vector<CodeTemplateLibrary> &libraries); // what of them a person should know
+    /// Returns the warnings of mergeBundledLibraries().
+    Result<QStringList> takeBundledLibraries(const std::vector<CodeTemplateLibrary> &libraries);
     Result<void> takeConfigurationMap(const ConfigurationMap &map);
-    // The channel is gone: nothing names it any more.
+    /// Removes a deleted channel from all groups, tags and libraries.
     Result<void> forget(const ChannelId &channel);
 
 private:
-    // With m_saveMutex held.
+    // These methods require m_saveMutex.
     Result<void> put(std::vector<ChannelGroup> groups);
     Result<void> put(std::vector<ChannelTag> tags);
     Result<void> put(std::vector<CodeTemplateLibrary> libraries);
@@ -77,11 +81,11 @@ private:
 
     ConfigurationStore &m_store;
     ConfigurationValues m_configurationValues;
-    // One change at a time: it looks, then writes; held over the store's call, taken before m_mutex.
+    /// Serializes changes. Held while writing to the store; locked before m_mutex.
     std::mutex m_saveMutex;
     mutable std::mutex m_mutex;
-    Parts m_parts;     // guarded by m_mutex
-    int m_version = 0; // guarded by m_mutex
+    Parts m_parts; ///< Guarded by m_mutex.
+    int m_version = 0; ///< Guarded by m_mutex.
 };
 
 } // namespace millrace

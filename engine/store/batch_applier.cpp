@@ -12,7 +12,7 @@ namespace millrace {
 
 namespace {
 
-constexpr qsizetype segmentSize = 10'000'000; // spec section 18
+constexpr qsizetype segmentSize = 10'000'000; // Bytes per attachment row, as in OIE.
 
 void bindTime(SqlStatement &statement, int parameter, Timestamp time)
 {
@@ -81,7 +81,7 @@ Result<void> BatchApplier::run(const WriteBatch::InsertMessage &operation)
     return (*sql)->post();
 }
 
-// Rare, so its statements are not kept.
+// This operation is rare, so its statements are not cached.
 Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
 {
     QString connectors;
@@ -259,8 +259,8 @@ Result<void> BatchApplier::run(const WriteBatch::RemoveAttachments &operation)
     return (*sql)->post();
 }
 
-// Two writers may end a message at the same moment, one its last destination and one the message itself: with the row locked
-// first, the later one sees what the other did.
+// One writer may finish the last destination while another marks the message processed. Locking the
+// row ensures that the second sees the change of the first.
 Result<void> BatchApplier::lockBefore(WriteBatch::RemovalWhen when, MessageId messageId)
 {
     if (when == WriteBatch::RemovalWhen::Decided || m_connection.dialect().lockForUpdate.isEmpty())
@@ -350,7 +350,7 @@ QByteArray BatchApplier::text(Sql which) const
     return templateText(which).replace('@', QByteArray::number(m_local)).replace("GREATEST", m_connection.dialect().greatest);
 }
 
-// @ is the channel's number, GREATEST the dialect's.
+// text() replaces @ with the channel's number and GREATEST with the dialect's function.
 QByteArray BatchApplier::templateText(Sql which) const
 {
     // ?1 is the message, ?2 whether its removal is decided.
@@ -383,7 +383,7 @@ QByteArray BatchApplier::templateText(Sql which) const
                " (SELECT id FROM d_mm@ WHERE message_id = ?1 AND status = 'F')" + ifDecidedOrComplete;
     case Sql::RemoveAttachments: return "DELETE FROM d_ma@ WHERE message_id = ?1" + ifDecidedOrComplete;
     case Sql::RemoveAttachment: return "DELETE FROM d_ma@ WHERE message_id = ?1 AND id = ?2";
-    case Sql::StoreAttachment: // never without its message: there is no foreign key to watch over that
+    case Sql::StoreAttachment: // There is no foreign key, so check that the message exists.
         return "INSERT INTO d_ma@ (message_id, id, type, segment_id, attachment_size, content)"
                " SELECT ?1, ?2, ?3, ?4, ?5, ?6 WHERE EXISTS (SELECT 1 FROM d_m@ WHERE id = ?1)";
     case Sql::AddStatistics:
@@ -403,7 +403,7 @@ QByteArray BatchApplier::templateText(Sql which) const
     return {};
 }
 
-// A null does not erase what the row has (spec section 19).
+// A null value does not overwrite a stored one.
 QByteArray BatchApplier::metaDataText() const
 {
     const QByteArray table = "d_mcm" + QByteArray::number(m_local);

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Runs a batch's operations on one channel's tables, with statements prepared once. Transactions are the caller's.
-// The writer's thread only.
-
 #include "engine/base/result.h"
 #include "engine/model/statistics.h"
 #include "engine/store/schema.h"
@@ -15,7 +12,7 @@
 
 namespace millrace {
 
-// What a channel's statements are made from. They are made anew when it is replaced.
+/// Describes one channel's tables. Immutable: a schema change replaces the whole object.
 struct ChannelTables
 {
     LocalChannelId local = 0;
@@ -23,19 +20,26 @@ struct ChannelTables
     QByteArray serverId;
 };
 
+/// Translates WriteBatch operations into SQL on one channel's tables. Each statement is prepared on
+/// first use and then reused. The caller manages the transaction.
+///
+/// All methods can fail with Io, Busy or Corrupt. On PostgreSQL an error may only be reported by
+/// the next SqlConnection::flush(). Use from one thread at a time.
 class BatchApplier
 {
 public:
+    /// `connection` must outlive the applier.
     BatchApplier(SqlConnection &connection, std::shared_ptr<const ChannelTables> tables);
 
     const std::shared_ptr<const ChannelTables> &tables() const { return m_tables; }
 
-    // What fails may be told by the connection's flush() only. Errors: NotFound (a row to update is not there), Io, Corrupt. Some
-    // operations may then be done, some not.
+    /// Executes the operations in order. Fails with NotFound if a row to update is missing. After a
+    /// failure the batch is partly applied and the caller must roll back.
     Result<void> apply(WriteBatch &batch);
-    // Adds to one row of counters, which do not go below 0; no connector = the channel's.
+    /// Adds `difference` to a connector's stored counters, or to the channel totals if `connector`
+    /// is empty. Counters do not drop below zero.
     Result<void> addStatistics(std::optional<MetaDataId> connector, const ConnectorStatistics &difference);
-    // At least that.
+    /// Raises the stored next message ID to `next`. Never lowers it.
     Result<void> storeNextId(MessageId next);
 
 private:

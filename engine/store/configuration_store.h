@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a workspace keeps besides messages: its channels (the files themselves) and named settings, in the same database.
-// Any thread: calls go through the store's writer, or a reader's connection.
-
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 
@@ -16,25 +13,36 @@
 
 namespace millrace {
 
+/// A channel definition as saved in the database.
 struct StoredChannel
 {
     ChannelId id;
     QString name;
     int revision = 0;
-    QByteArray xml; // the <channel> element
+    QByteArray xml; ///< The `<channel>` element.
 };
 
+/// Stores a workspace's channel definitions and named settings.
+///
+/// Thread-safe. Calls block, and changes are on disk when they return. Every method can fail with
+/// Io, Busy or Corrupt; changes to a read-only workspace fail with Io. Removing an entry that does
+/// not exist succeeds.
 class ConfigurationStore
 {
 public:
     virtual ~ConfigurationStore() = default;
 
-    virtual Result<std::vector<StoredChannel>> channels() = 0; // by name
-    virtual Result<void> saveChannel(const StoredChannel &channel) = 0; // inserts or replaces by id, durable
+    /// Returns all channels, sorted by name.
+    virtual Result<std::vector<StoredChannel>> channels() = 0;
+    /// Inserts the channel, or replaces the one with the same ID.
+    virtual Result<void> saveChannel(const StoredChannel &channel) = 0;
+    /// Removes the channel's definition, but not its messages.
     virtual Result<void> removeStoredChannel(const ChannelId &id) = 0;
 
+    /// Returns the value of a setting, or std::nullopt if it is not set.
     virtual Result<std::optional<QString>> setting(const QString &category, const QString &name) = 0;
-    virtual Result<std::map<QString, QString>> settings(const QString &category) = 0; // name → value
+    /// Returns all settings of `category`, keyed by name.
+    virtual Result<std::map<QString, QString>> settings(const QString &category) = 0;
     virtual Result<void> removeSetting(const QString &category, const QString &name) = 0;
     virtual Result<void> saveSetting(const QString &category, const QString &name, const QString &value) = 0;
 };

@@ -25,11 +25,11 @@ std::optional<QByteArray> compressContent(const QByteArray &content)
 {
     if (content.size() < smallestCompressed)
         return std::nullopt;
-    // A context costs more to make than a message to compress.
+    // Creating a context costs more than compressing a typical message.
     thread_local const std::unique_ptr<ZSTD_CCtx, FreeWith<ZSTD_freeCCtx>> context{ZSTD_createCCtx()};
     if (!context)
         return std::nullopt;
-    // One byte less than the content: what does not fit there is not worth it.
+    // Compression fails, as intended, unless it saves at least one byte.
     QByteArray compressed(content.size() - 1, Qt::Uninitialized);
     const size_t size = ZSTD_compressCCtx(context.get(), compressed.data(), size_t(compressed.size()), content.constData(),
                                           size_t(content.size()), compressionLevel);

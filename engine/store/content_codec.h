@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Contents over half a KB are stored zstd-compressed where that makes them smaller (design.md section 4). Compression runs on
-// the thread that submits, not on the writer, so that it is spread over the cores. Any thread.
+/// \file
+/// Compresses stored message content with zstd. Thread-safe.
 
 #include "engine/base/result.h"
 
@@ -10,11 +10,13 @@
 
 namespace millrace {
 
-// The compressed form, or nothing when `content` is better stored as it is.
+/// Returns the compressed content, or std::nullopt if it should be stored unchanged because it is
+/// small (about 512 bytes or less) or would not shrink.
 std::optional<QByteArray> compressContent(const QByteArray &content);
-// Error: Corrupt.
+/// Reverses compressContent(). Fails with Corrupt if `stored` is not valid zstd data.
 Result<QByteArray> decompressContent(const QByteArray &stored);
-// The size that `head`, the first bytes of a compressed content, gives; -1 if it does not say. 18 bytes are enough.
+/// Reads the original size in bytes from the first 18 or more bytes of compressed content. Returns
+/// -1 if the header is invalid or has no size.
 qint64 decompressedSize(const QByteArray &head);
 
 } // namespace millrace

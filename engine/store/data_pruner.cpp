@@ -7,7 +7,7 @@ namespace millrace {
 
 namespace {
 
-// Ids looked at in one read: a longer one would keep the write-ahead log from shrinking.
+// Limits each read, since a long one would keep the write-ahead log from shrinking.
 constexpr MessageId idsPerRead = 100'000;
 
 } // namespace
@@ -37,7 +37,7 @@ Result<void> DataPruner::prune(const PruneRules &rules, const Archive &archive, 
         stripped = candidates(*reader, contents, *highest, stop);
     if (!stripped)
         return stripped.error();
-    std::vector<MessageId> staying; // what goes whole need not lose its contents first
+    std::vector<MessageId> staying; // Excludes messages that are deleted anyway.
     std::set_difference(stripped->begin(), stripped->end(), whole->begin(), whole->end(), std::back_inserter(staying));
 
     if (archive && !stop.stop_requested() && whole->size() + staying.size() > 0) {
@@ -57,7 +57,7 @@ Result<void> DataPruner::prune(const PruneRules &rules, const Archive &archive, 
 Result<std::vector<MessageId>> DataPruner::candidates(MessageReader &reader, const MessageRemoval &removal, MessageId upTo, const std::stop_token &stop)
 {
     std::vector<MessageId> ids;
-    // A source's date is never before its message's, so all there is lies within.
+    // A source is never received before its message, so this range covers all candidates.
     const Result<std::optional<IdRange>> range = reader.idsReceived(removal.channelId, {}, removal.receivedBefore);
     if (!range)
         return range.error();

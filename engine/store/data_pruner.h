@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Takes old messages out of one channel: what may go, and in which order. spec/engine.md section 17. When it runs and with which
-// settings is engine/services/pruner_service.h's.
-// One prune() at a time a channel; any thread, which stays there until it is done.
-
 #include "engine/store/message_store.h"
 
 #include <functional>
@@ -12,33 +8,45 @@
 
 namespace millrace {
 
+/// Selects the messages that one pruning run removes from a channel.
 struct PruneRules
 {
     ChannelId channelId;
-    std::optional<Timestamp> messagesBefore; // what was received before goes whole …
-    std::optional<Timestamp> contentsBefore; // … or loses its contents and attachments; of no effect unless it is later
-    bool pruneErrored = false;
-    int blockSize = 1000; // messages between two looks at `stop`
+    /// Messages received before this time are deleted.
+    std::optional<Timestamp> messagesBefore;
+    /// Messages received before this time lose their content and attachments. Has no effect unless
+    /// it is later than `messagesBefore`.
+    std::optional<Timestamp> contentsBefore;
+    bool pruneErrored = false; ///< Whether messages with status ERROR are pruned too.
+    int blockSize = 1000; ///< Messages removed between two checks of the stop token.
 };
 
+/// The result of pruning one channel.
 struct PruneFigures
 {
-    qint64 messages = 0; // that went whole
-    qint64 contents = 0; // messages that lost their contents and stay
-    bool isHalted = false; // there may be more to take
+    qint64 messages = 0; ///< Messages deleted.
+    qint64 contents = 0; ///< Messages that were kept but lost their content.
+    bool isHalted = false; ///< The run was stopped early.
 };
 
+/// Removes old messages or their content from one channel. Scheduling is up to the caller.
+///
+/// Usable from any thread, but a channel must not be pruned by two threads at once.
 class DataPruner
 {
 public:
-    // Gets all that is about to go, in ascending order, before any of it goes. An error: nothing is pruned.
+    /// Archives the messages about to be pruned, in ascending order. Called before anything is
+    /// removed; if it fails, nothing is pruned.
     using Archive = std::function<Result<void>(MessageReader &reader, const std::vector<MessageId> &ids)>;
 
+    /// `store` must outlive the pruner.
     explicit DataPruner(MessageStore &store) : m_store(store) {}
 
-    // What is unprocessed, QUEUED or PENDING stays, and what has an ERROR, unless the rules say otherwise; as it is at the moment
-    // of removal. Messages that come while it runs are not looked at. `figures` tells what went, on an error too. Errors:
-    // NotFound (no such channel), Io, Corrupt, the archive's.
+    /// Prunes the channel and blocks until done. Messages that are unprocessed, QUEUED or PENDING
+    /// at the moment of removal are kept, as are those that arrive during the run.
+    ///
+    /// Fails with NotFound (unknown channel), Io, Corrupt or the error of `archive`. `statistics`
+    /// counts what was removed, even after a failure.
     Result<void> prune(const PruneRules &rules, const Archive &archive, const std::stop_token &stop, PruneFigures &figures);
 
 private:

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The workspace's list of events: what was asked of the engine and what happened to it. spec/engine.md section 23. Any thread:
-// calls go through the store's writer, or a reader's connection.
-
 #include "engine/base/result.h"
 #include "engine/model/event.h"
 
@@ -11,17 +8,21 @@
 
 namespace millrace {
 
+/// Stores a workspace's event log: user actions and engine events.
+///
+/// Thread-safe; calls block. Every method can fail with Io, Busy or Corrupt; changes to a read-only
+/// workspace fail with Io.
 class EventStore
 {
 public:
     virtual ~EventStore() = default;
 
-    // Gives each its id and this server's, in one transaction.
+    /// Appends the events in one transaction, assigning each the next ID and this server's ID.
     virtual Result<void> appendEvents(const std::vector<ServerEvent> &events) = 0;
-    // Ascending ids.
+    /// Returns the matching events in ascending order of ID.
     virtual Result<std::vector<ServerEvent>> events(const EventQuery &query) = 0;
-    // Removes what is older than `before`; how many there were. For the Data Pruner. The newest event stays, so that ids are
-    // never given twice.
+    /// Deletes events older than `before` and returns their number. The newest event is always
+    /// kept, so that IDs are never reused.
     virtual Result<int> pruneEvents(Timestamp before) = 0;
 };
 

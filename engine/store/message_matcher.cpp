@@ -33,8 +33,8 @@ Result<QRegularExpression> patternOf(const QString &text)
     return pattern;
 }
 
-// PCRE gives up on what takes too many steps or too much memory: whether the expression is in the text is then not known, and
-// "it is not" would have messages deleted that are not meant.
+// When PCRE hits a resource limit the result is unknown. Treating it as "no match" could select the
+// wrong messages for deletion.
 Result<bool> isFound(const QRegularExpression &pattern, const QString &written, const QString &text)
 {
     const QRegularExpressionMatch match = pattern.match(text);

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The part of a MessageQuery that SQL cannot tell: texts and patterns in contents, and comparisons of columns that databases make
-// differently (patterns, letters beyond ASCII). Constant once made; any thread.
-
 #include "engine/base/result.h"
 #include "engine/model/message_query.h"
 
@@ -11,27 +8,39 @@
 
 namespace millrace {
 
+/// Evaluates the conditions of a MessageQuery that SQL cannot: searches in (compressed) content,
+/// and metadata comparisons on which databases differ, such as regular expressions and non-ASCII
+/// case folding.
+///
+/// Immutable and thread-safe.
 class MessageMatcher
 {
 public:
-    // Error: Invalid, a pattern that is none.
+    /// Compiles the conditions. Fails with Invalid if a regular expression is malformed.
     static Result<MessageMatcher> of(const MessageQuery &query);
+    /// Returns true if the SQL query must evaluate `condition`; the matcher then skips it.
     static bool isForSql(const ColumnCondition &condition);
 
+    /// Returns true if messages must be checked with a ContentScan.
     bool readsContents() const { return !m_contents.empty(); }
+    /// Returns true if messages must be checked with columnsMatch().
     bool readsColumns() const { return !m_columns.empty(); }
-    // Which content rows have to be looked at: " AND content_type IN (1, 4) AND metadata_id IN (0)".
+    /// Returns SQL that selects the content rows to scan, such as `" AND content_type IN (1, 4) AND
+    /// metadata_id IN (0)"`.
     QString contentClause() const;
-    // The columns of the message at each of its connectors. Error: Invalid, a pattern that needs too much on them.
+    /// Tests one message, given its custom metadata per connector. Fails with Invalid if a regular
+    /// expression exceeds the matching limits.
     Result<bool> columnsMatch(const std::vector<std::pair<MetaDataId, const ValueMap *>> &rows) const;
 
-    // A look at the contents of one message, one after the other.
+    /// Tests one message's content, a row at a time. The matcher must outlive the scan.
     class ContentLook
     {
     public:
         explicit ContentLook(const MessageMatcher &matcher) : m_matcher(matcher), m_found(matcher.m_contents.size(), false) {}
-        Result<void> take(ContentType type, const QByteArray &content); // error: as above
-        bool isDecided() const; // whatever comes
+        /// Scans one uncompressed row. Fails like columnsMatch().
+        Result<void> take(ContentType type, const QByteArray &content);
+        /// Returns true if further rows cannot change matches().
+        bool isDecided() const;
         bool matches() const;
 
     private:
@@ -43,7 +52,7 @@ private:
     struct Text
     {
         ContentCondition condition;
-        QByteArray lower; // of an ASCII text, which needs no decoding; else empty
+        QByteArray lower; ///< The lowercase search text if it is ASCII, otherwise empty.
         QRegularExpression pattern;
 
         Result<bool> isIn(const QByteArray &content) const;
@@ -61,7 +70,7 @@ private:
     std::vector<MetaDataId> m_connectors;
 };
 
-// "'*' stands for anything" as LIKE has it, with \ before what LIKE would take for itself.
+/// Converts a pattern with `*` wildcards to a SQL LIKE pattern with backslash escapes.
 QString likePattern(const QString &wildcards);
 
 } // namespace millrace

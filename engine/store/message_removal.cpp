@@ -65,7 +65,7 @@ QString mayBeRemoved(LocalChannelId local, const MessageRemoval &removal)
     return condition;
 }
 
-// Rows before those they belong to, so that nothing is left alone wherever it ends.
+// Deletes child rows before their parents, so that there are never orphans.
 Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local, const MessageRemoval &removal, std::span<const MessageId> ids)
 {
     using Part = MessageRemoval::Part;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The SQL that removes messages, and that finds what may be removed. spec/engine.md sections 16 and 17.
-// Plain functions: the thread of the connection given.
+/// \file
+/// SQL for deleting messages and clearing statistics. Internal to the store.
 
 #include "engine/store/message_store.h"
 #include "engine/db/sql_connection.h"
@@ -12,19 +12,22 @@
 
 namespace millrace {
 
+/// What one call of removeSlice() deleted.
 struct RemovedSlice
 {
     RemovalCounts counts;
-    std::map<MetaDataId, qint64> queued; // destinations' rows that were QUEUED
+    std::map<MetaDataId, qint64> queued; ///< Deleted QUEUED rows per destination.
 };
 
-// In a transaction of its own. `ids` are of removal.ids.
+/// Applies `removal` to `ids`, a subset of `removal.ids`, in a transaction of its own. Call it on
+/// the connection's thread. On a database error (Io, Busy, Corrupt) nothing is deleted.
 Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local, const MessageRemoval &removal, std::span<const MessageId> ids);
 
-// The condition on a row m of d_m that the removal may take it.
+/// Returns the `AND` terms that restrict the message table, aliased `m`, to the rows that `removal`
+/// may delete.
 QString mayBeRemoved(LocalChannelId local, const MessageRemoval &removal);
 
-// Sets the counters in d_ms to zero; empty where there is nothing to do.
+/// Returns the statement that resets the selected counters, or an empty array if none is selected.
 QByteArray clearingSql(LocalChannelId local, const StatisticsClearing &clearing);
 
 } // namespace millrace

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// From rows of a channel's tables to the values of model/message.h: shared by the files of SqlMessageReader.
-// Plain functions: the thread of the query's connection.
+/// \file
+/// Converts rows of a channel's tables to model values. Internal to the store. Use on the thread of
+/// the query's connection.
 
 #include "engine/base/result.h"
 #include "engine/model/content_type.h"
@@ -12,18 +13,20 @@
 
 namespace millrace {
 
-// Of a row of d_mm, which the query calls c; connectorMessageOf reads them from the first column on.
+/// The select list for connectorMessageOf(). The d_mm table must have the alias `c`.
 inline const QString connectorMessageColumns = QStringLiteral(
     "c.message_id, c.id, c.connector_name, c.status, c.chain_id, c.order_id, c.send_attempts, c.received_date, c.send_date,"
     " c.response_date");
+/// Reads a row that starts with connectorMessageColumns. Content and maps stay empty.
 ConnectorMessage connectorMessageOf(const QSqlQuery &row);
 
-// A letter that nobody knows reads as ERROR.
+/// Converts a stored status letter. An unknown letter gives ERROR.
 MessageStatus statusOf(const QVariant &letter);
 
-// A content as it was before it was compressed. Error: Corrupt.
+/// Returns the row's content, decompressed if necessary. Fails with Corrupt.
 Result<QByteArray> contentOf(const QSqlQuery &row, int compressedColumn, int contentColumn);
-// Puts one content row where it belongs in the message. Error: Corrupt.
+/// Sets the member of `owner` that corresponds to `type`. Fails with Corrupt if a stored map or
+/// response cannot be decoded.
 Result<void> placeContent(ConnectorMessage &owner, ContentType type, const QByteArray &content, const QString &dataType);
 
 } // namespace millrace

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Where messages live: about ten verbs. Implementation: SqlMessageStore, for all storage modes (Disabled writes nothing, only
-// statistics move). One conformance suite runs over every implementation (tests/store).
-// spec/engine.md sections 3, 15 and 22; design.md section 4.
-//
-// submit, wait, commit, nextMessageId, statistics: any thread. A reader: the thread that made it.
-
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
@@ -36,135 +30,157 @@ private:
     std::shared_ptr<State> m_state;
 };
 
-// A page of a queue: connector messages of one connector that have one status.
+/// Selects one page of a queue: the messages of one connector that have one status.
 struct ConnectorMessageQuery
 {
     ChannelId channelId;
     MetaDataId metaDataId = sourceMetaDataId;
     MessageStatus status = MessageStatus::Queued;
-    MessageId after = 0; // only ids above this …
-    MessageId upTo = std::numeric_limits<MessageId>::max(); // … and up to this
+    MessageId after = 0; ///< Exclusive lower bound.
+    MessageId upTo = std::numeric_limits<MessageId>::max(); ///< Inclusive upper bound.
     int limit = 1000;
-    qint64 maxBytes = 32 << 20; // of contents: the page ends with the message that goes beyond
+    /// Limits the total content size. The message that exceeds it is the last of the page.
+    qint64 maxBytes = 32 << 20;
 };
 
+/// The size and ID range of a queue.
 struct QueueExtent
 {
     qint64 count = 0;
-    MessageId lowest = 0; // 0 when it is empty
+    MessageId lowest = 0; ///< 0 if the queue is empty.
     MessageId highest = 0;
 };
 
-// What to take out of a channel: spec sections 16 and 17.
+/// A request to delete messages, or parts of them, from a channel.
 struct MessageRemoval
 {
     ChannelId channelId;
     std::vector<MessageId> ids;
     enum class Part {
-        Messages,          // whole, with all that belongs to them
-        ConnectorMessages, // of `connectors`, with their contents and custom metadata
-        Contents,          // contents, maps and errors of all connectors, and attachments; the rows stay
+        Messages, ///< Whole messages.
+        ConnectorMessages, ///< Those of `connectors`, with content and custom metadata.
+        Contents, ///< All content, maps, errors and attachments. Statuses are kept.
     };
     Part part = Part::Messages;
     std::vector<MetaDataId> connectors = {};
-    // Which of the messages stay as they are; looked at in the transaction that removes.
+    /// The messages to leave untouched. Evaluated in the deleting transaction.
     enum class Spare {
         Nothing,
         Unprocessed,
-        Waiting,          // unprocessed, QUEUED or PENDING
-        WaitingOrErrored, // … or ERROR
+        Waiting, ///< Unprocessed, QUEUED or PENDING.
+        WaitingOrErrored, ///< As Waiting, or ERROR.
     };
     Spare spare = Spare::Nothing;
-    std::optional<Timestamp> receivedBefore = {}; // only those whose source was received before that
+    /// If set, only messages whose source was received before this time are affected.
+    std::optional<Timestamp> receivedBefore = {};
 };
 
+/// The result of a MessageRemoval.
 struct RemovalCounts
 {
-    qint64 messages = 0; // that were removed, or that lost something
-    qint64 contents = 0; // contents, maps and errors that went
+    qint64 messages = 0; ///< Messages deleted in whole or in part.
+    qint64 contents = 0; ///< Content, map and error rows deleted.
 };
 
+/// An inclusive range of message IDs.
 struct IdRange
 {
     MessageId lowest = 0;
     MessageId highest = 0;
 };
 
-// Reads with a connection of its own, never blocked by the writer. Sees only what is committed.
+/// Reads committed messages over its own database connection, without waiting for writers.
+///
+/// Every method blocks, and can fail with NotFound (the channel has no tables), Io, Busy or
+/// Corrupt. Use a reader only on the thread that created it.
 class MessageReader
 {
 public:
     virtual ~MessageReader() = default;
 
-    // Newest first. Errors: NotFound (no such channel), Io, Corrupt.
+    /// Returns one page of matching messages, newest first. Fails with Invalid if a regular
+    /// expression is malformed or too expensive.
     virtual Result<MessagePage> find(const MessageQuery &query) = 0;
-    // The ids alone, newest first, at most query.limit.
+    /// Like find(), but returns only the IDs.
     virtual Result<std::vector<MessageId>> findIds(const MessageQuery &query) = 0;
-    // The whole message with all contents; a destination's Raw is filled in from the source's Encoded where that is stored,
-    // its source map from the source's. Error: NotFound.
+    /// Returns a message with all stored content. Destinations get the source's Encoded content as
+    /// their Raw content, and the source's source map. Fails with NotFound for an unknown message.
     virtual Result<Message> load(const ChannelId &channelId, MessageId messageId) = 0;
-    // Message ids from `since` on, ascending, at most `limit`; for export and recovery.
+    /// Returns up to `limit` IDs in ascending order, starting at `since`.
     virtual Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since, int limit) = 0;
-    // The number of messages stored. May take a while with millions.
+    /// Counts the stored messages. Takes time proportional to their number.
     virtual Result<qint64> count(const ChannelId &channelId) = 0;
-    // The highest message id stored; 0 when there is none.
+    /// Returns the highest stored message ID, or 0 if there is none.
     virtual Result<MessageId> highestId(const ChannelId &channelId) = 0;
 
-    // What a removal may take of the ids above `after` up to `upTo`, ascending; removal.ids is not looked at. For Contents, only
-    // messages that have any, or attachments.
+    /// Returns the IDs in (`after`, `upTo`] that `removal` would affect, ascending. Ignores
+    /// `removal.ids`. For Part::Contents, skips messages without content or attachments.
     virtual Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal, MessageId after, MessageId upTo) = 0;
-    // The lowest and the highest id of the messages received in that time; nothing where there are none.
+    /// Returns the ID range of the messages received in [`from`, `before`), if there are any.
     virtual Result<std::optional<IdRange>> idsReceived(const ChannelId &channelId, std::optional<Timestamp> from,
                                                        std::optional<Timestamp> before) = 0;
 
-    // For queues and recovery (spec sections 7, 8 and 10): this server's rows only, ascending ids. Error: NotFound.
-    // Each connector message whole, as a queue goes on with it: raw is the source's own Raw, for a destination the source's
-    // Encoded; the source map is the source's. RECEIVED is looked for among unprocessed messages only. Quick for RECEIVED,
-    // QUEUED and PENDING, whatever the channel holds.
+    /// Returns this server's matching connector messages in ascending order, with content as in
+    /// load(). RECEIVED matches only unprocessed messages. For RECEIVED, QUEUED and PENDING the
+    /// cost does not depend on the size of the channel.
     virtual Result<std::vector<ConnectorMessage>> connectorMessages(const ConnectorMessageQuery &query) = 0;
+    /// Counts the messages that connectorMessages() would return without a limit.
     virtual Result<QueueExtent> queueExtent(const ChannelId &channelId, MetaDataId metaDataId, MessageStatus status) = 0;
-    // Ids above `after` up to `upTo`, at most `limit`: of unprocessed messages whose source is past RECEIVED …
+    /// Returns up to `limit` IDs in (`after`, `upTo`], ascending, of this server's unprocessed
+    /// messages whose source is past RECEIVED.
     virtual Result<std::vector<MessageId>> unfinishedIds(const ChannelId &channelId, MessageId after, MessageId upTo, int limit) = 0;
-    // … and of messages with a destination that is PENDING.
+    /// Like unfinishedIds(), for messages that have a PENDING destination.
     virtual Result<std::vector<MessageId>> pendingIds(const ChannelId &channelId, MessageId after, MessageId upTo, int limit) = 0;
-    // What is attached to a message, in the order it was attached; nothing where there is no such message.
+    /// Lists a message's attachments, sorted by ID. The list is empty for an unknown message.
     virtual Result<std::vector<AttachmentInfo>> attachments(const ChannelId &channelId, MessageId messageId) = 0;
-    // Error: NotFound (no such channel, message or attachment).
+    /// Returns an attachment with its content. Fails with NotFound if it does not exist.
     virtual Result<Attachment> attachment(const ChannelId &channelId, MessageId messageId, const QString &id) = 0;
 };
 
+/// Stores the messages and statistics of all channels. See docs/storage.md.
+///
+/// Thread-safe. Methods that access the database block and can fail with Io, Busy or Corrupt.
+/// Changes to a read-only workspace fail with Io.
 class MessageStore
 {
 public:
     virtual ~MessageStore() = default;
 
-    // Makes the channel's tables if they are missing and brings its custom metadata columns in line with `columns` (type
-    // changed: dropped and added; missing: added; extra: dropped). Must have returned before the channel's first batch.
+    /// Creates the channel's tables if necessary. Must return before the channel's first batch is
+    /// submitted. Custom metadata columns are added and dropped to match `columns`; a column whose
+    /// type changed loses its values. Fails with Invalid for a bad column name.
     virtual Result<void> openChannel(const ChannelId &channelId, const std::vector<MetaDataColumn> &columns) = 0;
-    // Drops the channel's tables and its number.
+    /// Deletes the channel's messages and statistics. Space is freed in the background.
     virtual Result<void> removeChannel(const ChannelId &channelId) = 0;
-    // Takes all messages at once, however many; their space is freed by and by. Message ids go on where they were, counters
-    // stay. Only while nothing works on the channel's messages. Error: NotFound.
+    /// Deletes all messages in constant time and frees their space in the background. Keeps the
+    /// statistics and the ID sequence. The channel must be idle. Fails with NotFound for an unknown
+    /// channel.
     virtual Result<void> removeAllMessages(const ChannelId &channelId) = 0;
-    // Slice by slice, so that other channels go on meanwhile; on an error the slices before are gone. Ids that are not there
-    // are left out. Counters stay but for QUEUED. Error: NotFound (no such channel), Io.
+    /// Deletes messages in short transactions so that other channels keep running; a failure does
+    /// not undo the earlier ones. Skips unknown IDs. Of the statistics, only Queued changes. Fails
+    /// with NotFound for an unknown channel.
     virtual Result<RemovalCounts> removeMessages(const MessageRemoval &removal) = 0;
 
-    // The next id of that channel, from a counter in memory; d_msq follows in the batch that inserts the message.
+    /// Allocates a message ID in memory. Fails with NotFound if the channel is not open.
     virtual Result<MessageId> nextMessageId(const ChannelId &channelId) = 0;
 
-    // Queues the batch and returns at once. Batches of one thread are applied in the order they were submitted, and so are those
-    // of one series, whatever their threads; batches of several threads may share one transaction, each in a savepoint of its own.
+    /// Queues the batch without blocking. The batches of a BatchSeries are applied in submission
+    /// order, and so are the other batches of one thread. Batches may share a transaction, but each
+    /// is atomic and a faulty one does not fail the others.
     virtual CommitTicket submit(WriteBatch batch, Durability durability) = 0;
-    // Waits until the batch is committed as its durability asks. Errors: NotFound (a row to update is gone), Io (disk full,
-    // locked, read-only …: nothing of the batch was written), Stopped.
+    /// Blocks until the batch is committed with the requested durability. Fails with NotFound (the
+    /// channel or a row to update is missing), Io or Stopped.
     virtual Result<void> wait(const CommitTicket &ticket) = 0;
+    /// Submits the batch and waits for it.
     Result<void> commit(WriteBatch batch, Durability durability) { return wait(submit(std::move(batch), durability)); }
 
-    // Counters now, in memory; exact at every commit.
+    /// Returns the counters as of the last commit. They are zero for an unknown channel, and after
+    /// a read error, which is logged.
     virtual ChannelStatistics statistics(const ChannelId &channelId) = 0;
+    /// Resets the selected counters. Fails with NotFound for an unknown channel.
     virtual Result<void> clearStatistics(const StatisticsClearing &clearing) = 0;
 
+    /// Returns a new reader for the calling thread. It connects on first use.
     virtual std::unique_ptr<MessageReader> openReader() = 0;
 };
 

@@ -32,10 +32,10 @@ MetaDataColumnType columnType(const QByteArray &sql, const SqlDialect &dialect)
     return MetaDataColumnType::String;
 }
 
-// @ is the channel's number; BYTES, KEY and CLUSTERED are the dialect's. Contents are appended and have an index: clustered
-// by key they took twice the time and the space (DECISIONS.md). Foreign keys are left out: each would cost a look-up an
-// insert, and only this room writes here. All indexes but the one by date are partial, so that messages that went through
-// pay nothing for them: open messages, the rarer statuses, and the queues. SQLite takes one where its condition stands in the query.
+// @ is the channel's number; BYTES, KEY and CLUSTERED depend on the dialect. Content is not
+// clustered by key, which took twice the time and space. Foreign keys would cost a lookup per
+// insert, and only this module writes these tables. The status indexes are partial, so that
+// completed messages cost nothing; SQLite uses one only if the query repeats its condition.
 constexpr const char *channelTables = R"sql(
 CREATE TABLE IF NOT EXISTS d_m@ (id KEY PRIMARY KEY, server_id VARCHAR(36) NOT NULL, received_date BIGINT NOT NULL,
     processed BOOLEAN NOT NULL DEFAULT FALSE, original_id BIGINT, import_id BIGINT, import_channel_id VARCHAR(36));
@@ -74,7 +74,7 @@ CREATE TABLE configuration (category VARCHAR(255) NOT NULL, name VARCHAR(255) NO
     PRIMARY KEY (category, name));
 )sql";
 
-// Came after the first workspaces were made: added where it is missing.
+// Early workspaces lack this table, so it is created whenever it is missing.
 constexpr const char *eventTable = R"sql(
 CREATE TABLE IF NOT EXISTS event (id KEY PRIMARY KEY, date_created BIGINT NOT NULL, name TEXT NOT NULL, event_level VARCHAR(16) NOT NULL,
     outcome VARCHAR(16) NOT NULL, attributes TEXT, user_id INT NOT NULL DEFAULT 0, ip_address VARCHAR(45), server_id VARCHAR(36) NOT NULL);
@@ -244,7 +244,7 @@ Result<bool> freeRemovedSlice(SqlConnection &connection)
         for (const char *table : {"d_mc", "d_mcm", "d_mm", "d_ma"})
             sql += "DELETE FROM " + QByteArray(table) + upTo;
         sql += "DELETE FROM d_m" + QByteArray(upTo).replace("message_id", "id");
-    } else { // in the order in which a reader that is still at it takes them, so that neither waits for the other for ever
+    } else { // Lock the tables in the same order as readers, to avoid a deadlock.
         for (const char *table : {"d_m", "d_mcm", "d_mm", "d_mc", "d_ma", "d_ms", "d_msq"})
             sql += "DROP TABLE " + QByteArray(table) + number + ";";
         sql += "DELETE FROM removed_channels WHERE local_channel_id = " + number + ";";

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The tables of a workspace's database (spec/engine.md section 22; ARCHITECTURE.md, "On disk") and all SQL that changes them.
-// What differs between databases is in SqlDialect. Times are milliseconds since 1970 UTC.
-//
-//   d_channels   local_channel_id, channel_id       which number a channel's tables have
-//   d_m<n>       one row a message                  d_mm<n>   one a connector message
-//   d_mc<n>      one a stored content, map, error   d_mcm<n>  custom metadata, a column each
-//   d_ma<n>      attachments                        d_ms<n>   counters; metadata_id null = the channel
-//   d_msq<n>     one row: the next message id
-//   removed_channels  local_channel_id               whose tables are being freed
-//   channel, configuration, schema_version          the workspace itself
-//   event                                           what was asked of the engine, and what happened to it
-//
-// Threads: those of the connection given.
+/// \file
+/// Creates and alters the tables of a workspace database. See docs/storage.md.
+///
+/// Each channel has a local number N and these tables:
+/// - d_mN: messages
+/// - d_mmN: connector messages
+/// - d_mcN: content, maps and errors
+/// - d_mcmN: custom metadata
+/// - d_maN: attachments
+/// - d_msN: statistics; a null metadata_id marks the channel totals
+/// - d_msqN: the next message ID
+///
+/// Times are milliseconds since the Unix epoch. Call these functions on the connection's thread.
+/// They can all fail with Io, Busy or Corrupt.
 
 #include "engine/base/ids.h"
 #include "engine/model/channel_config.h"
@@ -26,33 +27,36 @@ namespace millrace {
 
 namespace Schema {
 
+/// The schema version that this build writes, and the highest that it opens.
 inline constexpr int currentVersion = 1;
 
-// Makes the workspace's own tables in a new database. Errors: Newer (written by a newer version), Corrupt (not a Millrace
-// database), Io.
+/// Creates the workspace tables in an empty database, or checks an existing one like
+/// checkVersion().
 Result<void> prepareWorkspace(SqlConnection &connection);
-// For a database opened read-only: the same checks, nothing made.
+/// Fails with Corrupt if this is not a Millrace database, and with Newer if its schema is too new.
+/// Writes nothing.
 Result<void> checkVersion(SqlConnection &connection);
 
-// The channel's number; nothing if it has none yet.
+/// Returns the channel's local number, or std::nullopt if it has no tables.
 Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection, const ChannelId &channelId);
-// The number, after making it and the tables where they are missing.
+/// Creates the channel's number and tables if they are missing. Returns the number.
 Result<LocalChannelId> makeChannelTables(SqlConnection &connection, const ChannelId &channelId);
-// Takes the channel its number, at once. Its tables are freed slice by slice after that: dropping a large channel's tables in
-// one go would hold up every other channel.
+/// Detaches the channel from its tables and leaves them to freeRemovedSlice(). Dropping large
+/// tables at once would block all other channels.
 Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &channelId);
-// Gives the channel new, empty tables under a new number, with its custom metadata columns and its counters; the old ones are
-// freed slice by slice. Error: NotFound.
+/// Moves the channel to new, empty tables, keeping its custom metadata columns and statistics.
+/// Returns the new number. Fails with NotFound if the channel has no tables.
 Result<LocalChannelId> renewChannelTables(SqlConnection &connection, const ChannelId &channelId, MessageId nextId);
-// Frees the next slice of a removed channel. False when there is none left.
+/// Deletes a small part of the detached tables. Returns false if nothing was left.
 Result<bool> freeRemovedSlice(SqlConnection &connection);
 
-// Error: Invalid for a name that no column can have.
+/// Adds and drops custom metadata columns to match `columns`. Fails with Invalid if a name is
+/// empty, duplicate, reserved or too long.
 Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId local, const std::vector<MetaDataColumn> &columns);
-// The columns the table has now; mappingName is empty.
+/// Returns the names and types of the existing custom metadata columns.
 Result<std::vector<MetaDataColumn>> metaDataColumns(SqlConnection &connection, LocalChannelId local);
 
-// "name" with quotes inside doubled: safe in any SQL.
+/// Returns `name` as a quoted SQL identifier.
 QByteArray quoted(const QString &name);
 
 } // namespace Schema

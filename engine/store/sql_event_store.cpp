@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of SqlMessageStore that keeps the workspace's list of events.
 #include "engine/store/sql_message_store.h"
 
 #include "engine/db/sql_connection.h"
@@ -63,7 +62,7 @@ ServerEvent eventFromRow(const QSqlQuery &row)
     return event;
 }
 
-// "'WARNING', 'ERROR'": this level and what is worse.
+// Returns a SQL list of `least` and the more severe levels.
 QString levelsFrom(EventLevel least)
 {
     QStringList names;

@@ -92,7 +92,8 @@ Result<std::vector<MessageId>> SqlMessageReader::removableIds(const MessageRemov
         return local.error();
     QString sql = QStringLiteral("SELECT m.id FROM d_m%1 m WHERE m.id > ? AND m.id <= ?").arg(*local) + mayBeRemoved(*local, removal);
     QVariantList values{after, upTo};
-    if (removal.part == MessageRemoval::Part::Contents) { // by the contents: most old messages may have none any more
+    // Most old messages may have no content left.
+    if (removal.part == MessageRemoval::Part::Contents) {
         sql += QStringLiteral(" AND m.id IN (SELECT message_id FROM d_mc%1 WHERE message_id > ? AND message_id <= ?"
                               " UNION SELECT message_id FROM d_ma%1 WHERE message_id > ? AND message_id <= ?)").arg(*local);
         values << after << upTo << after << upTo;
@@ -129,7 +130,7 @@ Result<LocalChannelId> SqlMessageReader::tablesOf(const ChannelId &channelId)
     if (const Result<void> connected = connect(); !connected)
         return connected.error();
     auto local = Schema::localChannelId(*m_connection, channelId);
-    if (!local && m_connection->isLost()) { // since the last call: the database was restarted, or the network
+    if (!local && m_connection->isLost()) { // The connection broke since the last call.
         if (const Result<void> connected = connect(); !connected)
             return connected.error();
         local = Schema::localChannelId(*m_connection, channelId);
@@ -239,7 +240,7 @@ Result<void> SqlMessageReader::addConnectors(LocalChannelId local, const QString
 
 Result<void> SqlMessageReader::addRawSizes(LocalChannelId local, const QString &ids, Summaries &rows)
 {
-    // The head of a compressed content tells its size, so the content itself is not read.
+    // The zstd header contains the original size, so the rest need not be fetched.
     Result<QSqlQuery> sizes = m_connection->query(
         QStringLiteral("SELECT message_id, is_compressed, length(content), substr(content, 1, 18) FROM d_mc%1"
                        " WHERE message_id IN (%2) AND metadata_id = 0 AND content_type = %3")
@@ -346,7 +347,7 @@ Result<void> SqlMessageReader::loadContents(LocalChannelId local, Message &messa
         if (!placed)
             return Error{placed.error().code, QStringLiteral("connector %1, content %2: %3").arg(owner).arg(type).arg(placed.error().message)};
     }
-    // What is kept once and belongs to every destination.
+    // Destinations share these with the source.
     if (connectors.empty() || !connectors.front().isSource())
         return {};
     const ConnectorMessage &source = connectors.front();

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of SqlMessageReader that finds messages: ids by SQL, newest first, then what only their columns and contents tell.
 #include "engine/store/sql_message_reader.h"
 
 #include "engine/store/message_matcher.h"
@@ -16,7 +15,7 @@ namespace millrace {
 
 namespace {
 
-constexpr int searchSlice = 64; // messages looked through between two looks at the list of ids
+constexpr int searchSlice = 64; // Candidates fetched per query when a matcher filters them.
 
 QString statusList(const std::vector<MessageStatus> &statuses)
 {
@@ -55,11 +54,11 @@ void addRange(QStringList &clauses, QVariantList &values, const QString &column,
     }
 }
 
-// About the message's own row, m.
+// Returns the conditions on the message row, aliased m.
 QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVariantList &values)
 {
     QStringList clauses;
-    // + keeps the index by date out: the ids are in order already.
+    // The unary + stops SQLite from using the date index, which would require a sort.
     if (query.receivedFrom) {
         clauses += QStringLiteral("+m.received_date >= ?");
         values += *query.receivedFrom;
@@ -86,7 +85,7 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
     return clauses;
 }
 
-// About one connector message, c.
+// Returns the conditions on a connector message row, aliased c.
 QStringList connectorMessageClauses(const MessageQuery &query, QVariantList &values)
 {
     QStringList clauses;
@@ -111,7 +110,7 @@ QVariant sqlValue(const Value &value)
     return value.toText();
 }
 
-// What a row of custom metadata, x, has to meet.
+// Returns the condition on a custom metadata row, aliased x.
 QString comparisonClause(const ColumnCondition &condition, const QString &column, QVariantList &values)
 {
     using enum ColumnCondition::Comparison;
@@ -184,7 +183,7 @@ Result<bool> SqlMessageReader::boundByDates(LocalChannelId local, MessageQuery &
 {
     const bool hasDates = query.receivedFrom || query.receivedBefore;
     const bool isBounded = (query.since || !query.receivedFrom) && (query.before || !query.receivedBefore);
-    if (!hasDates || isBounded || !query.ids.empty()) // who goes through the ids slice by slice knows the bounds already
+    if (!hasDates || isBounded || !query.ids.empty()) // A paging caller supplies the bounds.
         return true;
     const auto range = idsReceivedIn(local, query.receivedFrom, query.receivedBefore);
     if (!range)
@@ -226,14 +225,14 @@ Result<std::vector<MessageId>> SqlMessageReader::candidates(LocalChannelId local
     QVariantList values;
     const QString atConnector = connectorMessageClauses(query, values).join(QStringLiteral(" AND "));
     QString sql;
-    if (hasIndex) // the partial index d_mm_status knows them; its own condition must stand in the query
+    if (hasIndex) // The query must repeat the partial index's condition.
         sql = QStringLiteral("SELECT DISTINCT c.message_id FROM d_mm%1 c WHERE c.status IN ('E', 'F', 'P', 'Q') AND %2").arg(QString::number(local), atConnector);
     else if (atConnector.isEmpty())
         sql = QStringLiteral("SELECT m.id FROM d_m%1 m WHERE TRUE").arg(local);
     else
         sql = QStringLiteral("SELECT m.id FROM d_m%1 m WHERE EXISTS (SELECT 1 FROM d_mm%1 c WHERE c.message_id = m.id AND %2)")
                   .arg(QString::number(local), atConnector);
-    if (areAllOf({Received}, query.statuses)) // in messages that are under way, and those have an index
+    if (areAllOf({Received}, query.statuses)) // Uses the index of unprocessed messages.
         sql += QStringLiteral(" AND m.processed = FALSE");
     if (query.before) {
         sql += QStringLiteral(" AND %1 < ?").arg(id);
@@ -277,7 +276,7 @@ Result<QStringList> SqlMessageReader::columnClauses(LocalChannelId local, const 
             continue;
         const QString name = condition.column.toUpper();
         const bool exists = std::any_of(columns->begin(), columns->end(), [&name](const MetaDataColumn &column) { return column.name == name; });
-        if (!exists) { // not deployed since it was thought of: nothing has a value in it
+        if (!exists) { // The column is created at the next deployment and has no values yet.
             clauses += condition.wanted == Wanted::Present ? QStringLiteral("FALSE") : QStringLiteral("TRUE");
             continue;
         }
@@ -292,7 +291,7 @@ Result<QStringList> SqlMessageReader::columnClauses(LocalChannelId local, const 
 
 namespace {
 
-// Error: of the first message that could not be judged, naming it.
+// Keeps the IDs that match. Stops at the first error and adds the message ID to it.
 Result<void> keepThose(std::vector<MessageId> &ids, const std::function<Result<bool>(MessageId)> &matches)
 {
     std::vector<MessageId> kept;

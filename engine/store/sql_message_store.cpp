@@ -64,7 +64,7 @@ Result<ChannelStatistics> loadStatistics(SqlConnection &connection, LocalChannel
             row.lifetime.*counter = rows->value(column++).toLongLong();
         }
     }
-    // Both terms: SQLite takes the partial index only where its own condition stands in the query.
+    // The redundant IN term lets SQLite use the partial index.
     Result<QSqlQuery> queued = connection.query(
         QStringLiteral("SELECT id, count(*) FROM d_mm%1 WHERE status = 'Q' AND status IN ('P', 'Q') AND id <> 0 GROUP BY id").arg(local));
     if (!queued)
@@ -94,7 +94,6 @@ Error noSuchChannel(const ChannelId &channelId)
     return {ErrorCode::NotFound, QStringLiteral("channel %1 has no messages here").arg(channelId)};
 }
 
-// What is waiting in queues no more.
 void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 count)
 {
     for (ConnectorStatistics *row : {&statistics.connectors[connector], &statistics.channel}) {
@@ -259,7 +258,7 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
 
 Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &removal)
 {
-    // So many at a time: for a few milliseconds nobody else can commit.
+    // Each slice blocks all other commits for a few milliseconds.
     constexpr size_t messagesPerSlice = 200;
     if (const Result<void> writable = refuseReadOnly(); !writable)
         return writable.error();
@@ -328,8 +327,8 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
         const std::lock_guard lock(channel->mutex);
         return channel->statistics;
     }
-    // Not open here: as the database has them. The store that writes reads them once, since nothing moves them until the channel
-    // is opened; beside another engine they may move at any time.
+    // The counters of a channel that is not open can be cached, unless this store is read-only:
+    // then another process may be changing them.
     if (m_options.access == SqlStoreOptions::Access::ReadWrite) {
         const std::shared_lock lock(m_mutex);
         if (const auto known = m_closedStatistics.find(channelId); known != m_closedStatistics.end())

@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What queues and recovery ask of SqlMessageReader. Each query runs along an index of what is open (schema.cpp), so that it
-// takes as long as what it returns, whatever else the channel holds.
 #include "engine/store/sql_message_reader.h"
 
 #include "engine/store/message_rows.h"
@@ -13,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-// The rows of one connector and status between two ids, in ascending order: FROM, WHERE and the values they take. c is d_mm.
+// The FROM and WHERE clauses that select a queue's rows, with d_mm aliased c.
 struct QueueRows
 {
     QString from;
@@ -21,7 +19,7 @@ struct QueueRows
     QVariantList values;
 };
 
-// CROSS keeps SQLite from turning the join around: the few open messages come first.
+// CROSS JOIN fixes SQLite's join order, so that it starts from the few unprocessed messages.
 QueueRows queueRowsOf(LocalChannelId local, const ConnectorMessageQuery &query, const QString &serverId)
 {
     QueueRows rows{QStringLiteral("d_mm%1 c").arg(local),
@@ -48,7 +46,7 @@ QString orderOf(MessageStatus status)
     return status == MessageStatus::Received ? QStringLiteral("m.id") : QStringLiteral("c.message_id");
 }
 
-// Contents of `rows`: FROM, WHERE and values of a query in which they are x.
+// Extends queueRowsOf() to the content rows, aliased x.
 QueueRows queueContentsOf(LocalChannelId local, const ConnectorMessageQuery &query, const QString &serverId, MessageId last)
 {
     ConnectorMessageQuery page = query;
@@ -113,7 +111,7 @@ Result<std::vector<ConnectorMessage>> SqlMessageReader::queueRows(LocalChannelId
     return rows;
 }
 
-// Where a query is fetched whole, what goes beyond query.maxBytes is left out of it beforehand, by what is stored.
+// If the driver buffers whole results, the page must be cut by stored size before it is fetched.
 Result<void> SqlMessageReader::dropBeyondBytes(LocalChannelId local, const ConnectorMessageQuery &query, std::vector<ConnectorMessage> &rows)
 {
     if (!m_connection->dialect().fetchesWhole)
@@ -136,7 +134,7 @@ Result<void> SqlMessageReader::dropBeyondBytes(LocalChannelId local, const Conne
     return {};
 }
 
-// Reads along `rows` and drops those that are too many for query.maxBytes.
+// Loads the content of `rows` and drops the rows beyond query.maxBytes.
 Result<void> SqlMessageReader::addQueueContents(LocalChannelId local, const ConnectorMessageQuery &query, std::vector<ConnectorMessage> &rows)
 {
     const QueueRows wanted = queueContentsOf(local, query, m_serverId, rows.back().messageId);

@@ -8,7 +8,7 @@ namespace millrace {
 
 namespace {
 
-// Which counter a status moves; TRANSFORMED, PENDING and RECEIVED (counted when the row is made) move none.
+// Returns the counter for `status`, or null. RECEIVED is counted when the row is inserted.
 qint64 Counters::*counterOf(MessageStatus status)
 {
     switch (status) {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How a written status moves the counters: spec/engine.md section 15. Plain functions on values: any thread.
-//   A new row counts RECEIVED. A new status counts itself and takes the previous one back if that was F, S or E.
-//   Channel totals: RECEIVED of the source only, FILTERED and ERROR of all, SENT and QUEUED of destinations only.
-// Current and lifetime counters move together and never go below 0.
+/// \file
+/// Updates channel statistics when messages change status.
+///
+/// Current and lifetime counters change together and never drop below zero. The channel totals
+/// count RECEIVED for the source, SENT and QUEUED for destinations, and FILTERED and ERROR for all
+/// connectors. These functions use only their arguments and cannot fail.
 
 #include "engine/model/statistics.h"
 
@@ -12,22 +14,27 @@
 
 namespace millrace {
 
-// Queued counts the rows in the database, so it moves only where rows are stored.
+/// Whether to update the Queued counter. It counts database rows, so use None if storage is
+/// disabled.
 enum class QueueCounting { Rows, None };
 
+/// Counts a new connector message.
 void countReceived(ChannelStatistics &statistics, MetaDataId connector);
+/// Decrements the counter of `previous` and increments that of `now`. Only FILTERED, SENT, ERROR
+/// and QUEUED are counted here.
 void countTransition(ChannelStatistics &statistics, MetaDataId connector, std::optional<MessageStatus> previous, MessageStatus now,
                      QueueCounting queue);
-// A row that a message run anew replaces: takes back that it was received, and its status.
+/// Undoes the counts of a connector message that reprocessing overwrites.
 void countReplaced(ChannelStatistics &statistics, MetaDataId connector, MessageStatus status, QueueCounting queue);
+/// Resets the selected counters. Queued is never reset.
 void clearCounters(ChannelStatistics &statistics, const StatisticsClearing &clearing);
 
-// What `now` has more than `before`, less where that is negative; only what differs.
+/// Returns `now` minus `before`, omitting unchanged connectors. Values can be negative.
 ChannelStatistics difference(const ChannelStatistics &now, const ChannelStatistics &before);
-// Counters do not go below 0, differences may.
+/// Whether addDifference() clamps its results at zero.
 enum class Floor { Zero, None };
 void addDifference(ChannelStatistics &statistics, const ChannelStatistics &difference, Floor floor);
-// Whether it has any of the counters that a database keeps; queued is not one of them.
+/// Returns true if `difference` changes a counter that the database keeps: any but Queued.
 bool isStored(const ConnectorStatistics &difference);
 
 } // namespace millrace

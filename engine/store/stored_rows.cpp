@@ -9,7 +9,7 @@ namespace millrace {
 
 namespace {
 
-// What is small and written again and again.
+// Maps are small and often rewritten, so they are worth comparing.
 bool isMap(ContentType type)
 {
     return type == ContentType::SourceMap || type == ContentType::ConnectorMap || type == ContentType::ChannelMap
@@ -18,7 +18,7 @@ bool isMap(ContentType type)
 
 } // namespace
 
-// One operation after the other; each answers whether it changes something.
+// A visitor that records each operation and returns whether it changes anything.
 class StoredRows::Filter
 {
 public:

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the batches of one message have stored so far, so that a later one leaves out what would change nothing: a map that
-// is as it was, the removal of a content that was never there. Knows the rows only that these batches have made.
-// Any thread: the chains of one message submit side by side, each for its own rows.
-
 #include "engine/base/ids.h"
 #include "engine/model/content_type.h"
 
@@ -18,16 +14,21 @@ namespace millrace {
 
 class WriteBatch;
 
+/// Tracks the rows written for one message, so that later batches can skip redundant writes, such
+/// as storing an unchanged map or deleting content that never existed. Operations on rows whose
+/// insertion it did not see are always kept.
+///
+/// Thread-safe. Cannot fail.
 class StoredRows
 {
 public:
-    // In the order in which the batches reach the store.
+    /// Removes the redundant operations and records the rest. Call it in submission order.
     void leaveOutRepeated(WriteBatch &batch);
 
 private:
     struct Row
     {
-        std::map<ContentType, QByteArray> contents; // of maps as they are stored, of all else nothing
+        std::map<ContentType, QByteArray> contents; ///< The value is empty except for maps.
         int errorCode = 0;
     };
     class Filter;

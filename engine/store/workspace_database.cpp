@@ -16,7 +16,8 @@ QString fileOf(const QString &folder)
     return QDir(folder).filePath(QStringLiteral("database"));
 }
 
-Result<QString> remembered(const QString &folder) // empty: nothing
+// Returns the recorded URI, or an empty string.
+Result<QString> remembered(const QString &folder)
 {
     QFile file(fileOf(folder));
     if (!file.exists())

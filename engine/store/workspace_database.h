@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Which database a workspace is on: millrace.db in its folder, or the PostgreSQL database whose address stands in its file
-// `database`. So each later start and every command finds it. Passwords are not kept there. Any thread.
+/// \file
+/// Locates a workspace's database: `millrace.db` in its folder, or the PostgreSQL URI in its file
+/// `database`. Usable from any thread.
 
 #include "engine/base/result.h"
 
 namespace millrace {
 
-// What to open; `asked`: the postgresql:// address that a person gave for it, or empty. Errors: Invalid (no such address, or the
-// workspace is on another database already), Io.
+/// Returns the path or URI to open. `requested` is a URI given by the user, or empty. Fails with
+/// Invalid if a URI is not a PostgreSQL URI or the workspace already uses another database, and
+/// with Io if the file cannot be read.
 Result<QString> workspaceDatabase(const QString &folder, const QString &asked);
-// Writes it down, after it could be opened. Error: Io.
+/// Records a PostgreSQL URI, without its password, for later starts. Does nothing for SQLite or if
+/// one is already recorded. Fails with Io.
 Result<void> rememberDatabase(const QString &folder, const QString &database);
 
 } // namespace millrace

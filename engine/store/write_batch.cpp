@@ -60,7 +60,7 @@ void WriteBatch::importMessage(const Message &message, const std::vector<Attachm
         m_operations.push_back(StoreAttachment{message.messageId, attachment});
 }
 
-// Disabled mode keeps this one and updateStatus(): they carry the counters.
+// This and updateStatus() are recorded even in Disabled mode, because they drive the statistics.
 void WriteBatch::insertConnectorMessage(const ConnectorMessage &message)
 {
     m_operations.push_back(InsertConnectorMessage{message.messageId, message.metaDataId, message.receivedDate, message.status,
@@ -83,7 +83,7 @@ void WriteBatch::storeMaps(const ConnectorMessage &owner)
     storeMap(owner, ContentType::ResponseMap, owner.responseMap);
 }
 
-// Decision O1: Raw mode writes the source map together with the source's row and never again.
+// Raw mode writes the source map once, together with the source's row.
 void WriteBatch::storeSourceMap(const ConnectorMessage &source)
 {
     const bool wanted = isNew(source) ? m_settings.storeSourceMap : m_settings.storeMaps;
@@ -121,7 +121,7 @@ std::vector<WriteBatch::Operation>::iterator WriteBatch::find(const ConnectorMes
     });
 }
 
-// Twice in one batch is one row: what is null does not erase what is there.
+// Repeated calls are merged into one write, in which null does not overwrite a value.
 void WriteBatch::storeMetaData(const ConnectorMessage &owner)
 {
     if (!m_settings.enabled || !m_settings.storeCustomMetaData || owner.metaData.isEmpty())
@@ -137,7 +137,7 @@ void WriteBatch::storeMetaData(const ConnectorMessage &owner)
     }
 }
 
-// What was said of sending travels with it: the same row is changed once.
+// Absorbs a pending updateSend(), so that the row is updated only once.
 void WriteBatch::updateStatus(const ConnectorMessage &owner, MessageStatus previous)
 {
     UpdateStatus update{owner.messageId, owner.metaDataId, previous, owner.status, {}};
@@ -160,7 +160,7 @@ void WriteBatch::markProcessed(MessageId messageId)
         m_operations.push_back(MarkProcessed{messageId});
 }
 
-// Decision O25: in Metadata mode there is nothing to remove, and the errors stay.
+// Metadata mode has no content to remove, and keeps the errors.
 void WriteBatch::removeContent(MessageId messageId, RemovalScope scope, RemovalWhen when)
 {
     if (m_settings.enabled && m_settings.mode != StorageMode::Metadata)
@@ -199,7 +199,7 @@ void WriteBatch::storeMap(const ConnectorMessage &owner, ContentType type, const
         putContent(StoreContent{owner.messageId, owner.metaDataId, type, mapToStored(map), {}, false});
 }
 
-// A content written twice in one batch is written once, with what it was last.
+// Only the last write of a content row in a batch is kept.
 void WriteBatch::putContent(StoreContent content)
 {
     for (auto it = m_operations.rbegin(); it != m_operations.rend(); ++it) {

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One unit of work for the store, as plain data: build it, hand it to MessageStore::submit, done. The channel's storage
-// mode is applied here, once, so the pipeline reads the same in every mode (design.md section 3). The transactions T1 to T5
-// of spec/engine.md section 3 are one batch each.
-// Built and used by one thread; handed over by move.
-
 #include "engine/base/ids.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
@@ -20,8 +15,8 @@
 
 namespace millrace {
 
-// The batches of one message stand or fall in order: after one that could not be written, none of the later ones is, so that
-// a message is never marked processed over a gap. Shared by the batches; only the store looks inside.
+/// State shared by the batches of one message. They are committed in order, and once one fails all
+/// later ones fail, so that a message with missing data is never marked processed.
 struct BatchSeries
 {
     std::atomic<int> writer{-1}; // which one has it, from its first batch on
@@ -29,77 +24,88 @@ struct BatchSeries
     StoredRows rows;
 };
 
-// Which transaction of spec/engine.md section 3 a batch is: named in messages about it, and where the crash rig stops.
+/// The processing step that a batch commits; see docs/message_processing.md. Used in error messages
+/// and by the crash tests.
 enum class Transaction {
     Other,
-    Receive,            // T1
-    Source,             // T2
-    PreprocessorFailed, // T2e
-    Pending,            // T3a, where it is a commit of its own
-    Destination,        // T3b
-    Finish,             // T4
-    Delivery,           // T5
-    Removal,            // T6
-    QueuedPending,      // Tq up to PENDING
-    Queued,             // Tq
+    Receive, ///< Stores the raw message.
+    Source, ///< Stores the result of the source filter and transformer.
+    PreprocessorFailed,
+    Pending, ///< Stores a response before the response transformer runs.
+    Destination, ///< Stores a destination's result.
+    Finish, ///< Stores the postprocessor's result.
+    Delivery, ///< Records the response returned to the sender.
+    Removal, ///< Removes content on completion.
+    QueuedPending, ///< Like Pending, for a queued message.
+    Queued, ///< Like Destination, for a queued message.
 };
 
+/// A list of changes to one channel's messages that MessageStore::submit() applies atomically.
+///
+/// Changes that the channel's storage mode does not keep are discarded as they are added, so
+/// callers need not check the mode. Building a batch does no I/O and cannot fail;
+/// MessageStore::wait() reports the errors mentioned below. Not thread-safe.
 class WriteBatch
 {
 public:
     WriteBatch(ChannelId channelId, const StorageSettings &settings, Transaction transaction = Transaction::Other);
 
-    // The d_m row, processed = false. `receivedDate` is the first receipt. `originalId`: of which message it is a new run.
+    /// Inserts an unprocessed message. `originalId` is the message that it reprocesses, if any.
     void insertMessage(MessageId messageId, Timestamp receivedDate, std::optional<MessageId> originalId = {});
-    // Before a message is run anew under its own id: takes away the source's connector message, those of `destinations` (none =
-    // all), what belongs to them, and all attachments; takes back what they counted, unless the message was imported. Received
-    // date and original id stay. A message that is not there, or not processed to its end, fails the batch with NotFound.
+    /// Prepares a message for reprocessing under the same ID. Deletes its attachments and the
+    /// connector messages of the source and of `destinations` (all, if unset), and undoes their
+    /// statistics unless the message was imported. The batch fails with NotFound if the message is
+    /// missing or unprocessed.
     void reopenMessage(MessageId messageId, const std::optional<std::vector<MetaDataId>> &destinations);
-    // A message of an export file under a new id: processed, not counted; what was not final becomes ERROR. Maps, errors and
-    // custom metadata and attachments always, contents as the mode keeps them. `importId` and `importChannelId` say where it came from.
+    /// Inserts an exported message as processed, without counting it. Unfinished connector messages
+    /// become ERROR. The storage mode applies to content only. `importId` and `importChannelId`
+    /// record its origin.
     void importMessage(const Message &message, const std::vector<Attachment> &attachments, MessageId importId, const ChannelId &importChannelId);
-    // The d_mm row with the status it has now; counts RECEIVED.
+    /// Inserts a connector message with its current status and counts it as received.
     void insertConnectorMessage(const ConnectorMessage &message);
-    // Inserts or replaces one content row, if the mode keeps that kind. Raw of a destination is never stored.
+    /// Inserts or replaces one content row. A destination's Raw content is never stored.
     void storeContent(const ConnectorMessage &owner, ContentType type, const QByteArray &content, const QString &dataType = {});
-    // Each map that is not empty; an emptied one that was stored is removed.
+    /// Stores the connector, channel and response maps. An empty map deletes its row.
     void storeMaps(const ConnectorMessage &owner);
     void storeSourceMap(const ConnectorMessage &source);
-    // Error rows as they stand in `owner`, and their bits of the row's error code. With the source queue on, T5 and the queue's
-    // thread write the source's errors at the same time: each names its own kind and leaves the others alone.
+    /// Stores or clears the errors of the given kinds. Other kinds are untouched, because the
+    /// receiving thread and the source queue may write a source's errors concurrently.
     void storeErrors(const ConnectorMessage &owner, ErrorKinds kinds = allErrorKinds);
-    // The custom metadata columns in owner.metaData; nothing when it is empty.
+    /// Stores the custom metadata. Null values do not overwrite stored ones.
     void storeMetaData(const ConnectorMessage &owner);
-    // The status column; counts the new status and takes the old one back (spec section 15). A row that is not there fails
-    // the whole batch with NotFound.
+    /// Stores the status and moves the count from `previous` to it. The batch fails with NotFound
+    /// if the connector message is missing.
     void updateStatus(const ConnectorMessage &owner, MessageStatus previous);
-    // send_attempts, send_date and response_date.
+    /// Stores the number of send attempts, the send date and the response date.
     void updateSend(const ConnectorMessage &owner);
     void markProcessed(MessageId messageId);
 
+    /// The connectors whose content removeContent() deletes.
     enum class RemovalScope { All, FilteredOnly };
-    // Decided: the caller knows that the message is complete. Complete: the store looks, in the transaction of this batch,
-    // whether it is processed and each connector message F, T or S; if not, it removes nothing (spec section 6).
+    /// Decided removes unconditionally. Complete removes only if, within this batch's transaction,
+    /// the message is processed and every connector message is FILTERED, TRANSFORMED or SENT.
     enum class RemovalWhen { Decided, Complete };
-    // Contents, maps and errors of the message (seed 000, "Removing content on completion").
+    /// Deletes the message's content, maps and errors.
     void removeContent(MessageId messageId, RemovalScope scope, RemovalWhen when = RemovalWhen::Decided);
     void removeAttachments(MessageId messageId, RemovalWhen when = RemovalWhen::Decided);
-    // Inserts or replaces an attachment of a message that is stored, or that this batch inserts; else the batch fails with
-    // NotFound.
+    /// Inserts or replaces an attachment. The batch fails with NotFound if the message is missing.
     void storeAttachment(MessageId messageId, Attachment attachment);
 
-    // Called by the writer thread in commit order, before the committer wakes (queues use it). Must be quick; must not throw.
+    /// Adds a callback that runs after a successful commit, in commit order, before
+    /// MessageStore::wait() returns. It runs on the committing thread and must not block or throw.
     void whenCommitted(std::function<void()> callback);
 
     void setTransaction(Transaction transaction) { m_transaction = transaction; }
-    // Last, and in the order of submitting: what the series has stored already is left out.
+    /// Adds the batch to `series` and drops the writes that this makes redundant. Call it last, and
+    /// in submission order.
     void setSeries(std::shared_ptr<BatchSeries> series);
     BatchSeries *series() const { return m_series.get(); }
 
-    // It asks the database something before it writes.
+    /// Returns true if applying the batch runs a query.
     bool reads() const { return m_reads; }
     bool isEmpty() const { return m_operations.empty() && m_callbacks.empty(); }
 
+    // The recorded operations, for use by the store.
     struct InsertMessage { MessageId messageId; Timestamp receivedDate; bool processed; std::optional<MessageId> originalId; std::optional<MessageId> importId; ChannelId importChannelId; };
     struct ReplacedRow { MetaDataId metaDataId; MessageStatus status; };
     struct ReopenMessage { MessageId messageId; std::optional<std::vector<MetaDataId>> destinations; std::vector<ReplacedRow> counted; /* filled in by the store */ };
@@ -122,23 +128,23 @@ public:
     Transaction transaction() const { return m_transaction; }
     const StorageSettings &settings() const { return m_settings; }
     const std::vector<Operation> &operations() const { return m_operations; }
-    std::vector<Operation> &operations() { return m_operations; } // the store compresses contents in place
+    std::vector<Operation> &operations() { return m_operations; }
     const std::vector<std::function<void()>> &callbacks() const { return m_callbacks; }
 
 private:
     void storeMap(const ConnectorMessage &owner, ContentType type, const ValueMap &map);
     void putContent(StoreContent content);
     void dropContent(const ConnectorMessage &owner, ContentType type);
-    bool isNew(const ConnectorMessage &owner) const; // its row is made by this batch
+    bool isNew(const ConnectorMessage &owner) const; ///< This batch inserts its row.
     template<typename Kind>
-    std::vector<Operation>::iterator find(const ConnectorMessage &owner); // the one of that kind for that row
+    std::vector<Operation>::iterator find(const ConnectorMessage &owner);
 
     ChannelId m_channelId;
     StorageSettings m_settings;
     Transaction m_transaction;
     std::vector<Operation> m_operations; // in the order they were added
     std::vector<std::function<void()>> m_callbacks;
-    std::shared_ptr<BatchSeries> m_series; // none: stands for itself
+    std::shared_ptr<BatchSeries> m_series; ///< May be null.
     bool m_reads = false;
 };
 

@@ -15,10 +15,10 @@ struct Operator
 {
     const char *written;
     Kind kind;
-    int level; // binds tighter the higher
+    int level; // Higher levels bind more tightly.
 };
 
-// Longer ones before those that begin like them.
+// An operator must precede any operator that is its prefix.
 constexpr Operator operators[] = {
     {"||", Kind::Or, 0}, {"or", Kind::Or, 0}, {"&&", Kind::And, 1}, {"and", Kind::And, 1},
     {"==", Kind::Equal, 2}, {"eq", Kind::Equal, 2}, {"!=", Kind::NotEqual, 2}, {"ne", Kind::NotEqual, 2},
@@ -48,7 +48,7 @@ bool startsWithOperator(QByteArrayView rest, const char *written)
     return !isWord || rest.size() == word.size() || !(isNameStart(rest[word.size()]) || isDigit(rest[word.size()]));
 }
 
-// \u0041 in double quotes; other backslashes stand for themselves.
+// Expands Unicode escapes. Other backslashes are literal.
 QByteArray withUnicodeEscapes(const QByteArray &text)
 {
     QByteArray out;
@@ -77,7 +77,7 @@ qsizetype TemplateParser::nameEnd(qsizetype at) const
     return at;
 }
 
-// At `m_at` stands a '$'. Behind "$name" or "${name" there is no way back: what follows must fit.
+// Starts at a '$'. After "$name" or "${name" there is no backtracking.
 TemplateParser::Found TemplateParser::parseReference(TemplateReference &reference)
 {
     if (peek(m_at) != '$')
@@ -94,7 +94,8 @@ TemplateParser::Found TemplateParser::parseReference(TemplateReference &referenc
     if (isBraced)
         ++name;
     const qsizetype end = nameEnd(name);
-    if (end == name || (isBraced && peek(end) == ':')) // ${ATTACH:…} is an attachment's token, and others' to replace
+    // Attachment tokens such as ${ATTACH:id} are replaced later.
+    if (end == name || (isBraced && peek(end) == ':'))
         return Found::No;
     reference.root = m_text.mid(name, end - name);
     m_at = end;
@@ -161,7 +162,7 @@ bool TemplateParser::parseCallArguments(std::vector<TemplateExpression> &argumen
     }
 }
 
-// Leaves `m_at` behind the white space that follows.
+// Also consumes trailing white space.
 bool TemplateParser::parseExpression(TemplateExpression &expression, int level)
 {
     if (level > tightestLevel)
@@ -296,7 +297,7 @@ bool TemplateParser::parseMap(TemplateExpression &expression)
     }
 }
 
-// A quote within is written twice. Double quotes have their references replaced, single ones not.
+// A quote is escaped by doubling it. Only double-quoted strings are interpolated.
 bool TemplateParser::parseString(TemplateExpression &expression)
 {
     const char quote = peek(m_at);

@@ -269,7 +269,7 @@ TemplateCall callDate(TemplateDate date, const QByteArray &method, const Templat
     return {};
 }
 
-// What every object has.
+// The methods of java.lang.Object.
 TemplateCall callAnything(const TemplateValue &receiver, const QByteArray &method, const TemplateArguments &arguments)
 {
     if (arguments.empty() && method == "toString")

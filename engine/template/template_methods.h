@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What templates may call on values: the methods of Java's String, numbers, List, Map and Date that templates use
-// (docs/templates.md lists them). Arguments are taken as Velocity takes them: a number, or text that reads as one, where a
-// number is wanted; anything but null where a text is.
+/// \file
+/// The Java methods that templates can call on strings, numbers, lists, maps and dates; see
+/// docs/templates.md. As in Velocity, numeric text converts to a number argument, and any non-null
+/// value to a string argument. Unknown and failing methods are reported in TemplateCall::outcome.
+/// Reentrant.
 
 #include "engine/template/template_value.h"
 
 namespace millrace {
 
-// `receiver` is not null.
+/// Evaluates `$receiver.method(arguments)`. `receiver` must not be null.
 TemplateCall callMethod(const TemplateValue &receiver, const QByteArray &method, const TemplateArguments &arguments);
-// `$receiver.name`: getName(), a map's key, get("name"), isName().
+/// Evaluates `$receiver.name` by trying getName(), a map key, get("name") and isName().
 TemplateCall readProperty(const TemplateValue &receiver, const QByteArray &name);
-// `$receiver[index]`; a negative one counts from the end.
+/// Evaluates `$receiver[index]`. A negative index counts from the end.
 TemplateCall readIndex(const TemplateValue &receiver, const TemplateValue &index);
 
 } // namespace millrace

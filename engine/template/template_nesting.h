@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Counts how deep the parser is in blocks, expressions and quoted texts; private to the parser.
-
 #include "engine/template/template_parser.h"
 
 namespace millrace {
 
+// Tracks the nesting depth of blocks, expressions and strings for the duration of a scope.
 class TemplateParser::Nesting
 {
 public:
@@ -20,7 +19,7 @@ public:
     explicit operator bool() const { return m_isAllowed; }
 
 private:
-    static constexpr int maxDepth = 200; // deep enough for people, shallow enough for a thread's stack
+    static constexpr int maxDepth = 200; ///< Keeps recursion within a thread's stack.
 
     TemplateParser &m_parser;
     bool m_isAllowed;

@@ -15,7 +15,7 @@ bool isWhole(const TemplateValue &number)
     return !number.get<double>();
 }
 
-// Less than zero, zero, more than zero.
+// A three-way comparison.
 int compareNumbers(const TemplateValue &left, const TemplateValue &right)
 {
     if (isWhole(left) && isWhole(right)) {
@@ -38,7 +38,7 @@ bool holds(Kind comparison, int order)
     }
 }
 
-// Nothing where it does not fit 64 bits.
+// Returns nullopt on 64-bit overflow.
 std::optional<qint64> wholeResult(Kind operation, qint64 a, qint64 b)
 {
     qint64 result = 0;

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The operators of template expressions, as Velocity has them: text that reads as a number counts as one, whole numbers stay
-// whole ("7 / 2" is 3), null makes null. Pure functions.
+/// \file
+/// The operators of Velocity expressions. Numeric text counts as a number, and integer arithmetic
+/// stays integral (`7 / 2` is 3). Pure functions that report no errors.
 
 #include "engine/template/template_tree.h"
 
 namespace millrace {
 
-// Equal … GreaterEqual.
+/// Applies `comparison`, one of Equal through GreaterEqual.
 bool compareValues(TemplateExpression::Kind comparison, const TemplateValue &left, const TemplateValue &right);
-// Add … Modulo on numbers. Null where a side is no number, or a divisor is zero.
+/// Applies `operation`, one of Add through Modulo. Returns null for a non-numeric operand or a
+/// division by zero.
 TemplateValue calculate(TemplateExpression::Kind operation, const TemplateValue &left, const TemplateValue &right);
+/// Returns `-value`, or null if it is not a number.
 TemplateValue negate(const TemplateValue &value);
 
 } // namespace millrace

@@ -91,7 +91,7 @@ bool TemplateParser::parseStatement(TemplateBlock &block)
     }
 }
 
-// Up to the end of the line, or to what may be more than text.
+// Consumes text up to the end of the line or the next special character.
 void TemplateParser::parseText(TemplateBlock &block)
 {
     const auto isSpecial = [](char c) { return c == '$' || c == '#' || c == '\\' || c == '\n' || c == '\r'; };
@@ -157,7 +157,8 @@ bool TemplateParser::skipComment()
     return true;
 }
 
-// They mean something before a reference or a directive only: two are one, and an odd one takes the meaning away.
+// Backslashes are special only before a reference or directive: each pair yields one backslash, and
+// a remaining one escapes it.
 bool TemplateParser::parseBackslashes(TemplateBlock &block)
 {
     qsizetype end = m_at;
@@ -205,7 +206,7 @@ std::optional<TemplateParser::Word> TemplateParser::wordAt(qsizetype at) const
     return Word{m_text.mid(start, end - start), at, end + (isBraced ? 1 : 0)};
 }
 
-// `begin`: where the white space before it begins that it takes with it.
+// `begin` is the start of the leading white space that the directive consumes.
 bool TemplateParser::parseDirective(TemplateBlock &block, const Word &word, qsizetype begin)
 {
     if (word.name == "if")

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reads a template by the grammar of Velocity 2.3, with hyphens in names and white space around directives taken as its
-// mode "lines" does: a directive alone on its line leaves no line. docs/templates.md; spec/scripting.md, "Templates".
-// Made for one parse; used by one thread. Time is linear in the text, but for texts in quotes within each other.
-
 #include "engine/base/result.h"
 #include "engine/template/template_tree.h"
 
@@ -12,35 +8,39 @@
 
 namespace millrace {
 
+/// Parses Velocity 2.3 syntax into a TemplateTree. Names may contain hyphens, and white space
+/// follows Velocity's "lines" mode: a directive alone on a line produces no line. Create one parser
+/// per template. Not thread-safe.
 class TemplateParser
 {
 public:
+    /// `text` is UTF-8. `depth` is the nesting depth so far when parsing an interpolated string.
     explicit TemplateParser(QByteArray text, int depth = 0) : m_text(std::move(text)), m_depth(depth) {}
 
-    // Error: Invalid, with the line and what was expected there.
+    /// Parses the text. Fails with ErrorCode::Invalid, giving the line and what was expected there.
     Result<TemplateTree> parse();
 
 private:
-    // "#name", "#{name}" or "#@name".
+    /// A directive name: `#name`, `#{name}` or `#@name`.
     struct Word
     {
         QByteArray name;
-        qsizetype begin = 0; // of the '#'
+        qsizetype begin = 0; ///< The offset of the '#'.
         qsizetype end = 0;
     };
-    // An argument of a directive that is no expression: "in", a macro's name.
+    /// A directive argument, which may be a bare word such as `in`.
     struct Argument
     {
         enum class Kind { Reference, Word, Value, Default };
         Kind kind = Kind::Value;
         QByteArray word;
         TemplateExpression expression;
-        std::shared_ptr<const TemplateExpression> fallback; // of Default: `$name = fallback`
+        std::shared_ptr<const TemplateExpression> fallback; ///< For Kind::Default.
     };
     enum class Found { No, Yes, Bad };
     class Nesting;
 
-    // Statements, up to the end or to an #end, #else or #elseif, which is left standing.
+    /// Parses up to the end of the text or an unconsumed #end, #else or #elseif.
     bool parseStatements(TemplateBlock &block, std::optional<Word> &terminator);
     bool parseStatement(TemplateBlock &block);
     bool parseDirective(TemplateBlock &block, const Word &word, qsizetype begin);
@@ -60,7 +60,6 @@ private:
     std::optional<Word> wordAt(qsizetype at) const;
     bool isDirectiveName(const QByteArray &name) const;
 
-    // template_expression_parser.cpp
     Found parseReference(TemplateReference &reference);
     bool parseStep(TemplateReference &reference, bool &isStep);
     bool parseExpression(TemplateExpression &expression, int level = 0);
@@ -73,18 +72,18 @@ private:
     bool parseCallArguments(std::vector<TemplateExpression> &arguments);
 
     char peek(qsizetype at) const { return at < m_text.size() ? m_text[at] : '\0'; }
-    qsizetype skipBlanks(qsizetype at) const;     // blanks and tabs
-    qsizetype skipWhiteSpace(qsizetype at) const; // line ends too
-    qsizetype lineEnd(qsizetype at) const;        // behind the line end at `at`; `at` where there is none
-    qsizetype nameEnd(qsizetype at) const;        // behind the name of a reference or property at `at`
+    qsizetype skipBlanks(qsizetype at) const; ///< Skips spaces and tabs.
+    qsizetype skipWhiteSpace(qsizetype at) const; ///< Also skips line breaks.
+    qsizetype lineEnd(qsizetype at) const; ///< Skips one line break, if there is one.
+    qsizetype nameEnd(qsizetype at) const; ///< Skips an identifier.
     bool gobbleLineEnd();
     bool expect(char c);
-    bool fail(const QString &what); // false
+    bool fail(const QString &what); ///< Records the error and returns false.
 
     const QByteArray m_text;
     qsizetype m_at = 0;
-    int m_depth;                 // blocks, expressions and quoted texts around this place
-    bool m_isAfterNewline = true; // only white space that a directive takes may stand between the line's start and here
+    int m_depth;
+    bool m_isAfterNewline = true; ///< Only white space precedes m_at on this line.
     std::vector<TemplateMacro> m_macros;
     std::optional<Error> m_error;
 };

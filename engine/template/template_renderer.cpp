@@ -12,11 +12,11 @@ namespace millrace {
 
 namespace {
 
-constexpr int maxDepth = 1000;     // blocks and expressions within each other, macros' included: what a stack bears
+constexpr int maxDepth = 1000; // Keeps recursion within a thread's stack.
 constexpr int maxMacroDepth = 20;  // Velocity's
 constexpr qint64 maxRange = 1'000'000;
 
-// What #define made: rendered anew each time it is named.
+// The value of a #define, which is rendered on each use.
 class DefinedBlock final : public TemplateObject
 {
 public:
@@ -83,7 +83,7 @@ private:
     TemplateRenderer &m_renderer;
 };
 
-// A variable that has its old value again afterwards.
+// Restores a variable's previous value at the end of a scope.
 class TemplateRenderer::Scoped
 {
 public:
@@ -162,7 +162,7 @@ void TemplateRenderer::renderReference(const TemplateStatement &statement, QByte
     const TemplateValue value = evaluateReference(reference);
     const QByteArray half(statement.backslashes / 2, '\\');
     put(out, half);
-    if (statement.backslashes % 2 == 1) { // kept from being replaced; the backslash is shown where it would not have been
+    if (statement.backslashes % 2 == 1) { // Escaped. The backslash remains if the value is null.
         put(out, (value.isNull() ? "\\" : "") + reference.written);
     } else if (value.isNull()) {
         put(out, half);
@@ -185,7 +185,7 @@ TemplateRenderer::Flow TemplateRenderer::renderIf(const TemplateStatement &state
 TemplateRenderer::Flow TemplateRenderer::renderForeach(const TemplateStatement &statement, QByteArray &out)
 {
     const TemplateValue all = evaluate(statement.arguments.front());
-    std::vector<TemplateValue> items; // a copy: the loop may change what it goes through
+    std::vector<TemplateValue> items; // A copy, because the loop may modify the collection.
     if (const TemplateList *list = all.list()) {
         items = list->items;
     } else if (const TemplateMap *map = all.map()) {
@@ -254,7 +254,7 @@ TemplateRenderer::Flow TemplateRenderer::renderMacro(const TemplateMacro &macro,
     }
     const std::shared_ptr<const TemplateBlock> body = macro.body;
     const Flow flow = hasFailed() ? Flow::Stop : renderBlock(*body, out);
-    while (!parameters.empty()) // of two of one name the first has the value from outside
+    while (!parameters.empty()) // Restore in reverse order, since names may repeat.
         parameters.pop_back();
     return flow;
 }
@@ -278,7 +278,7 @@ TemplateRenderer::Flow TemplateRenderer::renderEvaluate(const TemplateStatement 
     return renderBlock(evaluated.statements, out);
 }
 
-// What can't be set is left as it is, as Velocity does.
+// As in Velocity, an impossible assignment is ignored.
 void TemplateRenderer::assign(const TemplateReference &target, const TemplateValue &value)
 {
     if (hasFailed() || target.alternate)
@@ -365,7 +365,7 @@ TemplateValue TemplateRenderer::evaluateChain(const TemplateExpression &expressi
         const Kind operation = expression.operators[i];
         const bool isLogical = operation == Kind::Or || operation == Kind::And;
         if (isLogical && result.isTrue() == (operation == Kind::Or))
-            return result.isTrue(); // what comes after it is not looked at
+            return result.isTrue(); // Short-circuit.
         const TemplateValue right = evaluate(expression.operands[i + 1]);
         if (!spend(result.size() + right.size()))
             return {};
@@ -381,7 +381,7 @@ TemplateValue TemplateRenderer::evaluateChain(const TemplateExpression &expressi
     return result;
 }
 
-// Text is joined; a null shows as it is written.
+// Concatenates the operands. A null operand contributes its source text.
 TemplateValue TemplateRenderer::joined(const TemplateValue &left, const QByteArray &leftWritten, const TemplateValue &right,
                                        const QByteArray &rightWritten)
 {
@@ -427,7 +427,7 @@ std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &val
     return finished(std::move(call), step.kind == Kind::Index ? QByteArray("[]") : step.name);
 }
 
-// `what` was called.
+// `what` names the method in error messages.
 std::optional<TemplateValue> TemplateRenderer::finished(TemplateCall call, const QByteArray &what)
 {
     if (call.outcome == TemplateCall::Outcome::Failed)
@@ -461,7 +461,7 @@ QByteArray TemplateRenderer::textOf(const TemplateValue &value)
     const auto *defined = dynamic_cast<const DefinedBlock *>(value.object());
     if (!defined)
         return value.text();
-    const TemplateValue holder = value; // the block may set its own name anew
+    const TemplateValue holder = value; // The block may reassign its own variable.
     QByteArray text;
     renderBlock(defined->block(), text);
     return text;

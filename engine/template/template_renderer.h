@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Walks a parsed template once and makes its text; private to velocity_template.cpp.
-// Made for one rendering; used by one thread.
-
 #include "engine/template/template_tree.h"
 #include "engine/template/velocity_template.h"
 
@@ -15,15 +12,19 @@
 
 namespace millrace {
 
+/// Evaluates a TemplateTree on behalf of VelocityTemplate. Create one renderer per rendering; the
+/// context must outlive it. Not thread-safe.
 class TemplateRenderer
 {
 public:
     TemplateRenderer(TemplateContext &context, const TemplateLimits &limits) : m_context(context), m_left(limits) {}
 
+    /// Returns the UTF-8 output. Fails with ErrorCode::Invalid if a method fails, the template
+    /// includes a file, or a limit is exceeded.
     Result<QByteArray> render(const TemplateTree &tree);
 
 private:
-    enum class Flow { Next, Break, Stop }; // Stop also where the rendering has failed
+    enum class Flow { Next, Break, Stop }; ///< Stop is also used after a failure.
     class Depth;
     class Scoped;
 
@@ -44,10 +45,11 @@ private:
     TemplateValue evaluateRange(const TemplateExpression &expression);
     TemplateValue evaluateChain(const TemplateExpression &expression);
     TemplateValue joined(const TemplateValue &left, const QByteArray &leftWritten, const TemplateValue &right, const QByteArray &rightWritten);
-    std::optional<TemplateValue> takeStep(const TemplateValue &value, const TemplateStep &step); // nothing: stays as written
+    /// Returns nullopt if the reference must be output literally.
+    std::optional<TemplateValue> takeStep(const TemplateValue &value, const TemplateStep &step);
     std::optional<TemplateValue> finished(TemplateCall call, const QByteArray &what);
     TemplateValue lookUp(const QByteArray &name);
-    TemplateValue kept(const TemplateValue &value); // a copy for being inside another
+    TemplateValue kept(const TemplateValue &value);
     QByteArray textOf(const TemplateValue &value);
 
     void put(QByteArray &out, QByteArrayView text);
@@ -58,9 +60,10 @@ private:
 
     TemplateContext &m_context;
     TemplateLimits m_left;
-    QHash<QByteArray, TemplateValue> m_variables; // set by the template, or looked up before
+    QHash<QByteArray, TemplateValue> m_variables; ///< Assigned variables and cached lookups.
     QHash<QByteArray, const TemplateMacro *> m_macros;
-    std::vector<std::shared_ptr<const TemplateTree>> m_evaluated; // #evaluate's, which macros may be part of
+    /// Keeps the trees of #evaluate alive, because m_macros may point into them.
+    std::vector<std::shared_ptr<const TemplateTree>> m_evaluated;
     int m_depth = 0;
     int m_macroDepth = 0;
     std::optional<Error> m_error;

@@ -11,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-// A method that would make more fails.
+// A method fails if its result would exceed these limits.
 constexpr qsizetype maxLength = 256 << 20; // UTF-16 units
 constexpr qsizetype maxParts = 4 << 20;
 
@@ -24,7 +24,7 @@ QString textAt(const TemplateArguments &arguments, size_t i)
     return QString::fromUtf8(arguments[i].text());
 }
 
-// A position or count; what is out of an int's range is out of any text's as well.
+// Reads an index or count argument.
 std::optional<qint32> intAt(const TemplateArguments &arguments, size_t i)
 {
     const std::optional<TemplateValue> number = i < arguments.size() ? arguments[i].number() : std::nullopt;
@@ -72,7 +72,7 @@ bool isBlankChar(QChar c)
     return c.unicode() <= ' ';
 }
 
-// String.trim: all up to the blank counts as one.
+// Like String.trim(), removes all characters up to U+0020.
 QString trimmed(const QString &text)
 {
     const auto begin = std::find_if_not(text.begin(), text.end(), isBlankChar);

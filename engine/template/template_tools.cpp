@@ -18,7 +18,7 @@ Timestamp now()
     return QDateTime::currentMSecsSinceEpoch();
 }
 
-// The names that DateTool takes for a pattern.
+// Resolves the named formats of Velocity's DateTool.
 QByteArray patternNamed(const QByteArray &name)
 {
     static const std::pair<QByteArrayView, QByteArrayView> patterns[] = {

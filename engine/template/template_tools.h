@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The tools that every template has, by the names of the reference: date, JsonUtil, XmlUtil. docs/templates.md.
-// Used by the rendering thread.
+/// \file
+/// The tools that OIE provides to every template: `date`, `JsonUtil` and `XmlUtil`. See
+/// docs/templates.md. Reentrant.
 
 #include "engine/template/template_value.h"
 
 namespace millrace {
 
-// Nothing: no tool has this name.
+/// Returns the tool called `name`, or nullopt if there is none.
 std::optional<TemplateValue> findTemplateTool(const QByteArray &name);
 
-// `time` by a pattern of java.text.SimpleDateFormat; null where the pattern is none.
+/// Formats `time` in the local zone with a SimpleDateFormat pattern. Returns null if the pattern is
+/// invalid.
 TemplateValue formattedDate(const QByteArray &pattern, Timestamp time);
 
 } // namespace millrace

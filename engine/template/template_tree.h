@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A parsed template: what the parser makes once, at deploy, and the renderer walks for each message.
-// Const after parsing: any thread.
+/// \file
+/// The syntax tree that TemplateParser builds at deployment and TemplateRenderer evaluates for each
+/// message. Plain data that is immutable after parsing, so threads can share it.
 
 #include "engine/template/template_value.h"
 
@@ -18,50 +19,53 @@ struct TemplateExpression;
 struct TemplateStatement;
 using TemplateBlock = std::vector<TemplateStatement>;
 
-// One link of `$a.b.c(1)[2]` behind its root.
+/// One property access, method call or index in a reference such as `$a.b.c(1)[2]`.
 struct TemplateStep
 {
     enum class Kind { Property, Method, Index };
     Kind kind = Kind::Property;
-    QByteArray name = {};                           // of a property or method
-    std::vector<TemplateExpression> arguments; // of a method; the one of an index
+    QByteArray name = {}; ///< The property or method name.
+    std::vector<TemplateExpression> arguments; ///< The method arguments, or the index.
 };
 
+/// A variable followed by any number of steps.
 struct TemplateReference
 {
     QByteArray root = {};
     std::vector<TemplateStep> steps = {};
-    std::shared_ptr<const TemplateExpression> alternate = {}; // ${x|'this'}
-    QByteArray written = {}; // from the '$' on
-    bool isQuiet = false;
+    std::shared_ptr<const TemplateExpression> alternate = {}; ///< The `y` in `${x|y}`.
+    QByteArray written = {}; ///< The source text, starting at the '$'.
+    bool isQuiet = false; ///< Written as `$!x`.
 };
 
+/// An expression node. `kind` determines which members are used.
 struct TemplateExpression
 {
     enum class Kind {
-        Constant, Interpolated, Reference, List, Map, Range, // Map: key, value, key, value …
+        Constant, Interpolated, Reference, List, Map, Range,
         Not, Negate,
-        Chain, // operands with operators between them, which bind alike: a + b - c
+        Chain, ///< Operands joined by operators of equal precedence: `a + b - c`.
         Or, And,
         Equal, NotEqual, Less, Greater, LessEqual, GreaterEqual,
         Add, Subtract, Multiply, Divide, Modulo,
     };
     Kind kind = Kind::Constant;
-    TemplateValue constant = {}; // no list, map or object
+    TemplateValue constant = {}; ///< Never a list, map or object.
     TemplateReference reference = {};
-    std::shared_ptr<const TemplateBlock> block = {}; // of a text in double quotes that has references
-    std::vector<TemplateExpression> operands = {};
-    std::vector<Kind> operators = {}; // of a chain: from Or on, one less than operands
-    QByteArray written = {}; // of an operand: what "+" puts in place of a null
+    std::shared_ptr<const TemplateBlock> block = {}; ///< The contents of an Interpolated string.
+    std::vector<TemplateExpression> operands = {}; ///< For Map, alternating keys and values.
+    std::vector<Kind> operators = {}; ///< For Chain, the operators between the operands.
+    QByteArray written = {}; ///< The source text, which `+` substitutes for a null operand.
 };
 
-// A parameter of a macro, and what it is where a call leaves it out.
+/// A macro parameter with its optional default value.
 struct TemplateParameter
 {
     QByteArray name = {};
     std::shared_ptr<const TemplateExpression> fallback = {};
 };
 
+/// A #macro definition.
 struct TemplateMacro
 {
     QByteArray name = {};
@@ -69,43 +73,46 @@ struct TemplateMacro
     std::shared_ptr<const TemplateBlock> body = {};
 };
 
+/// One branch or body of a directive.
 struct TemplateBranch
 {
-    std::optional<TemplateExpression> condition; // none: #else
+    std::optional<TemplateExpression> condition; ///< Unset for #else.
     TemplateBlock block;
 };
 
+/// Literal text, a reference or a directive. `kind` determines which members are used.
 struct TemplateStatement
 {
     enum class Kind {
         Text,
         Reference,
-        If,        // branches
-        Foreach,   // target, arguments[0]; branches: the body, and the #else for nothing to go through
-        Set,       // target, arguments[0]
-        Define,    // target; branches[0]
-        Call,      // a macro: text = as written, name, arguments; branches[0]: the body of #@name
-        Evaluate,  // arguments[0]
-        Include,   // #include and #parse: there are no files
+        If, ///< Uses branches.
+        Foreach, ///< Uses target, arguments[0] and branches (the body, then #else).
+        Set, ///< Uses target and arguments[0].
+        Define, ///< Uses target and block.
+        Call, ///< A macro call. Uses text, name, arguments and, for `#@name`, branches[0].
+        Evaluate, ///< Uses arguments[0].
+        Include, ///< #include or #parse; fails when rendered.
         Break,
         Stop,
     };
     Kind kind = Kind::Text;
     QByteArray text = {};
     QByteArray name = {};
-    // Backslashes before a reference: an odd number keeps it from being replaced.
+    /// The number of backslashes before a reference. An odd number escapes it.
     int backslashes = 0;
     TemplateReference target = {};
     std::vector<TemplateExpression> arguments = {};
-    bool hasWordArguments = false; // #name(word): not a call that can be made
+    bool hasWordArguments = false; ///< As in `#name(word)`, which is not a valid call.
     std::vector<TemplateBranch> branches = {};
-    std::shared_ptr<const TemplateBlock> block = {}; // of Define: outlives the walk
+    std::shared_ptr<const TemplateBlock> block = {}; ///< The body of #define.
 };
 
+/// A complete template.
 struct TemplateTree
 {
     TemplateBlock statements;
-    std::vector<TemplateMacro> macros; // of one name the last wins
+    std::vector<TemplateMacro> macros; ///< The last definition of a name wins.
 };
 
 } // namespace millrace

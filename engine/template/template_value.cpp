@@ -12,7 +12,7 @@ namespace millrace {
 
 namespace {
 
-// The text of a list or map goes no further: it is over the limit of any template (TemplateLimits).
+// Formatting a list or map stops at this size, which already exhausts TemplateLimits.
 constexpr qsizetype maxComposedText = 512 << 20;
 
 template<typename... Handlers>
@@ -64,7 +64,7 @@ QByteArray placeKey(const TemplateValue &key)
     return char('a' + key.variant().index()) + key.text();
 }
 
-// What java.math.BigDecimal reads: no blanks, no hexadecimal, no NaN.
+// Accepts the syntax of java.math.BigDecimal: no spaces, hexadecimal or NaN.
 bool isDecimal(const QByteArray &text)
 {
     return !text.isEmpty() && text.size() <= 400

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a template computes with: Java's values as Velocity sees them. Text is UTF-8, so that content passes through a
-// template byte for byte. spec/scripting.md, "Templates".
-// Plain values, cheap to copy; lists and maps are shared, as references to them are in Java. Used by the rendering thread.
-
 #include "engine/base/ids.h"
 
 #include <QByteArray>
@@ -23,23 +19,29 @@ struct TemplateList;
 struct TemplateMap;
 using TemplateArguments = std::vector<TemplateValue>;
 
-struct TemplateDate // a java.util.Date
+/// A java.util.Date.
+struct TemplateDate
 {
     Timestamp time = 0;
 };
 
+/// A Java value in a template: null, Boolean, Integer, Long, Double, String, Date, List, Map or an
+/// object. Strings are UTF-8, so content passes through a template byte for byte.
+///
+/// Copies share lists, maps and objects, as Java references do, so a value belongs to one rendering
+/// thread. get(), list(), map() and object() return null for a value of another type.
 class TemplateValue
 {
 public:
     using Variant = std::variant<std::monostate, bool, qint32, qint64, double, QByteArray, TemplateDate, std::shared_ptr<TemplateList>,
                                  std::shared_ptr<TemplateMap>, std::shared_ptr<TemplateObject>>;
 
-    TemplateValue() = default; // null
+    TemplateValue() = default; ///< Constructs null.
     TemplateValue(bool v) : m_v(v) {}
-    TemplateValue(qint32 v) : m_v(v) {} // an Integer
-    TemplateValue(qint64 v) : m_v(v) {} // a Long
-    TemplateValue(double v) : m_v(v) {} // a Double
-    TemplateValue(QByteArray v) : m_v(std::move(v)) {} // a String
+    TemplateValue(qint32 v) : m_v(v) {}
+    TemplateValue(qint64 v) : m_v(v) {}
+    TemplateValue(double v) : m_v(v) {}
+    TemplateValue(QByteArray v) : m_v(std::move(v)) {}
     TemplateValue(const QString &v) : m_v(v.toUtf8()) {}
     TemplateValue(const char *) = delete;
     TemplateValue(TemplateDate v) : m_v(v) {}
@@ -55,27 +57,29 @@ public:
     TemplateMap *map() const;
     TemplateObject *object() const;
 
-    QByteArray text() const; // as String.valueOf gives it
-    // What #if takes for true: not null, false, zero, "" or empty.
+    /// Returns the text that Java's String.valueOf() gives.
+    QByteArray text() const;
+    /// Returns the truth value for #if: false for null, false, zero and empty values.
     bool isTrue() const;
     QByteArray className() const;
-    // How much work it is to look through it once, in steps (TemplateLimits).
+    /// Returns the cost of scanning the value once, in TemplateLimits steps.
     qint64 size() const;
-    // How many values are inside, at any depth.
+    /// Returns the number of nested values at any depth.
     qint64 weight() const;
-    // A number, or text that is one; else nothing.
+    /// Returns the value as a number, parsing text if necessary, or nullopt if it is not numeric.
     std::optional<TemplateValue> number() const;
-    double toDouble() const; // of a number
-    qint64 toLong() const;   // of a number: the fraction is cut off
+    double toDouble() const; ///< Requires isNumber().
+    qint64 toLong() const; ///< Requires isNumber(). Truncates.
 
 private:
     Variant m_v;
 };
 
-// Java's equals: numbers of different classes differ.
+/// Compares as Java's equals() does, so numbers of different classes are unequal.
 bool equalValues(const TemplateValue &left, const TemplateValue &right);
 
-// Lists and maps that are put into others are copied whole: no circle can come about, and text() ends.
+/// A Java list or JavaScript array. Nested containers are inserted by deepCopy(), which rules out
+/// cycles.
 struct TemplateList
 {
     enum class Kind { Java, JavaScript };
@@ -83,24 +87,28 @@ struct TemplateList
     Kind kind = Kind::Java;
 };
 
+/// A Java map or JavaScript object. Modify it only through put() and remove().
 struct TemplateMap
 {
     enum class Kind { Java, JavaScript };
-    std::vector<std::pair<TemplateValue, TemplateValue>> entries; // as they were put in
+    std::vector<std::pair<TemplateValue, TemplateValue>> entries; ///< In insertion order.
     Kind kind = Kind::Java;
 
+    /// Returns the value for `key`, or null if there is none.
     const TemplateValue *find(const TemplateValue &key) const;
-    TemplateValue put(const TemplateValue &key, TemplateValue value); // what was there before
+    /// Sets the value for `key` and returns the previous value, if any.
+    TemplateValue put(const TemplateValue &key, TemplateValue value);
     TemplateValue remove(const TemplateValue &key);
 
 private:
-    QHash<QByteArray, size_t> m_places; // by class and text of the key
+    QHash<QByteArray, size_t> m_places;
 };
 
-// A copy of a list or map, of all that is in it too, for being kept inside another; anything else is itself.
+/// Copies a list or map recursively. Returns any other value unchanged.
 TemplateValue frozen(const TemplateValue &value);
 
-// What came of a call. NoSuchMethod leaves the reference as written; Failed (the method threw) the whole template.
+/// The result of a method call. NoSuchMethod outputs the reference literally; Failed aborts the
+/// whole rendering with the reason in `failure`.
 struct TemplateCall
 {
     enum class Outcome { NoSuchMethod, Done, Failed };
@@ -112,7 +120,7 @@ struct TemplateCall
     static TemplateCall failed(QString why) { return {Outcome::Failed, {}, std::move(why)}; }
 };
 
-// A tool, or an object of the engine's. A property `x` is asked for as the methods getX, get("x") and isX.
+/// An object exposed to templates. A property `x` is read by calling getX(), get("x") and isX().
 class TemplateObject
 {
 public:

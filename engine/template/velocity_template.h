@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A text in the template language of Velocity 2.3: ${references}, #if, #foreach, #set, #macro … What it can do is in
-// docs/templates.md; spec/scripting.md, "Templates". The pipeline uses it through channel/template_text.h, which knows what
-// messages hold.
-// Const after parse: any thread. A rendering is one thread's.
-
 #include "engine/base/result.h"
 #include "engine/template/template_value.h"
 
@@ -18,33 +13,38 @@ namespace millrace {
 
 struct TemplateTree;
 
-// Where a rendering looks up the names that the template has not set itself.
+/// Supplies the variables that a template does not set itself. Called on the rendering thread.
 class TemplateContext
 {
 public:
     virtual ~TemplateContext() = default;
-    // Asked once for each name that is there. Nothing: there is no such name.
+    /// Returns the value of `name`, or nullopt if it is undefined. Values are cached for the
+    /// rendering.
     virtual std::optional<TemplateValue> find(const QByteArray &name) = 0;
 };
 
-// A rendering that needs more fails: a template may loop, and grow its text, without end.
+/// The budget of one rendering, which protects against endless loops and unbounded output.
 struct TemplateLimits
 {
-    qint64 steps = 10'000'000; // nodes walked, and work done in methods in the same measure: about a second
-    qint64 bytes = 512 << 20;  // of text made, on the way too
+    qint64 steps = 10'000'000; ///< Nodes visited plus work in methods; about one second.
+    qint64 bytes = 512 << 20; ///< Text produced, including intermediate results.
 };
 
+/// A parsed Velocity 2.3 template; docs/templates.md describes the supported language. Text is
+/// UTF-8. Immutable, so several threads may render it at once.
 class VelocityTemplate
 {
 public:
-    // Error: Invalid, with the line and what is wrong there.
+    /// Parses `text`. Fails with ErrorCode::Invalid, giving the line of the syntax error.
     static Result<VelocityTemplate> parse(const QByteArray &text);
 
-    // Error: Invalid, where a method failed, a macro went too deep, a file was asked for, or a limit was met.
+    /// Returns the output. Undefined references appear literally. Fails with ErrorCode::Invalid if
+    /// a method fails, macros nest too deeply, the template includes a file, or a limit is
+    /// exceeded.
     Result<QByteArray> render(TemplateContext &context, const TemplateLimits &limits = {}) const;
 
-    // The names that it puts in place as ${name} or ${name.…} and does not set itself; those that may be missing on purpose
-    // ($!{name}, ${name|'else'}, conditions) are left out. Each once, in order.
+    /// Returns the distinct variables that the template outputs without setting them, in order of
+    /// appearance. Optional uses (`$!{name}`, `${name|'else'}` and conditions) are not counted.
     QByteArrayList references() const;
 
 private:

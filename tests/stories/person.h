@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A person at a window of the workbench, for tests that tell a story: finds things by name or text among what can be seen, and
-// acts by clicks and keys alone. What can't be found or done within the patience below returns false and is told as a warning,
-// so that QVERIFY(person.click("save")) says what went wrong. Window thread only.
-
 #include "tests/ui/screens.h"
 #include "ui/shell/main_window.h"
 #include "ui/core/page.h"
@@ -17,22 +13,26 @@
 
 namespace millrace::ui::test {
 
+/// Drives a MainWindow with the mouse and keyboard, finding visible widgets by object name or text.
+/// An action that is not possible logs a warning and returns false or null, so wrap it in QVERIFY.
+/// UI thread only.
 class Person
 {
 public:
-    static constexpr int patienceMs = 60000; // machines under load are slow
+    static constexpr int patienceMs = 60000;
 
-    // Opens the window on the workspace, in the theme MILLRACE_THEME says.
+    /// Opens a window on `engine`.
     explicit Person(Engine &engine);
     ~Person();
 
     MainWindow *window() const { return m_window.get(); }
     Page *page() const;
-    // The window goes as by its cross; true: it did.
+    /// Closes the window. Returns false if it stays open.
     bool leave();
 
+    /// Returns the visible widget called `name`, or null.
     template<typename Widget = QWidget>
-    Widget *find(const char *name) const // what can be seen; null: nothing of that name
+    Widget *find(const char *name) const
     {
         for (Widget *widget : m_window->findChildren<Widget *>(QLatin1String(name))) {
             if (widget->isVisible())
@@ -40,7 +40,7 @@ public:
         }
         return nullptr;
     }
-    // Waits until it can be seen and used.
+    /// Waits until the UI is idle, then returns the widget if it is visible and enabled.
     template<typename Widget = QWidget>
     Widget *see(const char *name) const
     {
@@ -51,7 +51,7 @@ public:
         return isThere ? find<Widget>(name) : nullptr;
     }
     static bool waitFor(const QString &what, const std::function<bool()> &isSo);
-    // The row with this text in the first column, at any depth; and what stands in it below a heading.
+    /// Returns the row, at any depth, with `text` in its first column.
     static QModelIndex row(const QAbstractItemView *view, const QString &text, Qt::MatchFlag match = Qt::MatchExactly);
     QString cell(const char *view, const QString &row, const QString &heading) const;
 
@@ -60,23 +60,25 @@ public:
     bool clickItem(QAbstractItemView *view, const QModelIndex &index);
     bool clickTab(const char *tabBar, const QString &text);
     bool clickLink(const QString &text);
-    bool clickSegment(const char *segments, const QString &text); // of a SegmentedSwitch; counts behind the text don't matter
+    /// Clicks a segment of a SegmentedSwitch, ignoring any count after its text.
+    bool clickSegment(const char *segments, const QString &text);
     bool choose(const char *comboBox, const QString &text);
-    // Opens the menu of a button or link and clicks through it.
+    /// Opens a button's menu and clicks the entries in `path`.
     bool chooseFromMenu(const char *button, const QStringList &path);
-    // Clicks into a field and types in place of what stands there.
+    /// Clicks a field and replaces its text by typing.
     bool write(const char *field, const QString &text);
-    // Where the focus is.
+    /// Types into the focus widget.
     void type(const QString &text);
     void press(int key, Qt::KeyboardModifiers modifiers = {});
-    // Takes a row and lets go of it at a point of a widget.
+    /// Drags a row and drops it at a point in `onto`.
     bool drag(QAbstractItemView *from, const QModelIndex &index, QWidget *onto, const QPoint &at);
 
     void keepScreen(const char *name) const { test::keepScreen(*m_window, QLatin1String(name)); }
 
 private:
     QWidget *focus() const;
-    void comeBack(); // offscreen there is no window manager to do it when a popup has closed
+    /// Reactivates the window after a popup, which the offscreen platform does not do.
+    void comeBack();
 
     std::unique_ptr<MainWindow> m_window;
 };

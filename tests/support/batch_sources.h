@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Payloads for the tests of batches: in pieces, failing, and as long as one likes.
+/// \file
+/// ByteSource implementations for testing batch splitters. Not thread-safe.
 
 #include "engine/base/byte_source.h"
 
@@ -9,7 +10,7 @@
 
 namespace millrace::test {
 
-// Hands a text out in pieces of random length, 1 to `most`, the same ones for the same seed.
+/// Returns a text in pieces of 1 to `most` bytes. The same seed gives the same pieces.
 class PieceSource final : public ByteSource
 {
 public:
@@ -30,7 +31,7 @@ private:
     qsizetype m_at = 0;
 };
 
-// Fails behind its text.
+/// Returns a text and then fails.
 class FailingSource final : public ByteSource
 {
 public:
@@ -47,7 +48,7 @@ private:
     const QString m_error;
 };
 
-// Tells how far it has been read.
+/// Counts the bytes that have been read.
 class CountingSource final : public ByteSource
 {
 public:
@@ -66,7 +67,7 @@ private:
     qint64 m_bytesRead = 0;
 };
 
-// A text over and over, as often as it goes into `bytes`.
+/// Repeats a text as often as it fits into `bytes`.
 class RepeatingSource final : public ByteSource
 {
 public:

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// DICOM files for tests, put together byte by byte: nothing of the engine's or DCMTK's writes them, and no patient is in them.
+/// \file
+/// Synthetic DICOM files, built byte by byte so that they depend on neither the engine nor DCMTK.
 
 #include <QByteArray>
 #include <qendian.h>
@@ -10,7 +11,7 @@ namespace millrace::test {
 
 enum class DicomForm { Implicit, Explicit, BigEndian };
 
-// Appends elements to a data set.
+/// Builds a data set. Nothing is validated, so tests can build malformed ones.
 class DicomBytes
 {
 public:
@@ -83,7 +84,7 @@ inline QByteArray padded(QByteArray text, char padding)
     return text.size() % 2 ? text + padding : text;
 }
 
-// With preamble and meta information before it.
+/// Returns `data` preceded by the preamble and file meta information.
 inline QByteArray dicomFile(const QByteArray &transferSyntax, const QByteArray &data)
 {
     DicomBytes others;
@@ -94,7 +95,8 @@ inline QByteArray dicomFile(const QByteArray &transferSyntax, const QByteArray &
     return QByteArray(128, '\0') + "DICM" + length.bytes + others.bytes + data;
 }
 
-// A patient, a sequence with lengths in one without, numbers, a private element and two by two pixels of 16 bits.
+/// Returns a data set with a patient, nested sequences, numbers, a private element and a 2 x 2
+/// image of 16-bit pixels.
 inline QByteArray sampleDataSet(DicomForm form)
 {
     DicomBytes item(form);

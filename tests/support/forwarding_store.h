@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A store between a channel and the real one, for tests that watch batches or make them fail. Any thread.
-
 #include "engine/store/message_store.h"
 
 namespace millrace::test {
 
+/// Forwards every call and its result to another store, which must outlive it. Tests override
+/// functions to observe batches or inject failures. Thread-safe.
 class ForwardingStore : public MessageStore
 {
 public:

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// An HTTP server in tests that does what a script says: answers, stalls, cuts off. On plain sockets of its own; it takes
-// apart what it is sent by hand, so that it shares no faults with the engine's client.
-// A thread for each connection; the script is called on it. Each wait ends after ten seconds.
-
 #include <QByteArray>
 #include <QList>
 
@@ -16,6 +12,9 @@
 
 namespace millrace::test {
 
+/// A scripted HTTP server on a loopback port chosen by the system. It shares no code with the
+/// engine's client. The script runs on each connection's thread, and socket waits give up after ten
+/// seconds.
 class HttpPeer
 {
 public:
@@ -25,12 +24,13 @@ public:
         QByteArray target; // "/path?query"
         QList<std::pair<QByteArray, QByteArray>> headers; // names in lower case
         QByteArray body;
-        int connection = 0; // which of the peer's, from 1
+        int connection = 0; ///< Numbered from 1.
         QByteArray header(const QByteArray &name) const;
     };
     struct Answer
     {
-        enum class Then { GoOn, Close, Stall }; // Stall: says no more until the other side hangs up
+        /// What to do after answering. Stall stays silent until the client disconnects.
+        enum class Then { GoOn, Close, Stall };
         QByteArray bytes; // sent as they are
         Then then = Then::GoOn;
     };
@@ -41,7 +41,7 @@ public:
     HttpPeer(const HttpPeer &) = delete;
     HttpPeer &operator=(const HttpPeer &) = delete;
 
-    // A whole answer with its length.
+    /// Returns a complete response with a Content-Length.
     static Answer reply(const QByteArray &statusLine, const QByteArrayList &headers, const QByteArray &body);
     static Script always(const Answer &answer);
 
@@ -49,7 +49,8 @@ public:
     QByteArray url(const QByteArray &target = "/") const { return "http://127.0.0.1:" + QByteArray::number(m_port) + target; }
     QList<Request> requests() const;
     int connections() const { return m_connections; }
-    bool waitForRequests(int count) const; // false: ten seconds have passed
+    /// Blocks until `count` requests have arrived. Returns false on timeout.
+    bool waitForRequests(int count) const;
 
 private:
     void accept();

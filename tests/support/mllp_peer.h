@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The other side of a TCP connection in tests: a client that sends frames and reads replies, and a responder that does what
-// a script says. On plain sockets of their own, so that they test the engine's and do not share its faults.
-// Everything blocks for at most ten seconds and then fails; one thread each.
+/// \file
+/// MLLP peers on plain loopback sockets. They share no code with the engine.
 
 #include "tests/support/free_port.h"
 
@@ -19,9 +18,11 @@
 namespace millrace::test {
 
 using testing::freePort;
-// `content` between 0B and 1C 0D.
+/// Returns `content` framed by 0B and 1C 0D.
 QByteArray mllpFrame(const QByteArray &content);
 
+/// A blocking MLLP client. Check isConnected() after construction. Calls fail after ten seconds.
+/// Not thread-safe.
 class MllpClient
 {
 public:
@@ -34,13 +35,13 @@ public:
     quint16 localPort() const;
     bool sendRaw(const QByteArray &bytes);
     bool send(const QByteArray &content) { return sendRaw(mllpFrame(content)); }
-    // The next reply's content; nothing when the connection has ended or ten seconds have passed.
+    /// Returns the next reply, or nullopt on disconnection or timeout.
     std::optional<QByteArray> receive();
-    // send() and receive().
+    /// Sends `content` and returns the reply.
     std::optional<QByteArray> ask(const QByteArray &content);
-    // Reads and drops until the peer closes; false: it did not.
+    /// Discards input until the peer closes the connection. Returns false on timeout.
     bool waitForClose();
-    // Says that no more will come; the other direction stays open.
+    /// Shuts down the sending direction only.
     void finishSending();
     void close();
 
@@ -50,34 +51,35 @@ private:
     qsizetype m_scanned = 0;
 };
 
-// Takes connections on 127.0.0.1 one after the other or at once and answers each frame as the script says.
+/// A scripted MLLP server on a port chosen by the system, with one thread per connection.
 class MllpResponder
 {
 public:
     struct Answer
     {
-        // Babble: sends a byte that means nothing, again and again, until the other side hangs up.
+        /// What to do after answering. Babble sends junk until the client disconnects.
         enum class Then { GoOn, Close, Babble };
-        QByteArray bytes; // sent as they are; may be empty (stalls)
+        QByteArray bytes; ///< Sent verbatim. May be empty.
         Then then = Then::GoOn;
     };
-    // Called for each frame's content, on a connection's thread.
+    /// Called with each frame's content on the connection's thread.
     using Script = std::function<Answer(const QByteArray &content)>;
 
-    // `greeting` is sent as it is when a connection comes.
+    /// `greeting` is sent verbatim to each new connection.
     explicit MllpResponder(Script script, QByteArray greeting = {});
     ~MllpResponder();
     MllpResponder(const MllpResponder &) = delete;
     MllpResponder &operator=(const MllpResponder &) = delete;
 
     quint16 port() const { return m_port; }
-    int connectionCount() const { return m_connections; } // since the beginning
+    /// Returns the number of connections accepted so far.
+    int connectionCount() const { return m_connections; }
     int openConnectionCount() const;
     std::vector<QByteArray> received() const;
-    // Ends the connections that are open now.
+    /// Closes the open connections.
     void dropConnections();
 
-    // A script that answers every frame with `content`, framed.
+    /// Returns a script that answers every frame with `content`.
     static Script always(const QByteArray &content);
 
 private:

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A deployed channel over a real store in a temporary folder, with a source that the test calls and destinations that the
-// test scripts. Used from one thread unless a function says otherwise.
-
 #include "engine/channel/channel.h"
 #include "engine/events/event_bus.h"
 #include "engine/store/sql_message_store.h"
@@ -18,48 +15,52 @@ namespace millrace::test {
 
 using Send = std::function<Response(const OutgoingMessage &, std::stop_token)>;
 
+/// Runs one channel on a real store, with a source that the test calls and scripted destinations.
+/// Functions that do not return a Result abort on store errors. Configure and deploy it from one
+/// thread.
 class PipelineHarness : public ConnectorHost
 {
 public:
-    // `others`: connectors besides "Test Source" and "Test Destination". `folder` may hold a database already, as a restart
-    // finds it; empty: a new one.
+    /// `others` are connector types besides "Test Source" and "Test Destination". `folder` may hold
+    /// an existing database; by default a temporary one is created.
     explicit PipelineHarness(std::vector<ConnectorType> others = {}, const QString &folder = {});
     ~PipelineHarness() override;
 
-    // A channel of RAW types: source "Test Source", no destination yet. Change it before deploy().
+    /// The channel to deploy. Initially it has RAW data types and no destinations.
     ChannelConfig config;
-    ChannelScripts globalScripts; // preprocessing and postprocessing; before deploy()
+    ChannelScripts globalScripts; ///< Set before deploy().
     EventBus eventBus;
-    // Adds an enabled destination "Test Destination" that calls `send`.
+    /// Adds a "Test Destination" that calls `send`.
     ConnectorConfig &addDestination(const QString &name, Send send);
-    // A JavaScript step or rule.
+    /// Returns a JavaScript step or rule.
     static ScriptElement script(const QByteArray &text);
     static Response sent(const QByteArray &reply = {});
     static Response failed(MessageStatus status, const QString &error);
 
-    Result<void> deploy(); // and starts
+    /// Builds and starts the channel, replacing the previous one.
+    Result<void> deploy();
     Result<DispatchResult> dispatch(const QByteArray &content, Channel::Admission admission = Channel::Admission::Normal);
-    // Dispatches, says the reply was delivered, gives the permit back, loads the message.
+    /// Dispatches `content`, confirms delivery of the response and returns the stored message.
     Message process(const QByteArray &content);
     Message load(MessageId id);
     const ConnectorMessage *connectorMessage(const Message &message, MetaDataId metaDataId) const;
 
     Channel &channel() { return *m_channel; }
     SqlMessageStore &store() { return *m_store; }
-    // Puts a store between the channel and the real one; before deploy().
+    /// Inserts a store between the channel and the real one. Call this before deploy().
     void useStore(std::function<std::unique_ptr<MessageStore>(MessageStore &)> wrap);
 
-    // What the source was given to send to those whose messages were recovered, and what it says became of it.
+    /// The responses to recovered messages. The source reports recoveredDelivery for each.
     QByteArrayList recoveredReplies;
     Delivery recoveredDelivery;
 
-    // What router.routeMessage… and Channel Writers reach; any thread.
+    /// Receives messages routed to other channels, on the channel's threads.
     std::function<Result<std::optional<Response>>(const ChannelId &, RawMessage)> route;
 
     Result<std::optional<Response>> routeMessage(const ChannelId &target, RawMessage message) override;
     ChannelId channelIdByName(const QString &name) const override { return name; }
     void connectionChanged(const ChannelId &, MetaDataId, ConnectionState state, const QString &text) override;
-    // The connection log: "FAILURE: no such folder". Any thread.
+    /// Returns the connection log as lines like "FAILURE: no such folder". Thread-safe.
     QStringList events() const;
     SharedMap &globalMap() { return m_globalMap; }
 

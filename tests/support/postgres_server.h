@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A PostgreSQL server of a test's own: made in a temporary folder, reachable by a socket in it only, gone with the object.
-// Takes the newest that is installed; needs no running cluster. Started as root it runs as the user postgres, since a server
-// refuses to be root.
-// One thread.
-
 #include "engine/base/result.h"
 
 #include <QProcess>
@@ -16,22 +11,26 @@
 
 namespace millrace {
 
+/// A private PostgreSQL server in a temporary folder, reachable only through a Unix socket and
+/// removed on destruction. It uses the newest installed version, and runs as the user postgres if
+/// started by root. Not thread-safe.
 class PostgresServer
 {
 public:
-    // Error: NotFound (none is installed here, or Qt's driver for it is not), Io.
+    /// Starts a server. Fails with NotFound if PostgreSQL or its driver is not installed, or with
+    /// Io.
     static Result<std::unique_ptr<PostgresServer>> start();
     ~PostgresServer();
 
-    // Makes an empty database and gives its address. Error: Io.
+    /// Creates an empty database and returns its URL. Fails with Io.
     Result<QString> makeDatabase();
-    // Ends the server at once, as a crash does; launch() starts it again on the same data. Error: Io.
+    /// Stops the server abruptly, like a crash. launch() restarts it on the same data.
     void stop();
     Result<void> launch();
     Result<void> restart() { stop(); return launch(); }
-    // Cuts all connections. Error: Io.
+    /// Terminates all client connections. Fails with Io.
     Result<void> disconnectAll();
-    // One SQL command, on the database with that address. Error: Io.
+    /// Runs one SQL command on the database at `address`. Fails with Io.
     Result<QString> run(const QString &address, const QString &sql);
 
 private:

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A language that nobody speaks: each text between ⟦ and ⟧, its vowels with accents, and longer by a third. What is shown
-// without the brackets was never given to a translator; what does not fit will not fit in German either.
-
 #include <QTranslator>
 
 namespace millrace::ui::test {
 
+/// Pseudo-localizes every text: brackets it, accents its vowels and lengthens it by a third. This
+/// reveals untranslated text and layouts that are too tight.
 class PseudoTranslator : public QTranslator
 {
 public:
@@ -22,7 +21,7 @@ public:
         bool isTag = false;
         for (qsizetype at = 0; at < text.size(); ++at) {
             isTag = text[at] == QLatin1Char('<') || (isTag && text[at] != QLatin1Char('>'));
-            // "%1", "%n", "&F": places and mnemonics stay.
+            // Keep placeholders and mnemonics.
             if ((text[at] == QLatin1Char('%') || text[at] == QLatin1Char('&')) && at + 1 < text.size()) {
                 accented += text[at];
                 accented += text[++at];

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The texts of a .ts file of Qt Linguist, as tests read them.
+/// \file
+/// Reads Qt Linguist .ts files.
 
 #include <QFile>
 #include <QString>
@@ -16,7 +17,7 @@ struct Translation
 {
     QString context;
     QString source;
-    QStringList texts; // more than one where there is a plural
+    QStringList texts; ///< One for each plural form.
     bool isPlural = false;
     bool isFinished = true;
 };

@@ -16,7 +16,7 @@ namespace millrace::ui {
 
 namespace {
 
-// The fields read and write a tree of their own, made of the entries and made into them.
+// The fields edit a temporary tree that is converted from and to the handler's map entries.
 const QByteArray typeKey = "identity.mimetype";
 const QByteArray patternsKey = "regex.patterns";
 const QByteArray scriptKey = "javascript.script";
@@ -141,7 +141,7 @@ void AttachmentSettings::rebuild()
     for (const HandlerType &type : handlerTypes())
         m_type->addItem(type.label, type.name);
     if (m_type->findData(handler.type) < 0)
-        m_type->addItem(handler.type, handler.type); // this version does not have it; the list of problems says so
+        m_type->addItem(handler.type, handler.type); // Unsupported; reported in Problems.
     m_type->setCurrentIndex(m_type->findData(handler.type));
     const std::vector<PropertySpec> specs = specsOf(handler.type);
     for (const PropertySpec &spec : specs) {

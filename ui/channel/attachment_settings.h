@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Which handler takes attachments out of incoming messages, and its settings. Channel files keep those as named entries, not as
-// elements; here they are fields all the same. Window thread only. spec/engine.md section 18.
-
 #include "engine/model/channel_config.h"
 
 #include <QWidget>
@@ -17,6 +14,9 @@ class ChannelDocument;
 class ChannelList;
 class PropertyField;
 
+/// Edits a channel's attachment handler and its properties as undoable changes to the document,
+/// which must outlive the widget. An unsupported handler is shown by name; invalid settings are
+/// reported in Problems, not here. UI thread only.
 class AttachmentSettings : public QWidget
 {
     Q_OBJECT
@@ -36,7 +36,7 @@ private:
     QVBoxLayout *m_layout;
     QString m_shownType;
     std::vector<PropertyField *> m_fields;
-    std::vector<QWidget *> m_parts; // labels and fields of the shown type
+    std::vector<QWidget *> m_parts; ///< The labels and fields of the current handler.
 };
 
 } // namespace millrace::ui

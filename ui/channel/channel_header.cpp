@@ -19,7 +19,7 @@ namespace {
 
 constexpr double headerHeight = 40;
 
-// ▶ Started
+// Shows the channel's state with its icon.
 class StateLabel : public QLabel
 {
 public:
@@ -45,7 +45,7 @@ private:
     ChannelState m_state = ChannelState::Undeployed;
 };
 
-// r14 ≠ r12
+// Shows that the saved and deployed revisions differ.
 class TagLabel : public QLabel
 {
 public:

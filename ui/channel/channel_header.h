@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The line on top of a channel's editor: which channel, how it runs, whether what runs is what is saved, and what one does with
-// it all the time. Window thread only.
-
 #include "engine/model/channel_state.h"
 
 #include <QWidget>
@@ -15,6 +12,8 @@ class QPushButton;
 
 namespace millrace::ui {
 
+/// The bar at the top of the channel editor: name, state, saved and deployed revisions, and the
+/// main buttons. It only displays values and emits requests, so it cannot fail. UI thread only.
 class ChannelHeader : public QWidget
 {
     Q_OBJECT
@@ -22,18 +21,20 @@ class ChannelHeader : public QWidget
 public:
     explicit ChannelHeader(QWidget *parent = nullptr);
 
-    // `snapshot`: as the engine has it; the name is the document's.
+    /// Shows the document's `name` and the engine's `snapshot` of the channel, if there is one.
     void show(const QString &name, const std::optional<ChannelSnapshot> &snapshot);
-    // What keeps the channel from being deployed, as a sentence; empty: nothing. A long action disables the button, too.
+    /// Disables deploying and shows `reason`. An empty string enables it again.
     void setBlocked(const QString &reason);
-    void setBusy(const QString &what); // empty: not busy
-    void setModified(bool isModified); // there is something to save
+    /// Disables deploying while the operation `what` runs. Pass an empty string when it ends.
+    void setBusy(const QString &what);
+    /// Sets whether there are unsaved changes.
+    void setModified(bool isModified);
 
 Q_SIGNALS:
     void sendRequested();
     void messagesRequested();
     void saveRequested();
-    void deployRequested(); // save, then deploy
+    void deployRequested(); ///< Asks to save and then deploy.
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -46,7 +46,7 @@ const ConnectorTypeInfo *findType(const std::vector<ConnectorTypeInfo> &types, c
     return found == types.end() ? nullptr : &*found;
 }
 
-// A widget made later is the last in the window for the keys, behind the panes below: all in it come behind `before`.
+// Qt appends new widgets to the end of the tab order. Moves those in `made` to follow `before`.
 void putBehind(QWidget *before, QWidget *made)
 {
     QWidgetList inside;
@@ -57,7 +57,7 @@ void putBehind(QWidget *before, QWidget *made)
     } while (next != made && made->isAncestorOf(next));
     for (QWidget *widget : std::as_const(inside)) {
         if (widget->focusPolicy() == Qt::NoFocus || widget->focusProxy())
-            continue; // the keys pass them by
+            continue; // Not reachable with Tab.
         QWidget::setTabOrder(before, widget);
         before = widget;
     }
@@ -102,7 +102,7 @@ void ChannelPage::followParts()
     const ChannelId id = m_document->id();
     connect(m_document.get(), &ChannelDocument::modifiedChanged, this, [this](bool isModified) {
         if (!isModified)
-            m_bar->dismiss(); // what was changed elsewhere has been taken, or is replaced
+            m_bar->dismiss(); // Any external change has been loaded or overwritten.
         m_header->setModified(isModified);
         Q_EMIT titleChanged();
     });
@@ -140,11 +140,10 @@ void ChannelPage::followParts()
 ChannelPage::~ChannelPage()
 {
     if (QWidget *focused = focusWidget())
-        focused->clearFocus(); // a cell that is being edited hands its text in while all is still there
-    delete m_views; // the editors go before the document they edit
+        focused->clearFocus(); // Commit an open cell editor while the document still exists.
+    delete m_views; // Destroy the editors before their document.
 }
 
-// --- its tabs ---------------------------------------------------------------------------------------------------------------
 
 void ChannelPage::addTab(const QString &name, const QString &title)
 {
@@ -234,8 +233,8 @@ void ChannelPage::openSteps(MetaDataId connector, StepsPart part)
     Q_EMIT placeRequested({QStringLiteral("steps"), m_document->id(), {QString::number(connector), stepsPartName(part)}});
 }
 
-// The frame lets a page's keys work in all of the window; these keys are the table's alone: in a form, Delete and Alt+↓ mean
-// something else.
+// Page shortcuts are window-wide, but these must apply only to the table: Delete and Alt+Down have
+// other meanings in a form.
 void ChannelPage::addDestinationCommands()
 {
     for (const DestinationCommand &command : destinationCommands()) {
@@ -269,7 +268,7 @@ void ChannelPage::setBadge(const QString &name, int count)
     if (tab < 0 || m_badges[size_t(tab)]->count() == count)
         return;
     m_badges[size_t(tab)]->setCount(count);
-    m_tabs->setTabText(tab, m_tabs->tabText(tab)); // a tab does not see that its badge has grown
+    m_tabs->setTabText(tab, m_tabs->tabText(tab)); // Forces a relayout for the resized badge.
 }
 
 int ChannelPage::tabOf(const QString &name) const
@@ -286,7 +285,7 @@ void ChannelPage::showTab(int tab)
         view = makeView(m_tabNames[tab]);
         m_views->addWidget(view);
         putBehind(m_tabs, view);
-        // The page follows the document when all that it asks has.
+        // Reconnect so that the page is notified after the views it queries.
         disconnect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::followChannel);
         connect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::followChannel);
     }
@@ -296,12 +295,11 @@ void ChannelPage::showTab(int tab)
     Q_EMIT statusTextChanged();
 }
 
-// --- what it is of ----------------------------------------------------------------------------------------------------------
 
 void ChannelPage::followChannel()
 {
     if (m_bar->kind() == MessageBar::Kind::Good)
-        m_bar->dismiss(); // that it was deployed is old news
+        m_bar->dismiss(); // The deployment notice is out of date.
     m_strip->setChannel(m_document->channel());
     showProblems();
     enableDestinationCommands();
@@ -320,7 +318,7 @@ void ChannelPage::followEngine()
     m_header->show(m_document->channel().name, snapshot ? std::optional(*snapshot) : std::nullopt);
 }
 
-// What the forms say at once, and what else the engine's check has found, when it is back.
+// Combines the forms' immediate validation with the engine's asynchronous results.
 void ChannelPage::showProblems()
 {
     const ChannelConfig &channel = m_document->channel();
@@ -352,7 +350,8 @@ void ChannelPage::showProblems()
             || (at.part == ProblemPart::Properties && faulty != faultyFields.end() && (at.item.isEmpty() || faulty->second.contains(at.item)));
         if (!problem.isError() || isSaid)
             continue;
-        const Place place = ProblemList::placeOf(channel.id, problem); // of a filter or transformer: shown at its connector
+        // Filter and transformer problems are shown at their connector.
+        const Place place = ProblemList::placeOf(channel.id, problem);
         const bool isHere = place.page == QLatin1String("channel");
         ++atTabs[isHere ? place.spot.front() : at.connector == sourceMetaDataId ? sourceTab : destinationsTab];
         if (at.connector && (!isHere || place.spot.front() != summaryTab))
@@ -371,7 +370,6 @@ void ChannelPage::showProblems()
     m_header->setBlocked(blocked.isEmpty() ? m_problems.blockedBecause(channel.id) : blocked);
 }
 
-// --- where one is -----------------------------------------------------------------------------------------------------------
 
 Place ChannelPage::place() const
 {
@@ -399,7 +397,7 @@ void ChannelPage::goTo(const Place &place)
     focusPart();
 }
 
-// Who is led here works on the part that is shown, not on what stands above it: where one was on it last, else at its beginning.
+// Focuses the current tab's last focused widget, or its first.
 void ChannelPage::focusPart()
 {
     QWidget *part = m_views->currentWidget();
@@ -484,7 +482,6 @@ QString ChannelPage::statusText() const
     return tab == sourceTab ? m_source->statusText() : tab == destinationsTab ? m_destinations->pane()->statusText() : QString();
 }
 
-// --- saving -----------------------------------------------------------------------------------------------------------------
 
 bool ChannelPage::isModified() const
 {

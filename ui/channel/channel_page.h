@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The editor of a channel: header, flow strip, and tabs for its parts, each made when it is first shown: all at once would be
-// felt. All of them show and edit one ChannelDocument.
-// Its spots: {"summary", item} (summary_view.h), {"source", key}, {"destinations", metaDataId, key},
-// {"scripts", …} (channel_scripts_view.h), where a key is a property's.
-// Window thread only. spec/gui.md section 5.4.
-
 #include "engine/services/engine.h"
 #include "ui/core/page.h"
 
@@ -35,16 +29,23 @@ class SummaryView;
 struct FlowSpot;
 enum class StepsPart;
 
+/// The channel editor: a header, the flow strip, and tabs that all edit one ChannelDocument. Tabs
+/// are created on first use so that the page opens quickly. Save and deploy errors appear in a
+/// message bar, and validation problems as badges on the tabs. UI thread only.
+///
+/// Navigation paths are {"summary", item}, {"source", key}, {"destinations", metaDataId, key} and
+/// {"scripts", ...}, where `key` is a property key.
 class ChannelPage : public Page
 {
     Q_OBJECT
 
 public:
-    // `tab`: the one to begin with; empty: the destinations.
+    /// Opens on `tab`, or on Destinations if it is empty.
     ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engine, ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
                 const QString &tab = {}, QWidget *parent = nullptr);
     ~ChannelPage() override;
 
+    /// Creates the page for a navigation target. Returns null if the channel cannot be opened.
     Place place() const override;
     void goTo(const Place &place) override;
     QString title() const override;
@@ -54,6 +55,7 @@ public:
     void save() override;
     QUndoStack *undoStack() const override;
 
+    /// Saves the channel and deploys it if saving succeeds.
     void saveAndDeploy();
 
 private:
@@ -70,15 +72,15 @@ private:
     void enableDestinationCommands();
     void showTab(int tab);
     void setBadge(const QString &name, int count);
-    void followChannel();  // the document changed
-    void followEngine();   // the channel's state changed
+    void followChannel();
+    void followEngine();
     void showProblems();
     void deploy();
     void goToItem(const Place &place);
     void focusPart();
     void goToSpot(const FlowSpot &spot);
     void updateStrip();
-    int tabOf(const QString &name) const; // -1: none
+    int tabOf(const QString &name) const; ///< Returns -1 for an unknown name.
 
     std::shared_ptr<ChannelDocument> m_document;
     Engine &m_engine;
@@ -92,14 +94,14 @@ private:
     QTabBar *m_tabs;
     QStackedWidget *m_views;
     QStringList m_tabNames;
-    std::vector<CountBadge *> m_badges; // beside each tab's title
-    std::map<QString, QWidget *> m_made; // the tabs' views, as far as they were shown
+    std::vector<CountBadge *> m_badges; ///< One per tab.
+    std::map<QString, QWidget *> m_made; ///< The views created so far, by tab name.
     SummaryView *m_summary = nullptr;
     ConnectorPane *m_source = nullptr;
     DestinationsView *m_destinations = nullptr;
     ChannelScriptsView *m_scripts = nullptr;
-    QList<QAction *> m_destinationCommands; // as in destinationCommands(), for menus and the locator
-    std::map<MetaDataId, int> m_problemCounts; // of the connectors
+    QList<QAction *> m_destinationCommands; ///< In the order of destinationCommands().
+    std::map<MetaDataId, int> m_problemCounts;
     bool m_deployAfterSave = false;
     bool m_areStepsReachable = false;
 };

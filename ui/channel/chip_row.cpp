@@ -80,7 +80,7 @@ void ChipRow::setChips(const std::vector<Chip> &chips, const std::vector<Chip> &
         return;
     m_chips = chips;
     for (QWidget *button : m_buttons)
-        button->deleteLater(); // one of them may have asked for it
+        button->deleteLater(); // This may be running in the button's own signal.
     m_buttons.clear();
     for (const Chip &chip : chips) {
         auto *button = new ChipButton(chip.text, chip.colour, this);

@@ -13,24 +13,28 @@ namespace millrace::ui {
 
 class LinkButton;
 
-// Words as chips, such as tags or the channels that are needed; a chip is pressed to take it away, "Add" offers the others.
-// They wrap into further lines.
+/// Shows a set of items, such as tags, as chips that wrap over several lines. Clicking a chip asks
+/// to remove it, and "Add" offers the others. The widget only emits requests and cannot fail; its
+/// owner applies them and calls setChips(). UI thread only.
 class ChipRow : public QWidget
 {
     Q_OBJECT
 
 public:
+    /// One item. `id` identifies it in signals.
     struct Chip
     {
         QString id;
         QString text;
-        std::optional<QColor> colour = {}; // a dot before the text
+        std::optional<QColor> colour = {}; ///< Drawn as a dot before the text.
         bool operator==(const Chip &) const = default;
     };
-    enum class NewWords { No, Yes }; // whether a word that is not among the others can be written
+    /// Whether the user may type a new item.
+    enum class NewWords { No, Yes };
 
     ChipRow(const QString &name, NewWords newWords, QWidget *parent = nullptr);
 
+    /// Shows `chips` and offers `others` in the Add menu.
     void setChips(const std::vector<Chip> &chips, const std::vector<Chip> &others);
     bool hasHeightForWidth() const override { return true; }
     int heightForWidth(int width) const override { return arrange(width, Apply::No); }
@@ -38,7 +42,7 @@ public:
 
 Q_SIGNALS:
     void added(const QString &id);
-    void written(const QString &text); // a new word
+    void written(const QString &text); ///< The user typed a new item.
     void removed(const QString &id);
 
 protected:
@@ -53,7 +57,7 @@ private:
     NewWords m_newWords;
     std::vector<Chip> m_chips;
     std::vector<Chip> m_others;
-    std::vector<QWidget *> m_buttons; // a chip each
+    std::vector<QWidget *> m_buttons; ///< One per chip.
     LinkButton *m_add;
     QLineEdit *m_line = nullptr;
 };

@@ -29,14 +29,14 @@ namespace millrace::ui {
 namespace {
 
 constexpr double paneHeaderHeight = 36;
-constexpr double helpFrom = 900; // narrower, and the help column folds away
+constexpr double helpFrom = 900; // The help column is hidden below this width.
 
 const QByteArray propertiesPrefix = "properties/";
 const QByteArray dataTypeKey = "transformer/inboundDataType";
 const QByteArray inboundPrefix = "transformer/inboundProperties/";
 const QByteArray processBatchKey = "properties/sourceConnectorProperties/processBatch";
 
-// The form stands on the whole connector element, so that the source's data type can be in it.
+// The form edits the whole connector element, so that it can include the source's data type.
 PropertySpec prefixed(PropertySpec spec, const QByteArray &prefix)
 {
     spec.key = prefix + spec.key;
@@ -151,7 +151,7 @@ void ConnectorPane::follow()
         updateHeader();
         return;
     }
-    // An edit of this very form may have done it: the field that tells of it is still at work.
+    // Rebuild later, because the field that caused the change may still be emitting its signal.
     if (!m_isRebuilding) {
         m_isRebuilding = true;
         QMetaObject::invokeMethod(
@@ -293,7 +293,7 @@ void ConnectorPane::updateHeader()
     updateVariables();
 }
 
-// Only what changes scripts and steps changes them.
+// Rescans only when scripts or steps have changed.
 void ConnectorPane::updateVariables()
 {
     SettingTexts texts = settingTexts(m_document.channel());

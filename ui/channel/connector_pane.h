@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One connector being edited: its type, its settings as a form drawn from the type's specs, help beside it. For the source
-// also what comes in: its data type and how batches are split. Window thread only. spec/gui.md section 5.4.
-
 #include "engine/services/engine.h"
 #include "ui/forms/template_variables.h"
 
@@ -25,9 +22,16 @@ class FieldHelp;
 class PropertyForm;
 struct FormGroup;
 
+/// The step editors of a connector.
 enum class StepsPart { Filter, Transformer, Response };
-QString stepsPartName(StepsPart part); // as places have it
+/// Returns the name of `part` in navigation targets.
+QString stepsPartName(StepsPart part);
 
+/// Edits one connector: its type, a form generated from the type's property specs, and help for the
+/// current field. For the source it adds the inbound data type and batch settings. Problems appear
+/// at their fields, and an unsupported type shows a notice in place of the form.
+///
+/// UI thread only. The document and channel list must outlive it.
 class ConnectorPane : public QWidget
 {
     Q_OBJECT
@@ -35,17 +39,20 @@ class ConnectorPane : public QWidget
 public:
     ConnectorPane(ChannelDocument &document, const Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
 
-    void setConnector(MetaDataId id); // -1: none; whoever owns it hides it then
+    /// Shows connector `id`, or nothing for -1.
+    void setConnector(MetaDataId id);
     MetaDataId connector() const { return m_id; }
-    // Whether there are editors for filters and transformers to lead to.
+    /// Sets whether the buttons that open the step editors are available.
     void setStepsReachable(bool reachable);
+    /// Focuses the field of property `key`. Returns false if it is unknown or hidden.
     bool goTo(const QByteArray &key);
     void focusForm();
-    QByteArray currentKey() const; // of the field where the focus was last
+    /// Returns the key of the field that last had the focus.
+    QByteArray currentKey() const;
     PropertyForm *form() const { return m_form; }
-    // What the engine has found wrong with the channel: what the forms can't see themselves is marked at its field.
+    /// Marks the engine's validation problems at the fields they refer to.
     void setProblems(const std::vector<ChannelProblem> &problems);
-    // "D2 Lab · Remote port", what is wrong there
+    /// Returns the connector, current field and any problem, for the status bar.
     QString statusText() const;
 
 Q_SIGNALS:
@@ -57,7 +64,8 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    struct Shape // what the form is drawn for
+    /// The form is rebuilt when any of these changes.
+    struct Shape
     {
         MetaDataId id = -1;
         QString transportName;
@@ -67,7 +75,7 @@ private:
 
     const ConnectorConfig *config() const;
     Shape shape() const;
-    void follow(); // the document
+    void follow();
     void rebuild();
     void updateHeader();
     void updateVariables();
@@ -85,8 +93,8 @@ private:
     std::vector<ChannelProblem> m_found;
     bool m_isRebuilding = false;
     QByteArray m_currentKey;
-    std::optional<SettingTexts> m_settingTexts; // whose variables are offered
-    int m_variablesRound = 0;                   // those of older texts are dropped
+    std::optional<SettingTexts> m_settingTexts;
+    int m_variablesRound = 0; ///< Identifies the latest scan, so that stale results are dropped.
 
     QLabel *m_title;
     QComboBox *m_type;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A connector's settings in few words, as the flow strip and the destinations table show them: of the document being edited,
-// not of what runs. Pure functions; window thread (channel names).
+/// \file
+/// Short, translated descriptions of a connector's settings for the flow strip and the destination
+/// table. The functions cannot fail. UI thread only.
 
 #include "engine/model/channel_config.h"
 
@@ -11,13 +12,16 @@ namespace millrace::ui {
 class ChannelList;
 
 QString connectorIcon(const QString &transportName);
-// "lab.test:6660", "~/out/${message.messageId}.hl7", "POST https://…", a channel's name; empty: there is none to speak of.
 QString endpointText(const ConnectorConfig &connector, const ChannelList &channels);
-QString queueText(const ConnectorConfig &connector);    // "Never", "On failure", "Always"
-QString responseText(const ConnectorConfig &connector); // "Validated, 2 steps"; "–"
-QString ruleCountText(int count);                       // "2 rules", "–"
-QString stepCountText(int count);                       // "1 step", "–"
-// Chain of each destination, from 1 in table order, the disabled ones too.
+/// Returns when the destination queues messages: never, on failure or always.
+QString queueText(const ConnectorConfig &connector);
+/// Describes response handling, such as "Validated, 2 steps", or returns a dash.
+QString responseText(const ConnectorConfig &connector);
+/// Returns a text such as "2 rules", or a dash for 0.
+QString ruleCountText(int count);
+/// Returns a text such as "1 step", or a dash for 0.
+QString stepCountText(int count);
+/// Returns the one-based chain number of each destination, including disabled ones.
 std::vector<int> chainNumbers(const ChannelConfig &channel);
 
 } // namespace millrace::ui

@@ -120,14 +120,15 @@ void DataTypesDialog::follow()
     fill();
     if (typeName(m_shown) == m_shownType || m_isShowing)
         return;
-    m_isShowing = true; // the form that made the edit is still at work
+    m_isShowing = true; // Deferred, because the form is still handling the edit.
     QMetaObject::invokeMethod(this, [this] {
         m_isShowing = false;
         showSpot();
     }, Qt::QueuedConnection);
 }
 
-// A part says nothing of what never happens there: batches and acknowledgements belong to what comes in, validation to responses.
+// Batch and acknowledgment properties apply only to inbound messages, and validation only to
+// responses.
 std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &type, const Spot &spot) const
 {
     const bool isIncoming = spot.connector == sourceMetaDataId && spot.part == Part::In;

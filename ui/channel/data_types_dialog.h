@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The data types of all connectors with their settings: on the left what goes in and comes out where, on the right the type and
-// a form of its properties. It edits the channel's document as one goes, with undo; there is nothing to confirm.
-// Window thread only. spec/datatypes.md.
-
 #include "engine/services/engine.h"
 
 #include <QDialog>
@@ -18,9 +14,12 @@ class ChannelDocument;
 class ChannelList;
 class PropertyForm;
 
-// "HL7 v2.x → XML": what goes into the channel and comes out of its source transformer.
+/// Returns the source's inbound and outbound data types, such as "HL7 v2.x → XML".
 QString dataTypesText(const ChannelConfig &channel, const std::vector<DataTypeDescription> &types);
 
+/// Edits the data types and their properties for all connectors of a channel. Changes apply to the
+/// document immediately and can be undone. Invalid values are marked at their fields. UI thread
+/// only.
 class DataTypesDialog : public QDialog
 {
     Q_OBJECT
@@ -47,7 +46,7 @@ private:
     std::vector<DataTypeDescription> m_types;
     QListWidget *m_list;
     PropertyForm *m_form;
-    std::vector<Spot> m_spots; // a row each
+    std::vector<Spot> m_spots; ///< One per row.
     Spot m_shown;
     QString m_shownType;
     bool m_isShowing = false;

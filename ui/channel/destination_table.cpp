@@ -50,7 +50,7 @@ public:
             painter->drawText(QRect(cell.left() + scaled(8, font), cell.top(), scaled(20, font), cell.height()), Qt::AlignVCenter | Qt::AlignLeft,
                               QString::number(index.data(DestinationTableModel::ChainRole).toInt()));
         }
-        // [ of the chain: its corners in the first and the last row, the line through those between.
+        // The chain's bracket has corners in its first and last rows.
         const bool isAlone = begins && ends;
         painter->setPen(QPen(tokens[isAlone ? Token::Control : Token::Accent], isAlone ? 1 : 2));
         const int x = cell.left() + scaled(bracketLeft, font);
@@ -88,7 +88,7 @@ public:
     }
 };
 
-// The name, with the sign of an error behind it.
+// Draws the name followed by an error marker.
 class NameDelegate : public TextDelegate
 {
 public:
@@ -161,7 +161,7 @@ DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent
 void DestinationTable::initViewItemOption(QStyleOptionViewItem *option) const
 {
     QTableView::initViewItemOption(option);
-    option->state |= QStyle::State_Active; // its row drives what stands below, focused or not
+    option->state |= QStyle::State_Active; // Keep the selection visible without the focus.
 }
 
 QRect DestinationTable::tickRect(int row) const

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The table of destinations: the chain column draws each chain as a bracket with the tick "waits for the one before" on it;
-// rows are dragged to another place, or moved by Alt+↑ and Alt+↓. Counts under Filter, Transformer and Response are links.
-// Window thread only.
-
 #include <QTableView>
 
 namespace millrace::ui {
 
 class DestinationTableModel;
 
+/// The view of a DestinationTableModel, which must outlive it. Draws each chain as a bracket with a
+/// "Wait for previous destination" check box, and rule and step counts as links. Dragging a row
+/// emits moveRequested(). No operation fails. UI thread only.
 class DestinationTable : public QTableView
 {
     Q_OBJECT
@@ -18,11 +17,11 @@ class DestinationTable : public QTableView
 public:
     DestinationTable(DestinationTableModel &model, QWidget *parent = nullptr);
 
-    // Where the tick of a row is, in the viewport; empty where it has none.
+    /// Returns the viewport rectangle of a row's chain check box, or an empty one if it has none.
     QRect tickRect(int row) const;
 
 Q_SIGNALS:
-    void moveRequested(int from, int to); // to: the row it shall be
+    void moveRequested(int from, int to); ///< `to` is the row's index after the move.
     void linkActivated(const QModelIndex &index);
 
 protected:
@@ -34,13 +33,13 @@ protected:
     void initViewItemOption(QStyleOptionViewItem *option) const override;
 
 private:
-    int gapAt(int y) const; // before which row a dragged one would go
+    int gapAt(int y) const; ///< Returns the row before which a drop at `y` inserts.
     void endDrag();
 
     DestinationTableModel &m_model;
     QPoint m_pressedAt;
     int m_pressedRow = -1;
-    int m_gap = -1; // while dragging
+    int m_gap = -1; ///< The drop position during a drag.
 };
 
 } // namespace millrace::ui

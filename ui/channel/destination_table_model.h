@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The destinations of a channel being edited, a row each. Ticks and names can be edited; each edit is a step to undo on the
-// document, and the rows follow the document without losing what is selected. Window thread only.
-
 #include "ui/document/channel_document.h"
 #include "ui/widgets/cell_delegates.h"
 
@@ -15,24 +12,31 @@ namespace millrace::ui {
 
 class ChannelList;
 
+/// A table of the destinations in a ChannelDocument, which must outlive it. Edits become undo
+/// steps; setData() returns false for an empty name or a read-only cell. Document changes update
+/// rows in place, preserving the selection. UI thread only.
 class DestinationTableModel : public QAbstractTableModel
 {
     Q_OBJECT
 
 public:
     enum Column { Chain, On, Id, Name, Type, Endpoint, Queue, Filter, Transformer, Response, columnCountValue };
-    // What the chain column is painted from.
-    enum Role { ChainRole = Qt::UserRole + 200, // int, from 1
-                BeginsChainRole, // bool: the first of its chain
-                EndsChainRole,   // bool: the last
-                WaitsRole,       // bool: waits for the one before; invalid in the first row, which has none
-                ProblemsRole };  // int
+    /// Roles for painting the chain column and problem markers.
+    enum Role { ChainRole = Qt::UserRole + 200, ///< int, starting at 1.
+                BeginsChainRole, ///< bool: first in its chain.
+                EndsChainRole, ///< bool: last in its chain.
+                WaitsRole, ///< bool: waits for the previous one. Invalid in row 0.
+                ProblemsRole };
 
     DestinationTableModel(ChannelDocument &document, const ChannelList &channels, QObject *parent = nullptr);
 
-    MetaDataId idAt(int row) const; // -1: no such row
-    int rowOf(MetaDataId id) const; // -1: no such destination
+    /// Returns the destination in `row`, or -1 if out of range.
+    MetaDataId idAt(int row) const;
+    /// Returns the row of destination `id`, or -1.
+    int rowOf(MetaDataId id) const;
+    /// Sets the number of problems of each destination.
     void setProblems(const std::map<MetaDataId, int> &problems);
+    /// Sets "Wait for previous destination". Ignores a row that is out of range.
     void setWaits(int row, bool waits);
     void setEnabled(int row, bool enabled);
 
@@ -44,7 +48,7 @@ public:
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
 private:
-    void follow(); // the document
+    void follow();
     QString text(const ConnectorConfig &destination, int column) const;
     QVariant chainData(int row, int role) const;
 

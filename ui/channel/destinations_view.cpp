@@ -129,7 +129,7 @@ QWidget *DestinationsView::makeToolRow()
     layout->addWidget(add);
     for (QAction *action : std::as_const(m_commands)) {
         if (action->icon().isNull())
-            continue; // to rename, one writes into the row
+            continue; // Renaming is done in the row.
         auto *button = new QToolButton(row);
         button->setObjectName(action->objectName() + QStringLiteral("Button"));
         button->setDefaultAction(action);
@@ -168,7 +168,7 @@ void DestinationsView::fillAddMenu()
 void DestinationsView::edit(const QString &text, const std::function<void(PropertyTree &)> &change)
 {
     [[maybe_unused]] const auto done = m_document.edit(text, change);
-    Q_ASSERT(done.ok()); // what these commands do leaves a channel a channel
+    Q_ASSERT(done.ok()); // These commands cannot make the document invalid.
 }
 
 void DestinationsView::add(const ConnectorTypeInfo &type)
@@ -233,7 +233,7 @@ void DestinationsView::select(MetaDataId id)
 
 void DestinationsView::currentRowChanged()
 {
-    // Rows may be on their way in or out: the document tells when they are there.
+    // Rows may still be changing; the document's signal follows when they are done.
     update();
     Q_EMIT currentChanged(current());
 }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The tab "Destinations": who gets the message, in what order, and below the table the settings of the chosen one.
-// Window thread only. spec/gui.md section 5.4.
-
 #include "engine/services/engine.h"
 #include "ui/channel/connector_pane.h"
 
@@ -21,17 +18,20 @@ namespace millrace::ui {
 class DestinationTable;
 class DestinationTableModel;
 
-// What can be done with the current destination.
+/// Describes a command on the current destination.
 struct DestinationCommand
 {
-    QString name; // "duplicateDestination"
+    QString name; ///< An identifier such as "duplicateDestination".
     QString text;
     QString iconName;
     QKeySequence key;
-    bool (*isPossible)(int row, int rows); // with that one current of so many; row -1: none is
+    bool (*isPossible)(int row, int rows); ///< `row` is -1 if no destination is current.
 };
+/// Returns the commands, so that menus can list them before the view exists.
 std::vector<DestinationCommand> destinationCommands();
 
+/// The Destinations tab: the table of destinations above a ConnectorPane for the current one.
+/// Commands are undoable edits and cannot fail; the pane shows invalid settings. UI thread only.
 class DestinationsView : public QWidget
 {
     Q_OBJECT
@@ -39,13 +39,18 @@ class DestinationsView : public QWidget
 public:
     DestinationsView(ChannelDocument &document, const Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
 
-    MetaDataId current() const; // -1: there is none
+    /// Returns the current destination, or -1.
+    MetaDataId current() const;
+    /// Makes destination `id` current. Ignores an unknown ID.
     void select(MetaDataId id);
     ConnectorPane *pane() const { return m_pane; }
     DestinationTable *table() const { return m_table; }
+    /// Sets the number of problems of each destination.
     void setProblems(const std::map<MetaDataId, int> &problems);
+    /// Sets whether the step editors can be opened from here.
     void setStepsReachable(bool reachable);
-    const QList<QAction *> &commands() const { return m_commands; } // in the order of destinationCommands()
+    /// Returns the actions, in the order of destinationCommands().
+    const QList<QAction *> &commands() const { return m_commands; }
 
 Q_SIGNALS:
     void currentChanged(millrace::MetaDataId id);

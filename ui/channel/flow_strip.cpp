@@ -20,7 +20,7 @@ namespace {
 constexpr double nodeHeight = 44;
 constexpr double iconSide = 16;
 constexpr double mostTitle = 132;
-constexpr double frameTop = 4; // room for the frame's label
+constexpr double frameTop = 4; // Space for the frame's label.
 constexpr double framePadding = 8;
 constexpr double dotSide = 12;
 
@@ -63,7 +63,7 @@ public:
         setAccessibleName(m_text);
         auto *layout = new QHBoxLayout(this);
         const int padding = scaled(framePadding, this);
-        const int label = scaled(8, this); // stands on the frame's upper edge
+        const int label = scaled(8, this); // Overlaps the frame's top edge.
         layout->setContentsMargins(padding, label, padding, label);
         layout->setSpacing(0);
     }
@@ -94,7 +94,6 @@ private:
 
 } // namespace
 
-// --- node -----------------------------------------------------------------------------------------------------------------
 
 FlowNode::FlowNode(FlowSpot spot, QWidget *parent) : QAbstractButton(parent), m_spot(spot)
 {
@@ -200,7 +199,6 @@ void FlowNode::paintEvent(QPaintEvent *)
         paintFocusRing(&painter, box, tokens[Token::Accent], 4);
 }
 
-// --- strip ----------------------------------------------------------------------------------------------------------------
 
 FlowStrip::FlowStrip(const ChannelList &channels, QWidget *parent) : QScrollArea(parent), m_channels(channels)
 {
@@ -363,7 +361,7 @@ bool FlowStrip::eventFilter(QObject *watched, QEvent *event)
     return done;
 }
 
-// A scroll bar takes its own room, not the nodes'.
+// Adds the scroll bar's height so that it does not cover the nodes.
 void FlowStrip::fitHeight()
 {
     const int needed = m_content->sizeHint().height();

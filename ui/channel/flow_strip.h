@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The channel as a map: source, its filter and transformer, the chains of destinations, the postprocessor; each a button that
-// leads to it, with its counts and a dot where something is wrong. Chains are framed, ‖ between them means side by side. Scrolls
-// sideways where it has no room. Window thread only. spec/gui.md section 5.4.
-
 #include "engine/model/channel_config.h"
 
 #include <QAbstractButton>
@@ -18,15 +14,17 @@ namespace millrace::ui {
 
 class ChannelList;
 
+/// Identifies the part of a channel that a FlowNode represents.
 struct FlowSpot
 {
     enum class Part { Source, Filter, Transformer, Destination, Post };
     Part part = Part::Source;
-    MetaDataId metaDataId = sourceMetaDataId; // of a destination
+    MetaDataId metaDataId = sourceMetaDataId; ///< Set for destinations.
 
     bool operator==(const FlowSpot &) const = default;
 };
 
+/// One button of a FlowStrip, with an icon, a title, a detail text and a problem marker.
 class FlowNode : public QAbstractButton
 {
     Q_OBJECT
@@ -37,7 +35,8 @@ public:
     const FlowSpot &spot() const { return m_spot; }
     void setTexts(const QString &iconName, const QString &title, const QString &detail);
     void setCurrent(bool isCurrent);
-    void setActive(bool isActive); // false: drawn dashed
+    /// An inactive node is drawn dashed.
+    void setActive(bool isActive);
     void setProblems(int count);
     int problems() const { return m_problems; }
     bool isActive() const { return m_isActive; }
@@ -58,6 +57,9 @@ private:
     int m_problems = 0;
 };
 
+/// A horizontally scrolling diagram of a channel: source, filter, transformer, destination chains
+/// and postprocessor. Clicking a node emits chosen(). It only displays the configuration and cannot
+/// fail. UI thread only.
 class FlowStrip : public QScrollArea
 {
     Q_OBJECT
@@ -65,11 +67,13 @@ class FlowStrip : public QScrollArea
 public:
     explicit FlowStrip(const ChannelList &channels, QWidget *parent = nullptr);
 
+    /// Shows `channel`. May recreate the nodes, which invalidates pointers to them.
     void setChannel(const ChannelConfig &channel);
     void setCurrent(const std::optional<FlowSpot> &spot);
-    // How much is wrong at each connector; the source's is shown on its node.
+    /// Sets the number of problems of each connector.
     void setProblems(const std::map<MetaDataId, int> &problems);
-    FlowNode *node(const FlowSpot &spot) const; // null: not on the strip
+    /// Returns the node for a target, or null if it is not shown.
+    FlowNode *node(const FlowSpot &spot) const;
     const std::vector<FlowNode *> &nodes() const { return m_nodes; }
 
 Q_SIGNALS:
@@ -88,7 +92,7 @@ private:
 
     const ChannelList &m_channels;
     QWidget *m_content = nullptr;
-    std::vector<std::pair<MetaDataId, int>> m_shape; // destinations with their chains
+    std::vector<std::pair<MetaDataId, int>> m_shape; ///< Each destination and its chain.
     std::vector<FlowNode *> m_nodes;
     std::optional<FlowSpot> m_current;
     std::map<MetaDataId, int> m_problems;

@@ -32,8 +32,8 @@ double bytesOf(const ValueMap &map)
     return bytes;
 }
 
-// What a message of this raw size holds where nothing could be measured: contents are about as long as what came in, responses
-// and maps are short. Rough, and said to be.
+// A rough estimate for content that could not be measured: message contents are about the raw size,
+// responses and maps are small.
 double estimate(StorageRow row, double raw)
 {
     switch (row) {

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Measures what messages of a channel cost: reads a few of the last ones and adds up what they hold. What they do not hold,
-// because the mode they were stored in does not keep it, is estimated from what they do. Window thread only.
-
 #include "engine/services/engine.h"
 #include "ui/channel/storage_table_model.h"
 
@@ -11,9 +8,11 @@
 
 namespace millrace::ui {
 
-// What one message holds, by row of the table; which rows it could be asked about.
+/// Returns the size of `message` in bytes, indexed by StorageRow.
 std::array<double, storageRowCount> messageBytes(const Message &message);
 
+/// Measures a channel's storage cost per message by sampling its latest messages. Content that they
+/// lack is estimated, and if they cannot be read the whole cost is an estimate. UI thread only.
 class StorageMeter : public QObject
 {
     Q_OBJECT
@@ -21,7 +20,7 @@ class StorageMeter : public QObject
 public:
     StorageMeter(Engine &engine, ChannelId id, QObject *parent = nullptr);
 
-    // Asks the engine anew; measured() comes when the answers are there.
+    /// Starts a measurement unless one is running. Emits measured() when cost() has been updated.
     void measure();
     const StorageCost &cost() const { return m_cost; }
 

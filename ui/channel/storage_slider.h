@@ -7,8 +7,8 @@
 
 namespace millrace::ui {
 
-// A slider of few stops that stand where it is told, so that they can stand over the columns of a table. Keys are a slider's:
-// ← and → step. Painted on one line with rings; keeps the role of a slider for screen readers.
+/// A slider with a few stops at given positions, so that they line up with table columns. Values,
+/// keys and accessibility are those of QSlider. No operation fails. UI thread only.
 class StopSlider : public QSlider
 {
     Q_OBJECT
@@ -16,7 +16,8 @@ class StopSlider : public QSlider
 public:
     StopSlider(int stops, QWidget *parent = nullptr);
 
-    void setStopPositions(const std::vector<int> &x); // one a stop, ascending
+    /// Sets the x coordinates of the stops. Pass one per stop, in ascending order.
+    void setStopPositions(const std::vector<int> &x);
     QSize sizeHint() const override;
 
 protected:

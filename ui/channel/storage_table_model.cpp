@@ -9,7 +9,7 @@ namespace millrace::ui {
 
 namespace {
 
-// A cell: kept or not, or a word that says more.
+// A check mark or dash, or an explanatory text.
 struct Cell
 {
     bool kept = false;
@@ -53,7 +53,7 @@ Cell cellOf(StorageRow row, const StorageSettings &s)
     case StorageRow::SourceMap: return {s.storeSourceMap};
     case StorageRow::Maps: return {s.storeMaps};
     case StorageRow::Metadata: return {s.enabled && s.storeCustomMetaData};
-    case StorageRow::Statistics: return {true}; // no mode does without
+    case StorageRow::Statistics: return {true}; // Kept in every mode.
     case StorageRow::Attachments: return {s.storeAttachments, s.storeAttachments ? StorageTableModel::tr("by handler") : QString()};
     case StorageRow::Meaning: return {};
     case StorageRow::SurvivesCrash:

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What each storage mode keeps, and what that means: a row a thing, a column a mode, drawn from StorageSettings::forMode alone,
-// the table that the engine works by. Behind them what the chosen mode costs, measured or estimated, and what is left of it
-// when a message is done. Window thread only. spec/gui.md section 5.5.
-
 #include "engine/model/channel_config.h"
 
 #include <QAbstractTableModel>
@@ -13,19 +9,21 @@
 
 namespace millrace::ui {
 
+/// The rows of the storage table: kinds of stored data, followed by the features that depend on
+/// them.
 enum class StorageRow {
     Raw,
     ProcessedRaw,
     Transformed,
     SourceEncoded,
-    DestinationContents, // encoded, sent, response, the reply
-    ResponseContents,    // transformed and processed response
+    DestinationContents, ///< Encoded, Sent, Response and the reply to the sender.
+    ResponseContents, ///< Response Transformed and Processed Response.
     SourceMap,
     Maps,
-    Metadata, // status, errors, custom columns
+    Metadata, ///< Statuses, errors and custom columns.
     Statistics,
     Attachments,
-    Meaning, // a heading
+    Meaning, ///< The heading of the feature rows.
     SurvivesCrash,
     Recovery,
     SourceQueue,
@@ -35,27 +33,32 @@ enum class StorageRow {
 };
 inline constexpr int storageRowCount = int(StorageRow::Pruner) + 1;
 
-// Bytes a message, by row; measured on messages, or estimated.
+/// The average bytes per message, indexed by StorageRow.
 struct StorageCost
 {
     std::array<double, storageRowCount> bytes{};
     std::array<bool, storageRowCount> isEstimated{};
-    int measuredMessages = 0;     // 0: all of it is an estimate
-    double messagesPerDay = 0;    // 0: not known
+    int measuredMessages = 0; ///< 0 if everything is estimated.
+    double messagesPerDay = 0; ///< 0 if unknown.
 };
 
+/// A read-only table of what each storage mode keeps and what the channel's mode costs. It is
+/// derived from StorageSettings::forMode(), so it matches the engine. No operation fails. UI thread
+/// only.
 class StorageTableModel : public QAbstractTableModel
 {
     Q_OBJECT
 
 public:
-    // Column 0 names the row; then the modes as in allStorageModes; then cost and what is left.
+    /// The columns are the row label, the modes in allStorageModes, the cost, and what remains on
+    /// completion.
     static constexpr int firstMode = 1;
     static constexpr int costColumn = firstMode + int(allStorageModes.size());
     static constexpr int afterColumn = costColumn + 1;
-    enum Role { KeptRole = Qt::UserRole + 220, // bool: a tick or a dash; invalid where a word stands
-                ConflictRole,                  // bool: the channel needs what the chosen mode does not give
-                HeadingRole };                 // bool
+    /// Roles for painting cells, all Boolean. KeptRole is invalid for a cell that shows text.
+    enum Role { KeptRole = Qt::UserRole + 220,
+                ConflictRole, ///< The channel needs a feature that its mode lacks.
+                HeadingRole };
 
     explicit StorageTableModel(QObject *parent = nullptr);
 
@@ -63,15 +66,16 @@ public:
     void setCost(const StorageCost &cost);
     StorageMode mode() const { return m_mode; }
 
-    // Whether the mode keeps the row at all, a word such as "by handler" counting as yes.
+    /// Returns whether `mode` keeps `row`, at least conditionally.
     static bool keeps(StorageRow row, StorageMode mode);
-    // How many of its rows the channel needs and its mode does not give.
+    /// Returns how many features the channel needs that its storage mode lacks.
     static int conflictCount(const ChannelConfig &channel);
     static QString modeTitle(StorageMode mode);
-    // "Production. Keeps the raw message, …"; for the status bar and screen readers.
+    /// Describes `mode` for the status bar and screen readers.
     static QString sentence(StorageMode mode);
-    // Bytes a message in the mode, all rows it keeps; and those left when the message is done.
+    /// Returns the bytes stored per message in the current mode.
     double totalBytes() const;
+    /// Returns the bytes per message that remain after removal on completion.
     double bytesAfter() const;
     bool isEstimated() const;
 

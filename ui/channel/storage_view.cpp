@@ -193,7 +193,7 @@ void StorageView::makeTable()
     m_table->setItemDelegate(new StorageDelegate(m_table));
     m_table->setShowGrid(false);
     m_table->setSelectionMode(QAbstractItemView::NoSelection);
-    m_table->setFocusPolicy(Qt::NoFocus); // the slider has the keys; a click on a column moves it
+    m_table->setFocusPolicy(Qt::NoFocus); // The slider handles the keyboard.
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->verticalHeader()->hide();
@@ -299,7 +299,7 @@ void StorageView::showConflicts()
             spotName = tr("Go to the queue of D%1").arg(destination.metaDataId);
         }
     }
-    // The mode that writes least of those that would do; they go from keeping all to keeping nothing.
+    // Find the sufficient mode that stores the least. The modes are ordered from most to least.
     StorageMode enough = allStorageModes.front();
     for (const StorageMode other : allStorageModes) {
         const bool fits = (!isSource || StorageTableModel::keeps(StorageRow::SourceQueue, other))
@@ -365,7 +365,7 @@ void StorageView::resizeEvent(QResizeEvent *event)
 
 void StorageView::layOutColumns()
 {
-    // Cost and what is left go first where there is no room for all; the modes never.
+    // When space is short, hide the cost columns but never the modes.
     const int width = this->width() - 2 * scaled(16, this) - 2 * m_table->frameWidth();
     const int modes = scaled(modeWidth, this) * int(allStorageModes.size());
     const int rest = width - modes - scaled(208, this);

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// "Message storage" on the Summary: the slider over its live table, what conflicts with the chosen mode and the two ways out,
-// what goes when a message is done, and what it all costs. Window thread only. spec/gui.md section 5.5.
-
 #include "engine/services/engine.h"
 
 #include <QWidget>
@@ -20,6 +17,9 @@ class StopSlider;
 class StorageMeter;
 class StorageTableModel;
 
+/// The Message Storage section of the Summary tab: the mode slider, a table of what each mode
+/// keeps, the removal options and the cost. Changes are undoable. If the mode conflicts with a
+/// queue, a message bar offers fixes. UI thread only.
 class StorageView : public QWidget
 {
     Q_OBJECT
@@ -27,15 +27,16 @@ class StorageView : public QWidget
 public:
     StorageView(ChannelDocument &document, Engine &engine, QWidget *parent = nullptr);
 
-    QString sentence() const; // the chosen mode and what it does
+    /// Describes the selected mode for the status bar.
+    QString sentence() const;
     void focusSlider();
-    // Measures again; called when the channel has new messages and the view is looked at.
+    /// Refreshes the cost asynchronously.
     void measure();
     StorageTableModel *model() const { return m_model; }
 
 Q_SIGNALS:
     void sentenceChanged();
-    void spotRequested(const QStringList &spot); // of the channel's page
+    void spotRequested(const QStringList &spot); ///< Asks ChannelPage to navigate there.
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -59,7 +60,7 @@ private:
     StopSlider *m_slider;
     QTableView *m_table;
     MessageBar *m_bar;
-    QCheckBox *m_removals[3]; // content, attachments, only filtered ones
+    QCheckBox *m_removals[3]; ///< Content, attachments, filtered only.
     QLabel *m_rate;
     QLabel *m_total;
     bool m_isFollowing = false;

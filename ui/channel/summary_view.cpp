@@ -130,7 +130,7 @@ SummaryView::SummaryView(ChannelDocument &document, Engine &engine, const Channe
 SummaryView::~SummaryView()
 {
     if (QWidget *focused = focusWidget())
-        focused->clearFocus(); // a cell that is being edited hands its text in while all is still there
+        focused->clearFocus(); // Commit an open cell editor before destruction.
 }
 
 QWidget *SummaryView::makeRow(const QString &label, QWidget *field)
@@ -292,7 +292,7 @@ void SummaryView::showNeeds()
             off.push_back({channel.id, channel.name});
     }
     m_needs->setChips(on, off);
-    m_needsRow->setVisible(!on.empty() || !off.empty()); // of the only channel there is nothing to say
+    m_needsRow->setVisible(!on.empty() || !off.empty()); // Hidden if there is no other channel.
 }
 
 void SummaryView::setNeeds(const std::vector<ChannelId> &ids)

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The tab "Summary": what the channel is called and is, how it starts, its data types, tags and needs, metadata columns,
-// pruning; and beside it what is stored. Window thread only. spec/gui.md sections 5.4 and 5.5.
-
 #include "engine/services/engine.h"
 
 #include <QWidget>
@@ -19,6 +16,9 @@ class MetaDataColumnsTable;
 class PropertyForm;
 class StorageView;
 
+/// The Summary tab: name, initial state, data types, attachments, tags, dependencies, metadata
+/// columns, pruning and storage. Tags are saved to the workspace immediately; everything else is an
+/// undoable edit of the document. Errors appear next to the field concerned. UI thread only.
 class SummaryView : public QWidget
 {
     Q_OBJECT
@@ -29,8 +29,9 @@ public:
     ~SummaryView() override;
 
     StorageView *storage() const { return m_storage; }
-    static int problemCount(const ChannelDocument &document); // of all that is here, seen or not
-    // "storage", "dataTypes", "attachments", "dependencies", or a key of the forms.
+    /// Returns the number of problems on this tab, without creating it.
+    static int problemCount(const ChannelDocument &document);
+    /// Navigates to "storage", "dataTypes", "attachments", "dependencies" or a property key.
     void goTo(const QString &item);
 
 protected:

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The arguments of the function that is being called, the one that is being written in bold, and what the function does.
-// It never takes the focus. GUI thread only.
-
 #include "ui/code/script_completion.h"
 
 #include <QLabel>
 
 namespace millrace::ui {
 
+/// A tooltip with a function's signature and description, showing the current argument in bold. It
+/// never takes focus and has no error states. GUI thread only.
 class CallTip : public QLabel
 {
     Q_OBJECT
@@ -17,7 +16,8 @@ class CallTip : public QLabel
 public:
     explicit CallTip(QWidget *parent);
 
-    // Above the line of text whose top left is at `at`, in global pixels. `argument`: from 0.
+    /// Shows the tip above the text line whose top left corner is the global position `at`.
+    /// `argument` is zero-based; nothing is bold if it is out of range.
     void open(const ScriptFunction &function, int argument, const QPoint &at, int lineHeight);
 
 protected:

@@ -15,7 +15,7 @@ namespace {
 void collectTexts(const PropertyTree &element, KeyTexts &found)
 {
     if (element.name == "exportData")
-        return; // other channels' names too
+        return; // Also contains names from other channels.
     for (const PropertyTree &child : element.children)
         collectTexts(child, found);
     if (!element.children.empty())
@@ -39,7 +39,7 @@ void collectKeys(const QString &text, QSet<QString> &keys)
         keys.insert(matches.next().captured(1));
 }
 
-// "/** Makes it so.\n * @param … */": its first line.
+// Returns the first line of text in a JSDoc comment.
 QString firstLine(const QString &comment)
 {
     for (const QString &line : comment.split(QLatin1Char('\n'))) {

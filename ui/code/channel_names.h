@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a channel brings to completion in its scripts: the keys of maps that are named somewhere in it, and the functions of
-// code templates. Pure functions; any thread.
+/// \file
+/// Finds a channel's map keys and code template functions for script completion. The search is
+/// textual, so invalid scripts cause no errors. Thread-safe.
 
 #include "ui/code/script_completion.h"
 
@@ -14,8 +15,8 @@ struct ChannelConfig;
 
 namespace millrace::ui {
 
-// Those texts of a channel that may name keys of maps, and the keys of its mappers. Taken in no time, and cheap to hand over:
-// reading the scripts of a large channel takes longer than a frame, and belongs on another thread.
+/// The texts of a channel that may mention map keys, and the keys of its Mapper steps. Cheap to
+/// collect and copy, so that the slow scan can run on a worker thread.
 struct KeyTexts
 {
     QByteArrayList texts;
@@ -24,12 +25,14 @@ struct KeyTexts
     qsizetype bytes() const;
     bool operator==(const KeyTexts &) const = default;
 };
+/// Collects the input for variablesOf().
 KeyTexts keyTexts(const ChannelConfig &channel);
-// Keys in $('…'), channelMap.put('…') and their like, in mappers and in ${…}; sorted.
+/// Returns the sorted keys used in Mapper steps, `${key}` and calls such as
+/// `channelMap.put('key')`.
 QStringList variablesOf(const KeyTexts &texts);
-// Of those code templates that are for the place; None: of all.
+/// Returns the functions of the templates that apply to `context`; CodeContext::None selects all.
 std::vector<ScriptFunction> functionsOf(const std::vector<CodeTemplate> &templates, CodeContext context);
-// Those that a text declares, with the first sentence of the comment before each.
+/// Returns the functions declared in `code`, each described by the start of its comment.
 std::vector<ScriptFunction> declaredFunctions(const QString &code);
 
 } // namespace millrace::ui

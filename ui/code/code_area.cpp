@@ -30,7 +30,7 @@ QString zoomKey()
     return QStringLiteral("code/zoom");
 }
 
-// Keys that Scintilla binds and we want: those of every text field.
+// Returns whether `key` is a standard text editing key, whose Scintilla binding is kept.
 bool isTextFieldKey(int key)
 {
     return key == Qt::Key_Z || key == Qt::Key_Y || key == Qt::Key_X || key == Qt::Key_C || key == Qt::Key_V || key == Qt::Key_A;
@@ -89,13 +89,13 @@ void CodeArea::setUpMarks()
     indicatorDefine(HiddenIndicator, OwnBracketMark);
     for (const int mark : {FoundMark, OccurrenceMark})
         setIndicatorDrawUnder(true, mark);
-    // Scintilla knows no images for dense screens: paintSymbols() draws what these stand for.
+    // Scintilla has no high-DPI marker images, so paintSymbols() draws these markers.
     for (const int marker : {int(ErrorSymbol), int(WarningSymbol), int(SC_MARKNUM_FOLDER), int(SC_MARKNUM_FOLDEROPEN), int(SC_MARKNUM_FOLDERSUB),
                              int(SC_MARKNUM_FOLDERTAIL), int(SC_MARKNUM_FOLDEREND), int(SC_MARKNUM_FOLDEROPENMID), int(SC_MARKNUM_FOLDERMIDTAIL)})
         markerDefine(Invisible, marker);
 }
 
-// Scintilla binds half the keyboard; what no text field has belongs to the window and to us.
+// Scintilla's other default bindings would shadow the application's shortcuts.
 void CodeArea::freeKeys()
 {
     const auto isForeign = [](int key) {
@@ -119,7 +119,7 @@ void CodeArea::applyTheme()
     setCaretForegroundColor(tokens[Token::Text]);
     setCaretLineBackgroundColor(tokens[Token::CurrentLine]);
     setSelectionBackgroundColor(tokens[Token::Selection]);
-    send(SCI_SETSELFORE, 0, 0); // text keeps its colours
+    send(SCI_SETSELFORE, 0, 0); // Selected text keeps its colors.
     setFoldMarginColors(tokens[Token::Alternate], tokens[Token::Alternate]);
     setMarginsBackgroundColor(tokens[Token::Alternate]);
     setIndicatorForegroundColor(tokens[Token::Error], ErrorMark);
@@ -135,7 +135,7 @@ void CodeArea::applyTheme()
 
 void CodeArea::applyMetrics()
 {
-    // Lines as far apart as the design has them, whatever the zoom.
+    // Keep the line spacing proportional at every zoom level.
     const auto zoom = double(send(SCI_GETZOOM));
     const double factor = (editorFont().pointSizeF() + zoom) / editorFont().pointSizeF();
     send(SCI_SETEXTRAASCENT, 0);
@@ -163,7 +163,7 @@ void CodeArea::replaceText(const QString &text)
     const QByteArray then = text.toUtf8();
     if (now == then)
         return;
-    setEolMode(then.contains("\r\n") ? EolWindows : EolUnix); // new lines end as the others do
+    setEolMode(then.contains("\r\n") ? EolWindows : EolUnix); // Match the existing line endings.
     const auto isInCharacter = [](const QByteArray &bytes, qsizetype at) { return at < bytes.size() && (uchar(bytes[at]) & 0xC0) == 0x80; };
     qsizetype start = std::mismatch(now.begin(), now.end(), then.begin(), then.end()).first - now.begin();
     while (start > 0 && (isInCharacter(now, start) || isInCharacter(then, start)))
@@ -177,7 +177,7 @@ void CodeArea::replaceText(const QString &text)
     replaceTarget(int(start), int(now.size() - same), then.mid(start, then.size() - same - start));
 }
 
-// Leaves the selection alone, as far as it is elsewhere.
+// Preserves a selection outside the range.
 void CodeArea::replaceTarget(int start, int end, const QByteArray &bytes)
 {
     send(SCI_SETTARGETRANGE, start, end);
@@ -270,7 +270,7 @@ void CodeArea::clearMarks(Mark mark)
 
 std::optional<CodeArea::Call> CodeArea::callAt(int position)
 {
-    constexpr int farthest = 4000; // bytes; a call that began before that is not being written
+    constexpr int farthest = 4000; // How many bytes to search backward.
     Call call;
     int depth = 0;
     for (int at = position - 1; at >= std::max(0, position - farthest); --at) {
@@ -287,7 +287,7 @@ std::optional<CodeArea::Call> CodeArea::callAt(int position)
             call.open = at;
             return call;
         } else if (c == '[' || c == '{') {
-            call.argument = 0; // those were items of a list
+            call.argument = 0; // The commas belonged to a nested list.
         } else if (c == ',') {
             ++call.argument;
         } else {
@@ -328,7 +328,7 @@ void CodeArea::toggleComment()
         replaceTarget(at, at + taken, allAre ? QByteArray() : QByteArrayLiteral("// "));
     }
     send(SCI_ENDUNDOACTION);
-    if (hadSelection) // whole lines, so that the same can be done to them again
+    if (hadSelection) // Select whole lines so that the command can be repeated.
         send(SCI_SETSEL, send(SCI_POSITIONFROMLINE, first), send(SCI_POSITIONFROMLINE, last + 1) < 0 ? length() : send(SCI_POSITIONFROMLINE, last + 1));
 }
 
@@ -352,7 +352,7 @@ void CodeArea::foldHere(Fold fold)
     if (line < 0)
         return;
     if (fold == Fold::Close)
-        send(SCI_GOTOPOS, send(SCI_GETLINEENDPOSITION, line)); // the caret's line stays to be seen
+        send(SCI_GOTOPOS, send(SCI_GETLINEENDPOSITION, line)); // Keep the caret visible.
     send(SCI_FOLDLINE, line, fold == Fold::Close ? SC_FOLDACTION_CONTRACT : SC_FOLDACTION_EXPAND);
 }
 
@@ -386,7 +386,7 @@ void CodeArea::indentNewLine()
     send(SCI_GOTOPOS, send(SCI_GETLINEINDENTPOSITION, line));
 }
 
-// A `}` that is first on its line goes under the line of its `{`.
+// Aligns a `}` at the start of a line with the line of its `{`.
 void CodeArea::alignClosingBrace()
 {
     const int brace = caret() - 1;
@@ -428,7 +428,7 @@ bool CodeArea::event(QEvent *event)
 {
     if (event->type() == QEvent::ShortcutOverride) {
         auto *key = static_cast<QKeyEvent *>(event);
-        // What the editor has nothing left to do with goes on to the window: its own undo.
+        // With nothing left to undo or redo here, let the main window handle the shortcut.
         const bool isUndo = key->matches(QKeySequence::Undo) && !isUndoAvailable();
         const bool isRedo = key->matches(QKeySequence::Redo) && !isRedoAvailable();
         if (isUndo || isRedo) {
@@ -443,7 +443,7 @@ bool CodeArea::event(QEvent *event)
     return QsciScintilla::event(event);
 }
 
-// The closing bracket that a completion set is gone over by typing it, as whoever types a call out does.
+// Typing a closing bracket skips over the one that completion inserted.
 bool CodeArea::typedOver(const QKeyEvent &event)
 {
     const int at = caret();
@@ -561,7 +561,7 @@ void CodeArea::paintSymbols(QPainter &painter)
     for (int shown = first; shown <= first + send(SCI_LINESONSCREEN) + 1; ++shown) {
         const int line = send(SCI_DOCLINEFROMVISIBLE, shown);
         if (line == lastPainted || line >= lines())
-            continue; // an annotation, or behind the end
+            continue; // An annotation, or past the end.
         lastPainted = line;
         const int y = send(SCI_POINTYFROMPOSITION, 0, send(SCI_POSITIONFROMLINE, line));
         const auto symbols = unsigned(send(SCI_MARKERGET, line));

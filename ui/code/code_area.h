@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The text pane of the script editor: QScintilla with our colours, our keys, and the edits that one expects of an editor for
-// code. Knows nothing of problems, completion or finding. Positions are Scintilla's: bytes of the UTF-8 text, from 0; lines
-// from 0. GUI thread only.
-
 #include "ui/code/qscintilla.h"
 #include "ui/code/script_styler.h"
 
@@ -14,53 +10,66 @@ class QMenu;
 
 namespace millrace::ui {
 
+/// The text pane of ScriptEditor: QScintilla with the application's theme, key bindings and editing
+/// commands. Completion, problems and search are handled by ScriptEditor.
+///
+/// Positions are zero-based UTF-8 byte offsets and lines are zero-based. They are passed to
+/// Scintilla unchecked; no method reports errors. GUI thread only.
 class CodeArea : public QsciScintilla
 {
     Q_OBJECT
 
 public:
-    // Indicators, by what they mark.
+    /// Scintilla indicator numbers for highlighted ranges.
     enum Mark { ErrorMark = 8, WarningMark, FoundMark, OccurrenceMark, OwnBracketMark /* `)` of a completion, till it is passed */ };
-    // Markers of the left margin.
+    /// Scintilla marker numbers for the left margin.
     enum Symbol { ErrorSymbol = 1, WarningSymbol };
 
     explicit CodeArea(QWidget *parent = nullptr);
 
-    // All of the text. What is the same before and behind stays in place, and with it the caret.
+    /// Sets the whole text, replacing only the part that differs so that the caret is preserved.
     void replaceText(const QString &text);
-    // Scintilla's messages, with numbers.
+    /// Sends a Scintilla message with integer arguments.
     int send(unsigned message, long first = 0, long second = 0) const { return int(SendScintilla(message, (unsigned long)(first), second)); }
     int caret() const { return send(SCI_GETCURRENTPOS); }
     int lineOf(int position) const { return send(SCI_LINEFROMPOSITION, position); }
-    QString lineBefore(int position) const; // from the line's begin
+    /// Returns the text from the start of the line up to `position`.
+    QString lineBefore(int position) const;
     char byteAt(int position) const { return char(send(SCI_GETCHARAT, position)); }
     ScriptStyle styleAt(int position);
-    bool isInTextOrComment(int position); // nothing of it is code
+    bool isInTextOrComment(int position);
+    /// Returns the start and end of the word at `position`.
     std::pair<int, int> wordAt(int position) const;
-    QPoint pointAt(int position) const; // of the character's top left, in this widget
-    void select(int start, int end);    // and shows it
-    // A position shown with some lines around it, and unfolded.
+    /// Returns the top left corner of the character in widget coordinates.
+    QPoint pointAt(int position) const;
+    /// Selects the range and scrolls to it.
+    void select(int start, int end);
+    /// Unfolds and scrolls so that `position` and some surrounding lines are visible.
     void reveal(int position);
-    void replaceRange(int start, int end, const QString &text); // one step to undo; the caret goes behind it
+    /// Replaces the range as one undo step and moves the caret after the new text.
+    void replaceRange(int start, int end, const QString &text);
 
     void mark(Mark mark, int start, int end);
     void clearMark(Mark mark, int start, int end);
-    void clearMarks(Mark mark); // all of them
+    void clearMarks(Mark mark);
 
-    // The call whose arguments the position is in: where its `(` is, and which argument it is.
+    /// A function call: the position of its `(` and the zero-based index of the current argument.
     struct Call
     {
         int open = 0;
         int argument = 0;
     };
+    /// Returns the call whose argument list contains `position`, or nullopt.
     std::optional<Call> callAt(int position);
 
     void toggleComment();
     void duplicate();
-    QMenu *makeContextMenu(); // the caller deletes it
-    void moveLines(int direction); // -1 up, +1 down
-    // Of the line where the caret is, or of the nearest around it that can be.
+    /// Creates the context menu. The caller must delete it.
+    QMenu *makeContextMenu();
+    /// Moves the selected lines up (-1) or down (+1).
+    void moveLines(int direction);
     enum class Fold { Close, Open };
+    /// Folds or unfolds the innermost block around the caret.
     void foldHere(Fold fold);
 
 Q_SIGNALS:
@@ -78,14 +87,14 @@ protected:
 
 private:
     void replaceTarget(int start, int end, const QByteArray &bytes);
-    void ensureStyled(int position); // and with it the levels of folding
+    void ensureStyled(int position); ///< Also computes fold levels.
     void setUp();
     void setUpMarks();
     void freeKeys();
     void applyTheme();
     void applyMetrics();
     void paintSymbols(QPainter &painter);
-    void changeZoom(int step); // 0: back to none
+    void changeZoom(int step); ///< A step of 0 resets the zoom.
     void characterAdded(int character);
     void indentNewLine();
     void alignClosingBrace();

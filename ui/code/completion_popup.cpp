@@ -49,7 +49,7 @@ Token inkOf(CompletionItem::Kind kind)
     return Token::Text2;
 }
 
-// A letter for what it is, the name with the typed letters in bold, the arguments quiet.
+// Paints a letter for the kind, the name with matched characters in bold, and the signature.
 class ItemDelegate : public QStyledItemDelegate
 {
 public:

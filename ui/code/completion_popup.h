@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The list that the script editor completes from, with what the chosen item is below it. It never takes the focus: the editor
-// passes it the keys. GUI thread only.
-
 #include "ui/code/script_completion.h"
 
 #include <QAbstractListModel>
@@ -14,6 +11,7 @@ class QListView;
 
 namespace millrace::ui {
 
+/// The list model of CompletionPopup. item() requires a valid row.
 class CompletionModel : public QAbstractListModel
 {
     Q_OBJECT
@@ -30,6 +28,8 @@ private:
     std::vector<CompletionItem> m_items;
 };
 
+/// The completion list of ScriptEditor, with a description of the current item. It never takes
+/// focus, so the editor forwards keys to it. It has no error states. GUI thread only.
 class CompletionPopup : public QFrame
 {
     Q_OBJECT
@@ -37,14 +37,17 @@ class CompletionPopup : public QFrame
 public:
     explicit CompletionPopup(QWidget *parent);
 
-    // Below (or, where there is no room, above) a line of text whose top left is at `at`, in global pixels. Empty: closes.
+    /// Shows `items` below the text line at the global position `at`, or above it if they do not
+    /// fit. An empty list closes the popup.
     void open(std::vector<CompletionItem> items, const QPoint &at, int lineHeight);
+    /// Returns the highlighted item, or null if there is none.
     const CompletionItem *current() const;
-    // Arrow and page keys, Home and End with Ctrl. False: not one of its keys.
+    /// Handles the arrow keys, the page keys, Ctrl+Home and Ctrl+End. Returns false for other keys.
     bool moveBy(const QKeyEvent &event);
 
 Q_SIGNALS:
-    void chosen(); // current(), by the mouse
+    /// Emitted when the user picks current() with the mouse.
+    void chosen();
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -21,7 +21,7 @@ namespace millrace::ui {
 
 namespace {
 
-// QKeySequence::Replace is another key on each desktop.
+// QKeySequence::Replace differs between desktops.
 bool isReplaceKey(const QKeyEvent &event)
 {
     return event.key() == Qt::Key_H && event.modifiers() == Qt::ControlModifier;
@@ -238,7 +238,7 @@ void FindBar::findNext(int direction)
     auto index = int(next - m_matches.begin());
     if (direction < 0)
         --index;
-    index = (index + matchCount()) % matchCount(); // round the end
+    index = (index + matchCount()) % matchCount(); // Wrap around.
     m_area.select(m_matches[size_t(index)].start, m_matches[size_t(index)].end);
     m_origin = m_matches[size_t(index)].start;
     showCount();
@@ -274,7 +274,7 @@ void FindBar::replaceAll()
 
 bool FindBar::event(QEvent *event)
 {
-    // Before the window's own shortcuts: these keys mean this text while one is here.
+    // While the bar has focus, these keys override the main window's shortcuts.
     if (event->type() == QEvent::ShortcutOverride) {
         const auto *key = static_cast<QKeyEvent *>(event);
         if (key->matches(QKeySequence::Find) || isReplaceKey(*key) || key->key() == Qt::Key_F3 || key->key() == Qt::Key_Escape) {

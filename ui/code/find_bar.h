@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The bar below a code area that finds and replaces in it: as one types, round the ends, with a count. Enter and F3 go to the
-// next match, with Shift to the one before; Esc closes it. GUI thread only.
-
 #include "ui/code/text_search.h"
 
 #include <QFrame>
@@ -17,6 +14,11 @@ namespace millrace::ui {
 
 class CodeArea;
 
+/// An incremental find and replace bar for a CodeArea, which must outlive it. Enter or F3 selects
+/// the next match, with Shift the previous one, wrapping around; Esc closes the bar.
+///
+/// An invalid regular expression marks the search field and shows the error instead of the match
+/// count. GUI thread only.
 class FindBar : public QFrame
 {
     Q_OBJECT
@@ -25,10 +27,11 @@ public:
     explicit FindBar(CodeArea &area, QWidget *parent = nullptr);
 
     enum class Mode { Find, Replace };
-    // Shows it, with what is selected as the term where that is within a line.
+    /// Shows the bar. A selection within one line becomes the search term.
     void open(Mode mode);
     void close();
-    void findNext(int direction); // +1 or -1; where it was closed, with the last term
+    /// Selects the next (+1) or previous (-1) match. Uses the last term if the bar is closed.
+    void findNext(int direction);
     int matchCount() const { return int(m_matches.size()); }
 
 protected:
@@ -42,11 +45,11 @@ private:
     QWidget *buildFindRow();
     QWidget *buildReplaceRow();
     SearchOptions options() const;
-    void search();     // the matches of the term in the text as it is
+    void search();
     void showMatches();
     void showCount();
-    void goToFirst();  // as one types: the match at or behind where the search began
-    int currentMatch() const; // -1: none is selected
+    void goToFirst(); ///< Selects the first match at or after m_origin.
+    int currentMatch() const; ///< Returns -1 if no match is selected.
     void replaceCurrent();
     void replaceAll();
 
@@ -61,8 +64,8 @@ private:
     QPushButton *m_replaceOne = nullptr;
     QPushButton *m_replaceAll = nullptr;
     std::vector<TextMatch> m_matches;
-    QString m_error; // of the expression
-    int m_origin = 0; // the position where the search began
+    QString m_error; ///< Why the regular expression is invalid.
+    int m_origin = 0; ///< The position where the search started.
 };
 
 } // namespace millrace::ui

@@ -5,19 +5,20 @@
 
 namespace millrace::ui {
 
-// What is wrong with a text, on another line of it.
+/// An error or warning at a position in a script.
 struct CodeProblem
 {
     enum class Severity { Error, Warning };
-    int line = 1;   // from 1
-    int column = 0; // in characters, from 1; 0: the line as a whole
-    QString text;   // a sentence, or the end of one: "expecting ')'"
+    int line = 1; ///< One-based.
+    int column = 0; ///< One-based, in characters; 0 means the whole line.
+    QString text; ///< For example, "expecting ')'".
     Severity severity = Severity::Error;
     bool operator==(const CodeProblem &) const = default;
 };
 
-// The line below an editor that counts its problems and says the first; pressed, it leads there. Hidden while there is none.
-// GUI thread only.
+/// A strip below an editor that shows the number of problems and the first one. It is hidden while
+/// there are none. The owner connects clicked() to go to the problem. It only displays what it is
+/// given and cannot fail. GUI thread only.
 class ProblemStrip : public QAbstractButton
 {
     Q_OBJECT
@@ -33,8 +34,8 @@ protected:
 
 private:
     CodeProblem::Severity m_severity = CodeProblem::Severity::Error;
-    QString m_count;    // "1 error"
-    QString m_sentence; // "Line 15: …"
+    QString m_count;
+    QString m_sentence;
 };
 
 } // namespace millrace::ui

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// QScintilla's headers, which are written in the keywords that QT_NO_KEYWORDS takes away. Included in their place.
+/// \file
+/// Include this instead of QScintilla's headers, which use the `signals` and `slots` keywords and
+/// do not compile under QT_NO_KEYWORDS.
 
 #include <QObject>
 

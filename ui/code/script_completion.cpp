@@ -47,7 +47,7 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name)
     FuzzyMatch match;
     if (typed.isEmpty())
         return match;
-    // A piece that is found whole, best at the begin of a word; else letter by letter, words' beginnings first.
+    // Prefer a substring match to a subsequence, and the start of a word to its middle.
     qsizetype whole = -1;
     for (qsizetype at = name.indexOf(typed, 0, Qt::CaseInsensitive); at >= 0; at = name.indexOf(typed, at + 1, Qt::CaseInsensitive)) {
         if (whole < 0 || (beginsWord(name, at) && !beginsWord(name, whole)))
@@ -90,7 +90,7 @@ CompletionQuery completionQuery(const QString &line)
         "(?:get|put|containsKey|remove|getOrDefault|putIfAbsent))\\s*\\(\\s*['\"]([^'\"]*)$"));
     if (const auto match = key.match(line); match.hasMatch())
         return {CompletionQuery::Kind::Key, {}, match.captured(1)};
-    // What stands before the dot: names, with calls and indexes that hold no brackets themselves.
+    // The receiver is a chain of names, calls and indexes without nested brackets.
     static const QRegularExpression member(QStringLiteral(
         "((?:[A-Za-z_$][\\w$]*|'[^']*'|\"[^\"]*\")(?:\\.[A-Za-z_$@][\\w$]*|\\[[^\\[\\]]*\\]|\\([^()]*\\))*|[\\])])\\s*\\.([A-Za-z_$][\\w$]*)?$"));
     if (const auto match = member.match(line); match.hasMatch())
@@ -213,7 +213,7 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
         break;
     case CompletionQuery::Kind::Word:
         all = words(ownWords);
-        // Classes by their short names: a letter finds too many of them.
+        // A shorter prefix would match too many class names.
         if (query.prefix.size() >= 3 && query.prefix.front().isUpper()) {
             for (const QString &name : Engine::javaClassNames())
                 all.push_back({Kind::Class, name.section(QLatin1Char('.'), -1), {}, name, name, {}});

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What may be written where the caret is: names of the engine's table that the place of the script has, members behind a dot,
-// keys of maps inside $('…'), functions of code templates, Java classes, and the words of the script. No widgets. GUI thread.
-
 #include "engine/model/script_reference.h"
 
 #include <QStringList>
@@ -13,47 +10,52 @@
 
 namespace millrace::ui {
 
-// A function that a code template declares.
+/// A function offered by completion and call tips.
 struct ScriptFunction
 {
-    QString name;      // "toIso"
-    QString signature; // "(date, zone)"
-    QString text;      // one line
+    QString name;
+    QString signature; ///< For example, "(date, zone)".
+    QString text; ///< A one-line description.
 };
 
+/// One entry of the completion list.
 struct CompletionItem
 {
     enum class Kind { Name, Function, Value, Key, Class, Keyword, Word };
     Kind kind = Kind::Word;
-    QString text;      // what is shown and matched
-    QString signature; // of a function
-    QString detail;    // one line
-    QString inserted;  // where it is another text
-    std::vector<int> matched; // places in `text` of the letters that were typed
+    QString text; ///< Displayed, and matched against the typed prefix.
+    QString signature; ///< For functions only.
+    QString detail; ///< A one-line description.
+    QString inserted; ///< The text to insert, if it differs from `text`.
+    std::vector<int> matched; ///< The indexes in `text` of the typed characters.
 
     QString insertion() const { return inserted.isEmpty() ? text : inserted; }
 };
 
-// What is being written.
+/// Describes what the user is typing at the caret.
 struct CompletionQuery
 {
     enum class Kind { None, Word, Member, Key };
     Kind kind = Kind::None;
-    QString receiver; // of a member: what stands before the dot
-    QString prefix;   // what is typed of it so far
+    QString receiver; ///< For a member, the expression before the dot.
+    QString prefix; ///< The characters typed so far.
 };
 
-// How well the typed letters fit a name, in their order, with gaps: higher is better; none: not at all.
+/// The score of a match (higher is better) and the indexes of the matched characters.
 struct FuzzyMatch
 {
     int score = 0;
     std::vector<int> places;
 };
+/// Matches `typed` as a subsequence of `name`. Returns nullopt if it is not one.
 std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name);
 
-// `line`: the line up to the caret.
+/// Analyzes `line`, the text up to the caret. The kind is None if nothing can be completed.
 CompletionQuery completionQuery(const QString &line);
 
+/// Computes completions from the script API, map keys, code templates, Java classes and the
+/// script's own words. It cannot fail; a query without matches gives an empty list. GUI thread
+/// only.
 class ScriptCompletion
 {
 public:
@@ -61,9 +63,9 @@ public:
     void setVariables(QStringList variables) { m_variables = std::move(variables); }
     void setFunctions(std::vector<ScriptFunction> functions) { m_functions = std::move(functions); }
 
-    // The best first, at most 200. `words`: those of the script.
+    /// Returns up to 200 completions, best first. `words` are the identifiers in the script.
     std::vector<CompletionItem> items(const CompletionQuery &query, const QStringList &words) const;
-    // The function that `name` ("logger.info", "channelMap.put") is.
+    /// Looks up a function by a name such as "logger.info". Returns nullopt if it is unknown.
     std::optional<ScriptFunction> function(const QString &name) const;
 
 private:
@@ -71,9 +73,9 @@ private:
     std::vector<CompletionItem> words(const QStringList &own) const;
     std::vector<CompletionItem> members(const QString &receiver) const;
     std::vector<CompletionItem> javaMembers(const QString &package) const;
-    QStringList typesOf(const QString &receiver) const; // whose members it may have
+    QStringList typesOf(const QString &receiver) const;
 
-    CodeContext m_context = CodeContext::None; // None: all places
+    CodeContext m_context = CodeContext::None; ///< None offers the names of all contexts.
     QStringList m_variables;
     std::vector<ScriptFunction> m_functions;
 };

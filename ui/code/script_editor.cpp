@@ -23,10 +23,10 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int checkDelay = 300;      // ms behind the last key
-constexpr int pauseDelay = 1000;     // ms behind the last key
-constexpr int occurrenceDelay = 150; // ms behind the last move
-constexpr int largeText = 1 << 20;   // bytes; beyond it words are not looked for in all of it
+constexpr int checkDelay = 300; // ms after the last key press
+constexpr int pauseDelay = 1000; // ms after the last key press
+constexpr int occurrenceDelay = 150; // ms after the last caret move
+constexpr int largeText = 1 << 20; // Bytes. Larger texts are only partly searched for words.
 constexpr int shownOccurrences = 2000;
 
 QFuture<std::optional<ScriptProblem>> checkLater(const QString &script)
@@ -55,7 +55,7 @@ ScriptEditor::ScriptEditor(QWidget *parent)
     setLabel(tr("Script"));
     setFocusProxy(m_area);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, scaled(2, this), 0, 0); // the focus' bar
+    layout->setContentsMargins(0, scaled(2, this), 0, 0); // Space for the focus indicator.
     layout->setSpacing(0);
     layout->addWidget(m_area, 1);
     layout->addWidget(m_strip);
@@ -75,7 +75,7 @@ ScriptEditor::ScriptEditor(QWidget *parent)
     connect(m_popup, &CompletionPopup::chosen, this, &ScriptEditor::acceptCompletion);
 }
 
-// The area goes after this, and loses the focus then.
+// The child CodeArea is destroyed later and emits signals when it loses focus.
 ScriptEditor::~ScriptEditor()
 {
     m_area->disconnect(this);
@@ -86,7 +86,8 @@ void ScriptEditor::connectArea()
     m_area->installEventFilter(this);
     m_area->viewport()->installEventFilter(this);
     connect(m_area, &QsciScintilla::textChanged, this, &ScriptEditor::textChanged);
-    connect(m_area, &QsciScintillaBase::SCN_UPDATEUI, this, &ScriptEditor::caretMoved); // also where it came back to its place
+    // Also emitted when the caret returns to its previous position.
+    connect(m_area, &QsciScintillaBase::SCN_UPDATEUI, this, &ScriptEditor::caretMoved);
     connect(m_area, &QsciScintillaBase::SCN_CHARADDED, this, &ScriptEditor::characterAdded);
     connect(m_area, &CodeArea::focusChanged, this, [this] {
         update();
@@ -145,12 +146,12 @@ void ScriptEditor::textChanged()
     Q_EMIT textEdited();
 }
 
-// --- problems -------------------------------------------------------------------------------------------------------------
+// Problems
 
 void ScriptEditor::check()
 {
     if (m_syntaxCheck == SyntaxCheck::On)
-        m_check.setFuture(checkLater(text())); // the one before is no longer listened to
+        m_check.setFuture(checkLater(text())); // Discards the result of any earlier check.
 }
 
 void ScriptEditor::setSyntaxCheck(SyntaxCheck check)
@@ -214,7 +215,7 @@ void ScriptEditor::markProblem(const CodeProblem &problem)
     if (problem.column > 0) {
         start = m_area->send(CodeArea::SCI_POSITIONRELATIVE, m_area->send(CodeArea::SCI_POSITIONFROMLINE, line), problem.column - 1);
         start = std::clamp(start, lineStart, lineEnd);
-        if (start == lineEnd && start > lineStart) // behind the line: the character before it
+        if (start == lineEnd && start > lineStart) // Past the end: mark the last character.
             start = m_area->send(CodeArea::SCI_POSITIONBEFORE, start);
         end = isWordByte(m_area->byteAt(start)) ? m_area->wordAt(start).second : m_area->send(CodeArea::SCI_POSITIONAFTER, start);
     }
@@ -231,7 +232,7 @@ void ScriptEditor::goToFirstProblem()
     }
 }
 
-// --- the caret ------------------------------------------------------------------------------------------------------------
+// Caret
 
 void ScriptEditor::goTo(int line, int column)
 {
@@ -294,7 +295,7 @@ void ScriptEditor::markOccurrences()
         m_area->mark(CodeArea::OccurrenceMark, match.start, match.end);
 }
 
-// --- completion and call tips ---------------------------------------------------------------------------------------------
+// Completion and call tips
 
 QStringList ScriptEditor::ownWords(const QString &without) const
 {
@@ -323,7 +324,7 @@ void ScriptEditor::complete(Asked asked)
     if (asked == Asked::ByTyping && m_query.kind == CompletionQuery::Kind::Word && m_query.prefix.size() < 2)
         m_query.kind = CompletionQuery::Kind::None;
     std::vector<CompletionItem> items = m_completion.items(m_query, m_query.kind == CompletionQuery::Kind::Word ? ownWords(m_query.prefix) : QStringList());
-    // What is already there in full is nothing to complete.
+    // Do not offer a word that is already complete.
     if (asked == Asked::ByTyping && !items.empty() && items.front().insertion() == m_query.prefix)
         items.clear();
     m_completionStart = caret - int(m_query.prefix.toUtf8().size());
@@ -356,7 +357,7 @@ void ScriptEditor::acceptCompletion()
     m_area->replaceRange(m_completionStart, caret, item.insertion() + brackets);
     if (takesArguments && item.signature != QLatin1String("()")) {
         m_area->mark(CodeArea::OwnBracketMark, m_area->caret() - 1, m_area->caret());
-        m_area->send(CodeArea::SCI_GOTOPOS, m_area->caret() - 1); // between them
+        m_area->send(CodeArea::SCI_GOTOPOS, m_area->caret() - 1); // Between the parentheses.
         showCallTip();
     }
 }
@@ -393,7 +394,7 @@ void ScriptEditor::showCallTip()
     m_callTip->open(*function, call->argument, m_area->mapToGlobal(m_area->pointAt(call->open)), m_area->send(CodeArea::SCI_TEXTHEIGHT));
 }
 
-// --- keys -----------------------------------------------------------------------------------------------------------------
+// Keys
 
 bool ScriptEditor::takesKey(const QKeyEvent &event) const
 {

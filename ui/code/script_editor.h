@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The editor for scripts: JavaScript with E4X in colours, completion and call tips from the engine's table of names, syntax
-// checked on another thread while one types, find and replace, folding. Undo is its own, back to where the text was last set, or all of
-// it its owner's (setUndo()); what it has nothing to undo with goes on to the window. spec/gui.md sections 5.4 and 5.9.
-// Lines and columns of this interface count from 1. GUI thread only.
-
 #include "ui/code/problem_strip.h"
 #include "ui/code/script_completion.h"
 
@@ -20,6 +15,12 @@ class CodeArea;
 class CompletionPopup;
 class FindBar;
 
+/// An editor for JavaScript with E4X, with highlighting, completion, call tips, folding, and find
+/// and replace.
+///
+/// Syntax is checked on a worker thread while the user types. Problems are marked in the text and
+/// summarized in a strip below it; they never block editing. Lines and columns are one-based. GUI
+/// thread only.
 class ScriptEditor : public QWidget
 {
     Q_OBJECT
@@ -29,37 +30,43 @@ public:
     ~ScriptEditor() override;
 
     QString text() const;
-    // The owner's text: no textEdited(), and nothing to undo. The caret stays by what is around it.
+    /// Sets the text and clears the undo history, preserving the caret. Does not emit textEdited().
     void setText(const QString &text);
     void setReadOnly(bool readOnly);
-    void setLabel(const QString &accessibleName); // "Preprocessor script"
+    void setLabel(const QString &accessibleName);
 
-    // What completes: the names of this place (None: of all), the maps' keys seen in the channel, code templates' functions.
+    /// Limits completion to the API of `context`. CodeContext::None offers everything.
     void setContext(CodeContext context) { m_completion.setContext(context); }
+    /// Sets the map keys offered by completion.
     void setVariables(const QStringList &variables) { m_completion.setVariables(variables); }
+    /// Sets the code template functions offered by completion.
     void setFunctions(std::vector<ScriptFunction> functions) { m_completion.setFunctions(std::move(functions)); }
 
-    // Owners: what is edited has one stack of undo steps, and Ctrl+Z goes to the window at once; typingPaused() tells where a step
-    // ends.
+    /// Selects who handles undo. With Own, Ctrl+Z reaches the parent only when the editor's history
+    /// is empty. With External it always does, and typingPaused() marks the end of an undo step.
     enum class Undo { Own, Owners };
     void setUndo(Undo undo);
 
-    // Off: for a text that is a piece of a script.
+    /// Use Off for fragments that are not complete scripts.
     enum class SyntaxCheck { On, Off };
     void setSyntaxCheck(SyntaxCheck check);
-    // What the owner knows to be wrong, beside the syntax.
+    /// Sets problems to show in addition to the syntax error, if any.
     void setProblems(std::vector<CodeProblem> problems);
-    std::vector<CodeProblem> problems() const; // all; that of the syntax first
+    /// Returns all problems, the syntax error first.
+    std::vector<CodeProblem> problems() const;
 
-    void goTo(int line, int column = 1); // and takes the focus
+    /// Moves the caret and takes focus. Out-of-range positions are clamped.
+    void goTo(int line, int column = 1);
     int line() const;
     int column() const;
-    // In the place of the selection, as if typed.
+    /// Replaces the selection as if the user had typed `text`.
     void insertAtCaret(const QString &text);
 
 Q_SIGNALS:
-    void textEdited(); // by the person
-    void typingPaused(); // a moment without a key, a new line, or the focus went elsewhere
+    /// Emitted when the user changes the text.
+    void textEdited();
+    /// Emitted after a pause in typing, a line break or a loss of focus.
+    void typingPaused();
     void cursorMoved(int line, int column);
     void problemsChanged();
 
@@ -95,10 +102,10 @@ private:
     CompletionPopup *m_popup;
     CallTip *m_callTip;
     ScriptCompletion m_completion;
-    CompletionQuery m_query;  // what the popup completes
-    int m_completionStart = 0; // position where its prefix begins
+    CompletionQuery m_query;
+    int m_completionStart = 0; ///< The position of the prefix of m_query.
     bool m_isLoading = false;
-    std::pair<int, int> m_place{1, 1}; // of the caret, as last told
+    std::pair<int, int> m_place{1, 1}; ///< As last reported by cursorMoved().
 
     QTimer m_checkTimer;
     QTimer m_pauseTimer;

@@ -32,7 +32,7 @@ bool isXmlNamePart(char c)
     return isNamePart(c) || c == '-' || c == '.' || c == ':';
 }
 
-// Keywords behind which a value may stand: `return /x/`, `return <a/>`.
+// Returns whether an expression may follow `keyword`, as in `return /x/`.
 bool wantsValue(QByteArrayView keyword)
 {
     static constexpr std::array values{QByteArrayView("this"), QByteArrayView("null"), QByteArrayView("true"), QByteArrayView("false"),
@@ -111,7 +111,7 @@ private:
         }
     }
 
-    // A comment or CDATA section, which nests.
+    // Scans a comment or CDATA section, which counts as a fold level.
     void until(const char *end, Style style)
     {
         const qsizetype found = m_line.indexOf(QByteArrayView(end), m_at);
@@ -249,7 +249,7 @@ private:
         }
         if (!isNameStart(next) && next != '>' && next != '{' && next != '?')
             return false;
-        m_state.afterValue = true; // behind the literal
+        m_state.afterValue = true; // Applies once the literal ends.
         enter(Mode::XmlText);
         openTag();
         return true;

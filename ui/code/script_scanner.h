@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The colours of scripts, line by line: JavaScript with E4X literals, templates and regular expressions. What a line begins in
-// is a value that is kept from the line before, so that an edit costs the lines that are seen. Knows no grammar: whether `<`
-// or `/` begins a literal is told by what stands before it. UTF-8 bytes. Pure functions; any thread.
+/// \file
+/// A line-by-line lexer for highlighting JavaScript with E4X. State is carried between lines, so an
+/// edit only rescans visible lines. The previous token decides whether `<` or `/` starts a literal.
+/// Any input is accepted without errors. Thread-safe.
 
 #include <QByteArray>
 
@@ -11,31 +12,32 @@
 
 namespace millrace::ui {
 
+/// The highlighting class of a byte.
 enum class ScriptStyle : char {
     Text,
     Keyword,
     String,
     Comment,
     Number,
-    Tag,       // E4X: the markup
-    Attribute, // E4X: its attributes, and .@name
-    Value,     // E4X: an attribute's value
+    Tag, ///< E4X markup.
+    Attribute, ///< An E4X attribute name, including `.@name`.
+    Value, ///< An E4X attribute value.
     XmlText,
     Regex,
 };
 inline constexpr int scriptStyleCount = int(ScriptStyle::Regex) + 1;
 
-// What a line begins in.
+/// The lexer state at the start of a line.
 struct ScriptState
 {
     enum class Mode : char {
-        Code,         // depth: braces open in it
+        Code, ///< Level::depth counts open braces.
         BlockComment,
-        Template,     // `…`
-        XmlTag,       // inside <…>
+        Template, ///< A template literal.
+        XmlTag,
         XmlSingleQuoted,
         XmlDoubleQuoted,
-        XmlText,      // depth: elements open
+        XmlText, ///< Level::depth counts open elements.
         XmlComment,
         XmlCData,
     };
@@ -46,20 +48,22 @@ struct ScriptState
         auto operator<=>(const Level &) const = default;
     };
 
-    std::vector<Level> levels{Level{}}; // the innermost last
-    bool afterValue = false;            // the last token was a value: `/` divides, `<` compares
-    int nesting = 0;                    // brackets, elements and comments open: for folding
+    std::vector<Level> levels{Level{}}; ///< Innermost last.
+    bool afterValue = false; ///< After a value, `/` and `<` are operators.
+    int nesting = 0; ///< Open brackets, elements and comments, for folding.
 
     auto operator<=>(const ScriptState &) const = default;
 };
 
+/// The result of scanScriptLine().
 struct ScannedLine
 {
-    ScriptState state;  // what the next line begins in
-    int lowest = 0;     // the least nesting within the line
+    ScriptState state; ///< The state for the next line.
+    int lowest = 0; ///< The minimum nesting within the line.
 };
 
-// Appends a style a byte to `styles`. `line` holds one line, its end included or not.
+/// Scans one UTF-8 line, with or without its line break, and appends one style per byte to
+/// `styles`.
 ScannedLine scanScriptLine(QByteArrayView line, ScriptState state, std::vector<ScriptStyle> &styles);
 
 bool isScriptKeyword(QByteArrayView word);

@@ -48,7 +48,7 @@ void ScriptStyler::splitLigatures(QByteArrayView text, std::vector<ScriptStyle> 
     const auto isBracket = [](char c) { return c == '(' || c == ')' || c == '[' || c == ']' || c == '{' || c == '}'; };
     bool wasTwin = false;
     for (qsizetype i = 1; i < text.size(); ++i) {
-        // Brackets keep their number: Scintilla matches those of one number.
+        // Scintilla only matches brackets that have the same style number.
         const bool isTwin = isSign(text[i]) && isSign(text[i - 1]) && !isBracket(text[i]) && !wasTwin;
         if (isTwin)
             styles[size_t(i)] = ScriptStyle(int(styles[size_t(i)]) | twin);

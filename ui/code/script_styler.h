@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Puts the colours of script_scanner.h, and the levels for folding, into a Scintilla document: as far as it asks for, from
-// where it is no longer right. GUI thread only.
-
 #include "ui/code/script_scanner.h"
 
 #include <map>
@@ -12,16 +9,20 @@ class QsciScintilla;
 
 namespace millrace::ui {
 
+/// Applies the styles and fold levels from scanScriptLine() to a Scintilla editor, which must
+/// outlive it. Any text is accepted without errors. GUI thread only.
 class ScriptStyler
 {
 public:
     explicit ScriptStyler(QsciScintilla &editor);
 
-    void styleTo(int position); // what Scintilla's STYLENEEDED asks for
-    // Colours and fonts from the editor's palette and font.
+    /// Styles from the first outdated line up to `position`. Call on SCN_STYLENEEDED.
+    void styleTo(int position);
+    /// Sets the styles' colors from the editor's palette, and their font.
     void applyTheme(const QFont &font);
 
-    // Of Scintilla's number: each style has two, so that signs side by side are drawn one by one and never as a ligature.
+    /// Converts a Scintilla style number. Each style has two numbers, which alternate between
+    /// adjacent operator characters to prevent ligatures.
     static ScriptStyle styleOf(int number) { return ScriptStyle(number & ~twin); }
 
 private:
@@ -30,7 +31,7 @@ private:
     int numberOf(const ScriptState &state);
 
     QsciScintilla &m_editor;
-    // States by number: Scintilla keeps a number a line.
+    /// Scintilla stores one integer per line, which is an index into this list.
     std::vector<ScriptState> m_states;
     std::map<ScriptState, int> m_numbers;
 };

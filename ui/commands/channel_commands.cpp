@@ -123,7 +123,7 @@ void ChannelCommands::trigger(Command command)
     if (fitting.empty())
         return;
     switch (command) {
-    // One dialog or question at a time, for the first that fits.
+    // Commands that open a dialog apply only to the first eligible channel.
     case Command::SendMessage: Q_EMIT sendRequested(fitting.front()); return;
     case Command::Edit: Q_EMIT editRequested(fitting.front()); return;
     case Command::Rename: run(command, fitting.front()); return;
@@ -168,7 +168,7 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
         runVerb(ids);
 }
 
-// One after the other; one that can't be saved is told of and left out.
+// Saves the channels in order. One that fails to save is reported and skipped.
 void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const std::function<void(const std::vector<ChannelId> &saved)> &then)
 {
     for (const auto &document : m_documents ? m_documents->all() : std::vector<std::shared_ptr<ChannelDocument>>()) {
@@ -177,7 +177,7 @@ void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const std::function<
         document->flush();
         if (!document->isModified())
             continue;
-        auto *turn = new QObject(this); // of this document, which stays until it is saved
+        auto *turn = new QObject(this); // Its connections keep the document alive until saved.
         connect(document.get(), &ChannelDocument::saved, turn, [this, turn, document, ids, then] {
             turn->deleteLater();
             whenSaved(ids, then);
@@ -229,7 +229,7 @@ void ChannelCommands::run(Command command, const ChannelId &id)
     }
 }
 
-// They are kept, and sent as the deployed channel says from then on: who changed a destination should know.
+// Queued messages will be sent with the new settings, which matters if a destination changed.
 bool ChannelCommands::tellOfQueued(const ChannelSnapshot &channel)
 {
     const qint64 queued = channel.statistics.current.queued;

@@ -14,55 +14,63 @@ namespace millrace::ui {
 
 class ChannelDocuments;
 
-// What one can do with the selected channels, as actions that menus, toolbars and context menus share. An action is enabled
-// where it fits the state of at least one selected channel, and runs for those it fits. Failures come out as a signal.
-// Window thread only.
+/// The actions on the selected channels, shared by menus and toolbars. An action is enabled if it
+/// applies to at least one selected channel, and skips the others.
+///
+/// Commands run asynchronously and report errors through failed(). Those that need a dialog or a
+/// page only emit their ...Requested() signal. UI thread only.
 class ChannelCommands : public QObject
 {
     Q_OBJECT
 
 public:
+    /// The commands. An enumerator's name determines the action's ID, such as "channel.deploy".
     enum class Command {
         Deploy, Undeploy, Start, Pause, Stop, Halt,
         SendMessage, Messages, RemoveMessages, ClearStatistics,
         Edit, Rename, Clone,
         Enable, Disable, Export, Remove
     };
-    Q_ENUM(Command) // a name makes the action's id: "channel.deploy"
+    Q_ENUM(Command)
     static constexpr int commandCount = int(Command::Remove) + 1;
 
     ChannelCommands(Engine &engine, const ChannelList &channels, QObject *parent = nullptr);
 
-    // What is edited of a channel is saved before it is deployed. Null: nobody edits. Outlives this.
+    /// Sets the open documents, whose edits are saved before their channel is deployed. `documents`
+    /// may be null and must otherwise outlive this object.
     void setDocuments(ChannelDocuments *documents) { m_documents = documents; }
 
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
-    void addTo(QMenu *menu) const; // all of them, as a channel's context menu has them
+    /// Adds all actions to `menu`, as in a channel's context menu.
+    void addTo(QMenu *menu) const;
     const std::vector<ChannelId> &selection() const { return m_selection; }
     void setSelection(std::vector<ChannelId> selection);
-    // Runs a lifecycle command, or Rename, on one channel, whatever is selected.
+    /// Runs a lifecycle command or Rename on one channel, regardless of the selection.
     void run(Command command, const ChannelId &id);
-    void runForAll(Command command, const std::vector<ChannelId> &ids); // in the order their dependencies ask for
-    // Of the selected channels or the one given; the question was asked before.
+    /// Runs a lifecycle command on several channels in dependency order.
+    void runForAll(Command command, const std::vector<ChannelId> &ids);
+    /// Removes all messages of the channels without asking for confirmation.
     void removeMessages(const std::vector<ChannelId> &ids, bool alsoStatistics);
     void clearStatistics(const std::vector<ChannelId> &ids, const StatisticsClearing &what);
-    // One connector of a channel; 0 is the source.
+    /// The commands that apply to a single connector.
     enum class ConnectorCommand { Start, Stop };
+    /// Starts or stops one connector. Connector 0 is the source.
     void run(ConnectorCommand command, const ChannelId &id, MetaDataId connector);
-    // Removes it; the question was asked before.
+    /// Deletes the channel without asking for confirmation.
     void remove(const ChannelId &id);
 
 Q_SIGNALS:
     void selectionChanged();
-    // `lead`: "ADT in would not start."; `reason`: the engine's sentence.
+    /// Reports a failed command. `lead` is a headline and `reason` is the engine's error message.
     void failed(const QString &lead, const QString &reason);
-    void deployed(const QString &lead); // "ADT in is deployed."
-    // What one should know of what was done: "3 messages wait in the queues of Lab."
+    /// Reports a successful deployment with a headline for the user.
+    void deployed(const QString &lead);
+    /// Reports a consequence that the user should know about, such as messages left in a queue.
     void told(const QString &lead, const QString &text);
     void removeMessagesRequested(const std::vector<QString> &channelIds);
     void clearStatisticsRequested(const std::vector<QString> &channelIds);
     void sendRequested(const QString &channelId);
-    // A stored message's raw content and source map, to be changed and sent anew.
+    /// Requests the Send Message dialog with a stored message's raw content and source map.
     void resendRequested(const QString &channelId, const QByteArray &content, const millrace::ValueMap &sourceMap);
     void messagesRequested(const QString &channelId);
     void editRequested(const QString &channelId);

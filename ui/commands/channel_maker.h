@@ -10,7 +10,10 @@ namespace millrace::ui {
 
 struct TemplateValues;
 
-// Makes a channel and puts it into service; then hands it messages, one after the other. Window thread only.
+/// Creates channels from the example, a template or another channel.
+///
+/// All operations are asynchronous and report errors through failed(). A channel that fails to
+/// deploy remains stored. UI thread only.
 class ChannelMaker : public QObject
 {
     Q_OBJECT
@@ -18,24 +21,27 @@ class ChannelMaker : public QObject
 public:
     ChannelMaker(Engine &engine, const ChannelList &channels, QObject *parent = nullptr);
 
-    // The example with its messages. Where it is there already it may have been changed since: then that one, as it is.
+    /// Creates and deploys the example channel and sends it sample messages. An existing example is
+    /// only deployed, since the user may have changed it.
     void makeExample();
-    // One of channelTemplates(), filled in.
+    /// Creates a channel and deploys it unless the template is blank. `templateIndex` must be a
+    /// valid index into channelTemplates().
     void makeFromTemplate(int templateIndex, const TemplateValues &values);
-    // A copy under a name of its own, to be changed before it is put into service.
+    /// Stores a copy of the channel under a new name without deploying it.
     void clone(const ChannelId &id);
-    // "Lab copy", or "Lab copy 2" where that is taken.
+    /// Returns an unused name such as "Lab copy" or "Lab copy 2".
     static QString copyName(const QString &name, const std::function<bool(const QString &)> &isTaken);
-    // Of its file.
+    /// Imports the channel file `xml`, deploys the channel and sends it `messages` in order.
     void make(const QByteArray &xml, std::deque<QByteArray> messages = {});
 
 Q_SIGNALS:
-    // Stored; it may still not deploy.
+    /// Emitted when the channel is stored, before it is deployed.
     void made(const QString &channelId);
-    // Stored, and waits to be edited.
+    /// Emitted when a blank or cloned channel is stored and should be opened in the editor.
     void editable(const QString &channelId);
-    // Deployed, and all messages are in.
+    /// Emitted when the channel is deployed and all messages have been sent.
     void finished(const QString &channelId);
+    /// Reports an error with a headline and its cause.
     void failed(const QString &lead, const QString &reason);
 
 private:

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Channels ready to be made: files of resources/templates with a few places to fill in, and the example with its messages.
-// Window thread only (they read resources).
+/// \file
+/// The built-in channel templates and the example channel. They are compiled-in resources, so a
+/// missing one is a programming error and asserts. UI thread only.
 
 #include <QByteArray>
 #include <QString>
@@ -11,18 +12,21 @@
 
 namespace millrace::ui {
 
+/// Describes a channel file with placeholders.
 struct ChannelTemplate
 {
-    QString title;       // "MLLP → File", as a button names it
-    QString resource;    // ":/templates/…"
-    QString defaultName; // a first proposal for the channel's name
-    bool listens = false;   // asks for a port
-    bool writesFiles = false; // asks for a folder
-    bool isBlank = false;     // to be built: it is opened in the editor, not put into service
+    QString title; ///< The button label.
+    QString resource; ///< The Qt resource path.
+    QString defaultName; ///< The suggested channel name.
+    bool listens = false; ///< Needs a port.
+    bool writesFiles = false; ///< Needs a folder.
+    bool isBlank = false; ///< Is opened in the editor instead of being deployed.
 };
 
-std::vector<ChannelTemplate> channelTemplates(); // their titles in the language of the window
+/// Returns all templates, with translated titles.
+std::vector<ChannelTemplate> channelTemplates();
 
+/// The values for a template's placeholders.
 struct TemplateValues
 {
     QString name;
@@ -30,19 +34,22 @@ struct TemplateValues
     QString folder;
 };
 
-// The channel file, with an id of its own.
+/// Returns a channel file with a new ID. `values` are escaped but not validated.
 QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateValues &values);
 
-// The example channel; `port` takes the place of its 6661.
+/// The example channel's default port.
 constexpr int examplePort = 6661;
 QString exampleChannelId();
+/// Returns the example's channel file, set to listen on `port`.
 QByteArray exampleChannel(int port);
 
+/// An HL7 v2 message for the example channel.
 struct SampleMessage
 {
-    QString name;       // "01-a01-admit.hl7"
-    QByteArray content; // with CR line ends, as HL7 wants them
+    QString name; ///< The file name.
+    QByteArray content; ///< With CR line endings.
 };
+/// Returns the sample messages, sorted by name.
 std::vector<SampleMessage> sampleMessages();
 
 } // namespace millrace::ui

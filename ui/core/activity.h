@@ -11,9 +11,11 @@
 
 namespace millrace::ui {
 
-// How much each channel and connector received lately: 5 minutes in steps of 10 seconds for the sparklines, and the rate of
-// the whole engine. Counted from the differences between snapshots, so a counter that is cleared does no harm.
-// Window thread only.
+/// Tracks how many messages each channel and connector received in the last five minutes, for the
+/// sparklines, and the message rate of the whole engine.
+///
+/// It counts differences between snapshots, so clearing statistics does not distort it. No
+/// operation can fail. UI thread only.
 class Activity : public QObject
 {
     Q_OBJECT
@@ -25,15 +27,18 @@ public:
 
     explicit Activity(const ChannelList &channels, QObject *parent = nullptr);
 
-    // Received per step, oldest first; the last step is still growing. Always stepCount long.
+    /// Returns stepCount message counts, oldest first; the last interval is still open. All are
+    /// zero for an unknown channel or connector.
     QList<int> series(const ChannelId &channel, MetaDataId connector = wholeChannel) const;
-    double messagesPerSecond() const; // over the last five seconds
+    /// Returns the average rate over the last five seconds.
+    double messagesPerSecond() const;
 
-    // One second has passed. Called by the timer; by tests directly.
+    /// Advances the clock by one second. An internal timer calls this.
     void advance();
 
 Q_SIGNALS:
-    void stepped(); // series moved by one step
+    /// Emitted when every series has shifted by one interval.
+    void stepped();
     void rateChanged();
 
 private:
@@ -53,7 +58,7 @@ private:
     std::array<int, 5> m_seconds{};
     QTimer m_timer;
     int m_second = 0;
-    int m_step = 0; // index of the growing step
+    int m_step = 0; ///< The index of the open interval.
 };
 
 } // namespace millrace::ui

@@ -54,7 +54,7 @@ int ChannelList::freePort(int first) const
     return first;
 }
 
-// Shown at once; the engine, which saves in the order it is asked, has the last word.
+// Updates optimistically. The stored value is read back after the last pending save.
 void ChannelList::saveGroups(const std::vector<ChannelGroup> &groups)
 {
     m_groups = byName(groups);
@@ -83,7 +83,7 @@ void ChannelList::await(const QFuture<Result<void>> &saved)
 void ChannelList::takeParts()
 {
     if (m_saving > 0)
-        return; // what was changed here since must not go back meanwhile
+        return; // Do not revert changes that are still being saved.
     std::vector<ChannelGroup> groups = byName(m_engine.channelGroups());
     std::vector<ChannelTag> tags = byName(m_engine.channelTags());
     if (groups == m_groups && tags == m_tags)

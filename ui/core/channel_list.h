@@ -9,8 +9,11 @@
 
 namespace millrace::ui {
 
-// The newest snapshot of every channel: the one place where the window keeps what the engine told it. All views read from
-// here and follow its signals. Window thread only.
+/// The UI's cache of channel snapshots, groups and tags. Engine notifications keep it current, and
+/// views read it and follow its signals.
+///
+/// Returned pointers and references are valid until the next update. Only saving can fail; see
+/// failed(). UI thread only.
 class ChannelList : public QObject
 {
     Q_OBJECT
@@ -18,25 +21,36 @@ class ChannelList : public QObject
 public:
     explicit ChannelList(Engine &engine, QObject *parent = nullptr);
 
-    const std::vector<ChannelSnapshot> &all() const { return m_channels; } // by name
+    /// Returns all channels, sorted by name.
+    const std::vector<ChannelSnapshot> &all() const { return m_channels; }
+    /// Returns the channel, or null if it is unknown.
     const ChannelSnapshot *find(const ChannelId &id) const;
-    QString name(const ChannelId &id) const; // empty: no such channel
-    ChannelId idOf(const QString &name) const; // empty: no such channel
-    // How the workspace orders its channels: in groups and by tags, each by name. Changes go to the engine and come back by
-    // partsChanged(); what went wrong by failed().
+    /// Returns the channel's name, or an empty string if it is unknown.
+    QString name(const ChannelId &id) const;
+    /// Returns the ID of the channel called `name`, or an empty ID.
+    ChannelId idOf(const QString &name) const;
+    /// Returns the groups, sorted by name.
     const std::vector<ChannelGroup> &groups() const { return m_groups; }
+    /// Returns the tags, sorted by name.
     const std::vector<ChannelTag> &tags() const { return m_tags; }
+    /// Replaces the cached groups immediately and saves them asynchronously. If saving fails, emits
+    /// failed() and reverts to the stored groups.
     void saveGroups(const std::vector<ChannelGroup> &groups);
+    /// Like saveGroups(), for tags.
     void saveTags(const std::vector<ChannelTag> &tags);
-    // The lowest port of 127.0.0.1 from `first` on that nobody listens on.
+    /// Returns the lowest unused port on 127.0.0.1 starting at `first`, or 65535 if there is none.
+    /// The port is not reserved.
     int freePort(int first) const;
-    // Asks the engine again; for who has just changed something and can't wait for the signal.
+    /// Rereads the channels without waiting for the next notification.
     void reload();
 
 Q_SIGNALS:
+    /// Emitted after the whole list has been reread.
     void listChanged();
+    /// Emitted with the channels whose state or statistics changed.
     void channelsChanged(const std::vector<millrace::ChannelSnapshot> &changed);
-    void partsChanged(); // groups or tags
+    void partsChanged();
+    /// Reports a failed save with a headline and the engine's error message.
     void failed(const QString &lead, const QString &reason);
 
 private:
@@ -46,7 +60,7 @@ private:
 
     Engine &m_engine;
     std::vector<ChannelSnapshot> m_channels;
-    int m_saving = 0; // asked for, not answered
+    int m_saving = 0; ///< The number of saves in progress.
     std::vector<ChannelGroup> m_groups;
     std::vector<ChannelTag> m_tags;
 };

@@ -48,14 +48,14 @@ void CommandRegistry::add(QAction *action)
     m_window->addAction(action);
 }
 
-// What the program says of it, before a person's own key goes over it.
+// Records the default shortcut and tooltip, then applies the user's shortcut.
 void CommandRegistry::learn(QAction *action)
 {
     Known &known = m_known[action->objectName()];
     if (known.what.isEmpty()) {
         known.key = action->shortcut();
         known.what = action->toolTip();
-        // Made elsewhere, it may have its key there already.
+        // The tooltip of an existing action may already end in its shortcut.
         if (const QString key = QStringLiteral(" (%1)").arg(written(known.key)); !known.key.isEmpty() && known.what.endsWith(key))
             known.what.chop(key.size());
     }

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// All commands of the window by id: menus, toolbar, locator, keys and tests read them here. A command is a QAction; its
-// objectName is its id ("file.import"). Those of the page in front join while it is there. A person may give a command another
-// key; that is kept in QSettings. Window thread only. spec/gui.md sections 5.1 and 5.7.
-
 #include <QAction>
 #include <QHash>
 #include <QKeySequence>
@@ -18,42 +14,53 @@ class QWidget;
 
 namespace millrace::ui {
 
-// How a command looks: `toolTip` is a short sentence without the key, which is put behind it.
+/// The text, icon, default shortcut and tooltip of a command. The registry appends the shortcut to
+/// the tooltip.
 struct CommandFace
 {
-    QString text; // with a mnemonic: "&Import channels…"
+    QString text; ///< Includes the mnemonic, as in "&Import".
     QString iconName = {};
     QString keys = {};
     QString toolTip = {};
 };
 
+/// Holds all commands of a window for the menus, toolbar and locator. A command is a QAction whose
+/// objectName is its ID, such as "file.import". Custom shortcuts persist in QSettings.
+///
+/// Adding an empty or duplicate ID is a programming error and asserts. UI thread only.
 class CommandRegistry : public QObject
 {
     Q_OBJECT
 
 public:
-    // The commands' keys work in `window`.
+    /// `window` owns the registry and receives the shortcuts.
     explicit CommandRegistry(QWidget *window);
 
+    /// Creates a command, owned by the registry, that calls `run`.
     QAction *add(const QString &id, const CommandFace &face, std::function<void()> run);
-    // One made elsewhere; its objectName is the id.
+    /// Registers an existing action without taking ownership.
     void add(QAction *action);
-    // The commands of the page in front, instead of those of the last one. Their keys work in the whole window while they are in
-    // front, else only within their page: two pages side by side may have the same keys.
+    /// Replaces the commands of the current page. Their shortcuts are window-wide only while the
+    /// page is current, so two pages side by side may use the same ones.
     void setPageCommands(const QList<QAction *> &actions);
     QList<QAction *> pageCommands() const;
-    // Makes the window's keys work in another window too.
+    /// Makes the shortcuts work in another window as well.
     void attachTo(QWidget *window) const;
 
-    QAction *find(const QString &id) const; // null: no such command
-    QList<QAction *> all() const;           // the window's in the order they were added, then the page's
-    // Runs it, if there is one and it is enabled.
+    /// Returns the command, or null if the ID is unknown.
+    QAction *find(const QString &id) const;
+    /// Returns the window's commands in the order added, followed by the page's.
+    QList<QAction *> all() const;
+    /// Triggers the command. Does nothing if it is unknown or disabled.
     void run(const QString &id) const;
-    QString whatOf(const QAction *action) const; // its tooltip without the key
+    /// Returns the command's tooltip without the shortcut.
+    QString whatOf(const QAction *action) const;
 
     QKeySequence defaultKey(const QAction *action) const;
-    void setKey(QAction *action, const QKeySequence &key); // empty: none; the default one: as if never changed
-    // Which other command has this key, or one that begins with it; null: none.
+    /// Sets and stores the shortcut without checking for conflicts. An empty `key` removes the
+    /// shortcut, and the default key removes the customization.
+    void setKey(QAction *action, const QKeySequence &key);
+    /// Returns a command other than `except` whose shortcut equals or starts with `key`, or null.
     QAction *commandWith(const QKeySequence &key, const QAction *except) const;
 
 Q_SIGNALS:
@@ -63,7 +70,7 @@ private:
     struct Known
     {
         QString what;
-        QKeySequence key; // as the program has it
+        QKeySequence key; ///< The default shortcut.
     };
     void learn(QAction *action);
     void showKey(QAction *action) const;
@@ -71,7 +78,7 @@ private:
     QWidget *m_window;
     QList<QAction *> m_actions;
     QList<QPointer<QAction>> m_pageActions;
-    QHash<QString, Known> m_known; // by id
+    QHash<QString, Known> m_known; ///< By command ID.
 };
 
 } // namespace millrace::ui

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Words and numbers of messages as people read them: the table, the strip and the side panel say the same thing the
-// same way. Pure functions; any thread.
+/// \file
+/// Formats message properties for display, so that all views word them alike. The functions are
+/// thread-safe and cannot fail.
 
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
@@ -12,23 +13,27 @@
 
 namespace millrace::ui {
 
-// Local time with milliseconds, the date only where it is not today, the year only where it is not this one.
+/// Returns local time with milliseconds. The date is omitted for today, and the year for this year.
 QString shortTime(Timestamp time);
-QString utcTime(Timestamp time); // "2026-03-02 09:15:02.418 UTC"; empty for 0
-// "Raw", "Resp. transformed" …, as the strip and the panes call them.
+/// Returns text such as "2026-03-02 09:15:02.418 UTC", or an empty string for 0.
+QString utcTime(Timestamp time);
+/// Returns the label of a stage, such as "Raw".
 QString contentLabel(ContentType type);
-// "Source", "D2 Lab"
+/// Returns "Source" or a destination label such as "D2 Lab".
 QString connectorLabel(MetaDataId id, const QString &name);
-// "HL7 v2" for "HL7V2" …; other names as they are.
+/// Returns a data type's label, such as "HL7 v2" for "HL7V2". Unknown names are returned unchanged.
 QString dataTypeLabel(const QString &dataType);
 
-// Milliseconds from receipt to the last answer; -1 while something may still happen.
+/// Returns the milliseconds from receipt to the last response, or -1 if the message is unfinished.
 qint64 messageDuration(const MessageSummary &message);
-// "Sent, Error | Sent | Filtered", chain by chain: what copying and a screen reader get for the chips.
+/// Returns the destination statuses by chain, such as "Sent, Error | Sent", for copying and screen
+/// readers.
 QString destinationsText(const MessageSummary &message);
-// Why the message is where it is, one line: the error's first line, else what it waits for.
+/// Returns the first line of the message's error or, without one, what the message is waiting for.
 QString messageNote(const MessageSummary &message);
-QString attemptsText(int attempts); // "1 attempt", "4 attempts"
+/// Returns "1 attempt", "4 attempts" and so on.
+QString attemptsText(int attempts);
+/// Returns the text of the Note column for a connector row.
 QString connectorNote(const ConnectorSummary &connector);
 
 } // namespace millrace::ui

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Work on a content: decoding, masking, turning into another form. A small content is done at once, so that nothing flickers; a
-// large one would be felt and is done on a thread of the pool. Called on the window's thread, where `show` runs too; with a large
-// content it runs later, not at all when the context is gone, and has to see whether its outcome is still wanted.
-
 #include "engine/base/when_ready.h"
 #include "ui/core/run_aside.h"
 
 namespace millrace::ui {
 
-constexpr qsizetype doneAtOnce = 64 << 10; // bytes
+/// The largest input, in bytes, that is processed on the UI thread.
+constexpr qsizetype doneAtOnce = 64 << 10;
 
+/// Calls `show(work())`. For an input of up to maxInlineBytes it does so before returning, which
+/// avoids flicker. Otherwise `work` runs on the global thread pool and `show` runs later on the UI
+/// thread, unless `context` has been destroyed.
+///
+/// Results can arrive out of order, so `show` must check that its result is still current. `work`
+/// must report failure in its result and not throw. Call from the UI thread.
 template<typename Work, typename Show>
 void nowOrAside(QObject *context, qsizetype bytes, Work work, Show show)
 {
@@ -21,7 +24,8 @@ void nowOrAside(QObject *context, qsizetype bytes, Work work, Show show)
         whenReady(context, runAside(*QThreadPool::globalInstance(), std::move(work)), std::move(show));
 }
 
-// A large value that is taken apart on a thread of the pool, whoever gives it up last: a million strings would be felt.
+/// Moves `value` into a shared pointer that deletes it on the global thread pool, because freeing a
+/// very large value would stall the UI. Thread-safe.
 template<typename T>
 std::shared_ptr<const T> sharedAside(T value)
 {

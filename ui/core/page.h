@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What stands in a tab: the dashboard, a channel's editor, its messages, a settings page. The frame knows pages by this class
-// alone: it makes them by the table in ui/shell/pages.cpp, shows their titles, saves them, and leads to places on them. A page's
-// commands are its actions() (QWidget::addAction), each with an objectName as its id: menus and the locator list them while the
-// page is in front. Window thread only. spec/gui.md section 5.1.
-
 #include "ui/core/place.h"
 
 #include <QWidget>
@@ -14,6 +9,11 @@ class QUndoStack;
 
 namespace millrace::ui {
 
+/// The base class of everything shown in a tab, such as the dashboard or a channel editor. Pages
+/// are created through pageTypes().
+///
+/// A page's commands are its QWidget::actions(), each with an ID as its objectName; menus and the
+/// locator list them while the page is current. Each page displays its own errors. UI thread only.
 class Page : public QWidget
 {
     Q_OBJECT
@@ -21,26 +21,36 @@ class Page : public QWidget
 public:
     using QWidget::QWidget;
 
-    // Where one is on it now; the frame keeps it for back, forward and the next start.
+    /// Returns the current position, for the navigation history and the saved session.
     virtual Place place() const = 0;
-    // Goes to a spot of this page; what the spot names may be gone by now, then as near as can be.
+    /// Navigates within the page. If the subpath no longer exists, goes to the nearest match.
     virtual void goTo(const Place &place) = 0;
-    virtual QString title() const = 0;    // of its tab: "ADT in · Messages"
-    virtual QString iconName() const = 0; // as ui/theme/icons.h takes it
-    virtual QString statusText() const { return {}; } // left in the status bar, while in front
+    /// Returns the tab's title.
+    virtual QString title() const = 0;
+    /// Returns the name of the tab's icon; see icon().
+    virtual QString iconName() const = 0;
+    /// Returns the text for the status bar while the page is current.
+    virtual QString statusText() const { return {}; }
 
-    // Saving: Ctrl+S, and the question when a modified page is closed. What went wrong is shown by the page itself.
+    /// Returns whether there are unsaved edits.
     virtual bool isModified() const { return false; }
+    /// Starts saving. If that fails, the page shows the error and stays modified.
     virtual void save() {}
-    virtual void discard() {} // closed without saving; edits of a ChannelDocument are seen to by the frame
-    virtual QUndoStack *undoStack() const { return nullptr; } // Ctrl+Z, Ctrl+Shift+Z
+    /// Called when the page closes without saving. PageArea discards ChannelDocument edits itself.
+    virtual void discard() {}
+    /// Returns the stack for Undo and Redo, or null if there is none.
+    virtual QUndoStack *undoStack() const { return nullptr; }
 
 Q_SIGNALS:
-    void titleChanged();      // or iconName(), isModified()
+    /// Emitted when title(), iconName() or isModified() changes.
+    void titleChanged();
     void statusTextChanged();
-    void moved();             // place() is another: one step for "back"
-    void placeRequested(const millrace::ui::Place &place); // lead there: another page, or this one
-    void subjectGone();       // what it is of was removed: close it
+    /// Emitted when the position changes. Adds an entry to the navigation history.
+    void moved();
+    /// Asks the main window to navigate to a target on any page.
+    void placeRequested(const millrace::ui::Place &place);
+    /// Emitted when the page's subject has been deleted. The page is then closed.
+    void subjectGone();
 };
 
 } // namespace millrace::ui

@@ -1,30 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Where one can be in the window, as a value: a page, what it is of, and a spot on it. Problems, the locator, back and
-// forward, links in bars and the restored session all lead somewhere by a Place, and pages say by it where they are.
-// spec/gui.md section 5.1. Any thread.
-
 #include <QMetaType>
 #include <QString>
 #include <QStringList>
 
 namespace millrace::ui {
 
+/// Identifies a position in the UI, much like a URL. Links, the locator, the history and the saved
+/// session all use it, so pages need not know each other.
+///
+/// A plain value that is not validated: opening a target fails if its page or subject does not
+/// exist.
 struct Place
 {
-    QString page;     // which kind of page: a row of ui/shell/pages.cpp
-    QString subject;  // what the page is of, e.g. a channel's id; empty where there is one page of the kind
-    QStringList spot; // where on the page, from large to small; each page tells in its header what it takes
+    QString page; ///< The page type; see pageTypes().
+    QString subject; ///< Such as a channel ID. Empty for single-instance pages.
+    QStringList spot; ///< The position within the page, as documented by each page.
 
     bool isNull() const { return page.isEmpty(); }
-    // Leads to the same page, wherever on it.
+    /// Returns whether the targets are equal apart from their subpaths.
     bool isSamePage(const Place &other) const { return page == other.page && subject == other.subject; }
     bool operator==(const Place &) const = default;
 
-    // "channel/8f3b…/destinations/2": segments percent-encoded. For settings, and for tests to read.
+    /// Returns the percent-encoded segments joined by slashes: "channel/<id>/destinations/2".
     QString toString() const;
-    static Place fromString(const QString &text); // null, where it is none
+    /// Parses the result of toString(). Returns a null target if the first segment is empty.
+    static Place fromString(const QString &text);
 };
 
 } // namespace millrace::ui

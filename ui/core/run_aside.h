@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Work that takes longer than a frame, done on a thread of the pool; whenReady() brings the result back to the window's thread.
-// What the work refers to must outlive the pool, whose destructor waits for the work it has begun. Any thread.
-
 #include <QFuture>
 #include <QPromise>
 #include <QThreadPool>
@@ -13,6 +10,11 @@
 
 namespace millrace::ui {
 
+/// Runs `work` on `pool` and returns a future of its result; pass that to whenReady() to continue
+/// on the UI thread.
+///
+/// `work` must report failure in its result and not throw. Anything it refers to must outlive the
+/// pool, whose destructor waits for it. Thread-safe.
 template<typename Work>
 auto runAside(QThreadPool &pool, Work work)
 {

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Values of maps as people read them: beside a message and in the dock of the shared maps. Pure functions; any thread.
+/// \file
+/// Formats map values for display. The functions are thread-safe and accept every Value.
 
 #include "engine/model/value.h"
 
 namespace millrace::ui {
 
-QString typeWord(const Value &value);  // "Integer", "List" …, in the words of scripts
-QString valueText(const Value &value); // bytes as hex digits, the first of them; dates as here; a response with its status
+/// Returns the type's name as script authors know it, such as "Integer" or "List".
+QString typeWord(const Value &value);
+/// Returns `value` as text. Bytes appear as truncated hex, dates in local time, and responses with
+/// their status.
+QString valueText(const Value &value);
 
 } // namespace millrace::ui

@@ -6,7 +6,8 @@
 
 namespace millrace::ui {
 
-// All or nothing. Empty: done; else what went wrong, as a sentence for people. Any thread.
+/// Replaces the file atomically. Returns an empty string on success. On failure, returns a
+/// translated message naming the file and leaves an existing file unchanged. Thread-safe.
 QString writeFile(const QString &fileName, const QByteArray &content);
 
 } // namespace millrace::ui

@@ -12,16 +12,18 @@ class QPushButton;
 
 namespace millrace::ui {
 
-// Which counters go back to zero. Window thread only.
+/// Asks which statistics to reset. It cannot be accepted with nothing selected, and leaves the
+/// clearing to the caller. UI thread only.
 class ClearStatisticsDialog : public QDialog
 {
     Q_OBJECT
 
 public:
-    // `of`: "ADT in", "3 channels".
+    /// `of` names the affected channels, such as "ADT in" or "3 channels".
     explicit ClearStatisticsDialog(const QString &of, QWidget *parent = nullptr);
 
-    StatisticsClearing clearing() const; // without the channel
+    /// Returns the user's choice. The caller fills in the channel.
+    StatisticsClearing clearing() const;
 
 private:
     void refresh();

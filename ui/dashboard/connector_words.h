@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How a connector is called and drawn where channels are listed. Pure functions: any thread.
+/// \file
+/// Labels and icons for connectors in channel lists. No operation can fail. Thread-safe.
 
 #include "engine/model/channel_state.h"
 
@@ -9,9 +10,13 @@
 
 namespace millrace::ui {
 
-QString connectorName(const ConnectorSnapshot &connector); // "Source", "D2 Lab"
+/// Returns a name such as "Source" or "D2 Lab".
+QString connectorName(const ConnectorSnapshot &connector);
+/// Returns the name of the connector's icon.
 QString connectorIcon(const ConnectorSnapshot &connector);
-QString connectionWord(const ConnectorSnapshot &connector); // "2 connected", "Waiting for reply", "Disabled"
-QString endpointText(const ConnectorSnapshot &connector);   // "TCP Listener 127.0.0.1:6661"
+/// Returns a state such as "2 connected" or "Disabled".
+QString connectionWord(const ConnectorSnapshot &connector);
+/// Returns the connector's type and address.
+QString endpointText(const ConnectorSnapshot &connector);
 
 } // namespace millrace::ui

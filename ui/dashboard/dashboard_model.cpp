@@ -43,7 +43,7 @@ qint64 valueOf(const Counters &counters, int column)
 
 } // namespace
 
-// A row. A connector's reads the snapshot of the channel above it, in whose order the connectors stand.
+// One row. A connector row reads its parent's snapshot at its own row index.
 struct DashboardModel::Node
 {
     Node *parent = nullptr;
@@ -81,7 +81,6 @@ void DashboardModel::setPeriod(Period period)
     changedBelow(m_root.get(), Received, Errors);
 }
 
-// --- the tree ------------------------------------------------------------------------------------------------------------
 
 DashboardModel::Node *DashboardModel::nodeOf(const QModelIndex &index) const
 {
@@ -163,7 +162,6 @@ std::unique_ptr<DashboardModel::Node> DashboardModel::take(Node *node)
     return taken;
 }
 
-// --- following the channel list ------------------------------------------------------------------------------------------
 
 void DashboardModel::reconcile()
 {
@@ -178,7 +176,7 @@ void DashboardModel::reconcile()
             changedRow(known, Name, ColumnCount - 1);
         }
     }
-    // New rows go to the end: those that are there don't move; the proxy sorts them in.
+    // Append new rows and leave the ordering to the proxy.
     for (const ChannelSnapshot &snapshot : m_list.all()) {
         const ChannelGroup *group = groupOf(m_list.groups(), snapshot.id);
         Node *parent = group ? findGroup(group->id) : m_root.get();
@@ -196,7 +194,7 @@ void DashboardModel::reconcile()
     dropGone();
 }
 
-// After what was in them has found its new place.
+// Must run after the channels of deleted groups have been moved.
 void DashboardModel::dropGone()
 {
     std::vector<Node *> gone;
@@ -217,7 +215,8 @@ void DashboardModel::dropGone()
 
 void DashboardModel::update(Node *channel, const ChannelSnapshot &snapshot)
 {
-    // What a connector's row reads must be there as long as the row is: rows go before the snapshot, and come after it.
+    // Connector rows read the snapshot, so remove rows before replacing it and insert rows
+    // afterward.
     const size_t wanted = snapshot.connectors.size();
     while (channel->children.size() > wanted)
         take(channel->children.back().get());
@@ -255,7 +254,6 @@ void DashboardModel::changedBelow(const Node *node, int firstColumn, int lastCol
         changedBelow(child.get(), firstColumn, lastColumn);
 }
 
-// --- what is shown -------------------------------------------------------------------------------------------------------
 
 Counters DashboardModel::counters(const Node &node) const
 {
@@ -351,7 +349,7 @@ QVariant DashboardModel::display(const Node &node, int column) const
 {
     const ConnectorSnapshot *connector = node.connector();
     if (isCounter(column)) {
-        // A source sends nothing, and what is not deployed has no counters since a start.
+        // A source has no Sent count, and an undeployed channel has no current statistics.
         const bool sourceSent = connector && connector->metaDataId == sourceMetaDataId && column == Sent;
         const bool notRunning = node.kind != Kind::Group && m_period == Period::SinceStart && node.channel().state == ChannelState::Undeployed;
         return sourceSent || notRunning ? nothing : grouped(valueOf(counters(node), column));

@@ -11,26 +11,29 @@
 
 namespace millrace::ui {
 
-// Groups, below each its channels, below each its connectors, with state and counters; a channel in no group stands at the top.
-// Follows the channel list row by row: a row is inserted, removed, moved or changed, never all of them reset, so selection and
-// scroll position stay. Window thread only. Implements spec/gui.md section 5.2.
+/// The read-only tree model of the dashboard: groups, channels and connectors with their state and
+/// statistics. Ungrouped channels are top-level rows.
+///
+/// It follows ChannelList incrementally and never resets, so views keep their selection and scroll
+/// position. No operation can fail. UI thread only.
 class DashboardModel : public QAbstractItemModel
 {
     Q_OBJECT
 
 public:
     enum Column { Name, State, Endpoint, Received, Filtered, Queued, Sent, Errors, LastMinutes, LastMessage, Revision, Deployed, ColumnCount };
+    /// Selects current or lifetime statistics.
     enum class Period { SinceStart, Lifetime };
     enum class Kind { Group, Channel, Connector };
     enum Role {
-        KindRole = Qt::UserRole + 1, // int(Kind)
-        ChannelIdRole,               // empty on a group's row
-        GroupIdRole,                 // on a group's row
-        MetaDataIdRole,              // -1 on a channel's or group's row
+        KindRole = Qt::UserRole + 1, ///< A Kind as int.
+        ChannelIdRole, ///< Empty for a group.
+        GroupIdRole, ///< Set only for a group.
+        MetaDataIdRole, ///< -1 for a channel or group.
         SortRole,
-        ProblemRole, // why the channel would not deploy; empty when all is well
-        TagsRole,    // std::vector<ChannelTag>, of a channel
-        FilterRole,  // a channel's name, state, endpoint, group and tags: what a filter looks in
+        ProblemRole, ///< The channel's deployment error, or empty.
+        TagsRole, ///< The channel's std::vector<ChannelTag>.
+        FilterRole, ///< The searchable text: name, state, endpoint, group and tags.
     };
 
     DashboardModel(const ChannelList &channels, const Activity &activity, QObject *parent = nullptr);
@@ -38,6 +41,7 @@ public:
 
     Period period() const { return m_period; }
     void setPeriod(Period period);
+    /// Returns the channel's index, or an invalid index if it is unknown.
     QModelIndex indexOf(const ChannelId &id) const;
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
@@ -51,7 +55,6 @@ private:
     struct Node;
     using Nodes = std::vector<std::unique_ptr<Node>>;
 
-    // Where data come from.
     Counters counters(const Node &node) const;
     QList<int> series(const Node &node) const;
     Timestamp lastMessage(const Node &node) const;
@@ -62,8 +65,7 @@ private:
     QVariant channelState(const Node &node) const;
     QString filterText(const Node &channel) const;
 
-    // How rows follow.
-    Node *nodeOf(const QModelIndex &index) const; // the root for an invalid one
+    Node *nodeOf(const QModelIndex &index) const; ///< The root for an invalid index.
     QModelIndex indexOf(const Node *node, int column = 0) const;
     Node *findChannel(const ChannelId &id) const;
     Node *findGroup(const QString &id) const;

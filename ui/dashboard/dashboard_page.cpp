@@ -163,7 +163,6 @@ QWidget *DashboardPage::makeHeader()
     return header;
 }
 
-// Of the selected connectors' rows.
 void DashboardPage::makeConnectorActions()
 {
     const auto make = [this](const QString &id, const QString &text, const QString &iconName, ChannelCommands::ConnectorCommand command) {
@@ -255,7 +254,7 @@ void DashboardPage::showEvent(QShowEvent *event)
     selectionChanged();
 }
 
-// A group stands for its channels.
+// Selecting a group selects its channels.
 void DashboardPage::selectionChanged()
 {
     std::vector<ChannelId> selection;
@@ -317,7 +316,8 @@ void DashboardPage::showProblem()
         m_problem->dismiss();
         return;
     }
-    const bool runs = channel->state == ChannelState::Started || channel->state == ChannelState::Paused; // an older version of it
+    // An older revision.
+    const bool runs = channel->state == ChannelState::Started || channel->state == ChannelState::Paused;
     const QString lead = (runs ? tr("%1 was not deployed.") : tr("%1 is not running.")).arg(channel->name);
     if (m_problem->isVisible() && m_problem->text() == lead + QLatin1Char(' ') + channel->problem)
         return;
@@ -339,11 +339,11 @@ void DashboardPage::showEmptyState()
     m_emptyLink->updateGeometry();
 }
 
-// Unfolded unless a person folded them; all of them while a filter looks into them.
+// Expands the groups that the user has not collapsed, or all groups while filtering.
 void DashboardPage::expandGroups()
 {
     const QStringList folded = m_filter->text().isEmpty() ? QSettings().value(foldedKey).toStringList() : QStringList();
-    const QSignalBlocker quiet(m_view); // not a person's doing
+    const QSignalBlocker quiet(m_view); // Do not record this as the user's choice.
     for (int row = 0; row < m_proxy->rowCount(); ++row) {
         const QModelIndex index = m_proxy->index(row, 0);
         if (dashboardRowKind(index) == DashboardModel::Kind::Group)

@@ -20,9 +20,11 @@ class LinkButton;
 class MessageBar;
 class SegmentedSwitch;
 
-// Is everything flowing? All channels in their groups, with state and counters; the selected ones are what the commands act
-// on. Counters are links to the messages behind them. The page "dashboard"; spot: {channel id} selects it and shows its
-// connectors. Implements spec/gui.md section 5.2.
+/// The page "dashboard", which shows the state and statistics of all channels. Counters link to
+/// their messages, and the selection determines what ChannelCommands acts on. The subpath {channel
+/// ID} selects and expands that channel.
+///
+/// The selected channel's deployment error appears in a message bar on the page. UI thread only.
 class DashboardPage : public Page
 {
     Q_OBJECT
@@ -36,14 +38,14 @@ public:
     QString title() const override;
     QString iconName() const override;
 
-    // Follows a selection made elsewhere; says nothing back.
+    /// Selects the channel's row without updating ChannelCommands.
     void selectChannel(const ChannelId &id);
-    // Shows its connectors.
+    /// Expands the channel's row to show its connectors.
     void expandChannel(const ChannelId &id);
     QTreeView *view() const;
 
 Q_SIGNALS:
-    // `statuses` empty: all; `connector` -1: any.
+    /// Asks to open the Message Browser. Empty `statuses` and a `connector` of -1 match everything.
     void messagesRequested(const QString &channelId, const std::vector<millrace::MessageStatus> &statuses, int connector);
     void importRequested();
 
@@ -77,8 +79,8 @@ private:
     MessageBar *m_problem;
     QAction *m_startConnector = nullptr;
     QAction *m_stopConnector = nullptr;
-    bool m_following = false; // while a selection made elsewhere is taken over
-    bool m_leading = false;   // while one made here is told
+    bool m_following = false; ///< True while applying a selection made elsewhere.
+    bool m_leading = false; ///< True while publishing this page's selection.
 };
 
 } // namespace millrace::ui

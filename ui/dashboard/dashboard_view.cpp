@@ -17,11 +17,10 @@ namespace millrace::ui {
 
 namespace {
 
-const QString headerKey = QStringLiteral("dashboard/header2"); // the number grows when the columns change
+const QString headerKey = QStringLiteral("dashboard/header2"); // Increment when the columns change.
 
 } // namespace
 
-// --- the proxy -----------------------------------------------------------------------------------------------------------
 
 DashboardProxy::DashboardProxy(QObject *parent) : QSortFilterProxyModel(parent)
 {
@@ -68,7 +67,6 @@ bool DashboardProxy::lessThan(const QModelIndex &left, const QModelIndex &right)
     return QSortFilterProxyModel::lessThan(left, right);
 }
 
-// --- names with tags -----------------------------------------------------------------------------------------------------
 
 QRect ChannelNameDelegate::chipsRect(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
@@ -97,7 +95,6 @@ bool ChannelNameDelegate::editorEvent(QEvent *event, QAbstractItemModel *model, 
     return TextDelegate::editorEvent(event, model, option, index);
 }
 
-// --- the view ------------------------------------------------------------------------------------------------------------
 
 DashboardView::DashboardView(QWidget *parent) : QTreeView(parent)
 {

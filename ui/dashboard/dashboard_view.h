@@ -12,15 +12,16 @@ class QMenu;
 
 namespace millrace::ui {
 
-// Each word of the filter must be found in what FilterRole tells of a channel; its connectors follow it, and a group is there
-// while one of its channels is. Groups stand before channels, whatever is sorted by; connectors keep their order.
+/// Filters and sorts a DashboardModel. A channel matches if its FilterRole text contains every word
+/// of the filter; its connectors and its group are shown with it. Groups always sort before
+/// channels, and connectors keep their order.
 class DashboardProxy : public QSortFilterProxyModel
 {
 public:
     explicit DashboardProxy(QObject *parent);
 
     void setFilterText(const QString &text);
-    // The sort is frozen while the pointer is over the table: no row may slip away under a click.
+    /// Suspends sorting, so that rows do not move while the pointer is over the table.
     void setFrozen(bool frozen) { setDynamicSortFilter(!frozen); }
 
 protected:
@@ -31,10 +32,10 @@ private:
     bool matches(const QModelIndex &channel) const;
 
     QStringList m_words;
-    QCollator m_order; // of names
+    QCollator m_order;
 };
 
-// A channel's name with its tags; a click on a tag tells.
+/// Paints a channel's name with its tags, and reports clicks on a tag.
 class ChannelNameDelegate : public TextDelegate
 {
     Q_OBJECT
@@ -51,7 +52,8 @@ private:
     QRect chipsRect(const QStyleOptionViewItem &option, const QModelIndex &index) const;
 };
 
-// The table: group rows on a ground of their own, columns that one chooses, a link's cursor over links.
+/// The dashboard's tree view, with shaded group rows, configurable columns and clickable counters.
+/// It only displays data and emits requests, so it has no error state. UI thread only.
 class DashboardView : public QTreeView
 {
     Q_OBJECT
@@ -59,15 +61,20 @@ class DashboardView : public QTreeView
 public:
     explicit DashboardView(QWidget *parent = nullptr);
 
-    void setUpColumns(); // once the model is set: widths, and what was remembered of them
+    /// Applies the default or saved column layout. Call this after setting the model.
+    void setUpColumns();
+    /// Saves the column layout in QSettings.
     void saveColumns() const;
-    // A menu of all columns but the first, ticked where shown.
+    /// Adds a checkable action for each column but the first.
     void fillColumnsMenu(QMenu *menu);
 
 Q_SIGNALS:
-    void cellActivated(const QModelIndex &index); // a click on a link, Enter, or a double click
-    void renameAsked(const QString &channelId); // by F2
+    /// Emitted for a click on a link, a double click or Enter.
+    void cellActivated(const QModelIndex &index);
+    /// Emitted when F2 is pressed on a channel.
+    void renameAsked(const QString &channelId);
     void tagClicked(const QString &name);
+    /// Emitted when the pointer enters or leaves the table.
     void hovered(bool isOver);
 
 protected:

@@ -29,12 +29,12 @@ public:
         const auto *other = static_cast<const EditCommand *>(next);
         const auto &path = m_change.path;
         const auto &otherPath = other->m_change.path;
-        // The first key may have made the element that the next ones change.
+        // The first keystroke may have created the element that later ones change.
         const bool isWithin = otherPath.size() >= path.size() && std::equal(path.begin(), path.end(), otherPath.begin());
         if (other->m_mergeKey != m_mergeKey || other->m_round != m_round || !isWithin)
             return false;
         elementAt(m_change.after, {otherPath.begin() + std::ptrdiff_t(path.size()), otherPath.end()}) = other->m_change.after;
-        setObsolete(m_change.before == m_change.after); // typed and taken back
+        setObsolete(m_change.before == m_change.after); // The edits canceled out.
         return true;
     }
 
@@ -68,7 +68,7 @@ Result<void> ChannelDocument::edit(const QString &text, const Change &change, co
     Result<ChannelConfig> read = Engine::readChannel(std::move(edited));
     if (!read)
         return read.error();
-    m_edited = std::move(*read); // redo() takes it: the channel is read once an edit
+    m_edited = std::move(*read); // Saves redo() from parsing the channel again.
     m_undoStack.push(new EditCommand(*this, text, std::move(*made), mergeKey));
     return {};
 }
@@ -89,7 +89,7 @@ void ChannelDocument::apply(const TreeChange &change, const PropertyTree &elemen
     PropertyTree document = m_channel.document;
     elementAt(document, change.path) = element;
     auto read = Engine::readChannel(std::move(document));
-    Q_ASSERT(read.ok()); // edit() has tried it, and the old one had been read before
+    Q_ASSERT(read.ok()); // Both versions have been parsed before.
     if (!read)
         return;
     m_channel = std::move(*read);
@@ -114,9 +114,9 @@ void ChannelDocument::save()
             return;
         }
         if (const auto stored = m_engine.channelConfig(id()))
-            m_stored = stored->document; // which has the revision
+            m_stored = stored->document; // Includes the new revision.
         m_saved = saved;
-        updateModified(); // who went on editing stays modified
+        updateModified(); // There may have been edits during the save.
         if (savesAgain && isModified())
             save();
         else
@@ -136,7 +136,7 @@ void ChannelDocument::compareWithStored()
         return;
     }
     m_stored = stored->document;
-    m_saved = m_stored; // no older step is the saved one
+    m_saved = m_stored; // No undo state matches the stored version now.
     Q_EMIT changedElsewhere();
 }
 

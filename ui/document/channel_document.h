@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A channel being edited: its file as a tree, what the engine reads from it, and one stack of undo steps. All editors of the
-// channel (its page, its filters and transformers, its scripts) share the one document and follow changed(). The engine hears
-// of it only by save(). While there are unsaved edits a recovery copy is kept beside (ChannelDocuments). Window thread only.
-// spec/gui.md section 5.4.
-
 #include "engine/services/engine.h"
 
 #include <QObject>
@@ -17,6 +12,11 @@ namespace millrace::ui {
 
 struct TreeChange;
 
+/// A channel being edited: its XML tree, the configuration parsed from it, and an undo stack. All
+/// editors of a channel share one document, obtained from ChannelDocuments, and follow changed().
+///
+/// The engine sees edits only after save(). If saving fails, saveFailed() is emitted and the edits
+/// are kept. UI thread only.
 class ChannelDocument : public QObject
 {
     Q_OBJECT
@@ -25,40 +25,51 @@ public:
     ChannelDocument(Engine &engine, ChannelConfig channel, QObject *parent = nullptr);
     ~ChannelDocument() override;
 
-    const ChannelConfig &channel() const { return m_channel; } // as edited
+    /// Returns the configuration, including unsaved edits.
+    const ChannelConfig &channel() const { return m_channel; }
     const ChannelId &id() const { return m_channel.id; }
     const PropertyTree &tree() const { return m_channel.document; }
     QUndoStack *undoStack() { return &m_undoStack; }
-    bool isModified() const { return m_isModified; } // differs from what was saved, however it came to that
+    /// Returns whether the content differs from the saved version.
+    bool isModified() const { return m_isModified; }
     bool isSaving() const { return m_isSaving; }
 
-    // One step to undo: `change` alters the document, and what is shown follows. `text` names the step ("Change remote port").
-    // Steps with the same non-empty `mergeKey`, one right after the other, become one: for typing. A change that leaves the tree as
-    // it was is no step. A document that is no channel any more is refused: the edit does not happen; the reason.
+    /// A function that modifies the channel's tree.
     using Change = std::function<void(PropertyTree &document)>;
+    /// Applies `change` as one undo step labeled `text`. Consecutive steps with the same nonempty
+    /// `mergeKey` are merged, and a change without effect adds no step.
+    ///
+    /// Fails with Invalid, leaving the document unchanged, if the result cannot be parsed as a
+    /// channel.
     Result<void> edit(const QString &text, const Change &change, const QString &mergeKey = {});
-    // What follows is a step of its own, though its key be the same: called when a field loses the focus.
+    /// Prevents the next edit from merging with the previous one.
     void endMerging();
 
-    // Takes in what views hold back while one types. Whoever asks whether something is unsaved, to act on it, calls it first.
+    /// Makes views commit the input that they buffer during typing. Call this before acting on
+    /// isModified().
     void flush() { Q_EMIT flushRequested(); }
-    // Stores the channel, revision + 1. While one is under way another follows it, so that saved() always means the newest.
+    /// Saves asynchronously. If a save is in progress, another follows it, so saved() always refers
+    /// to the latest request.
     void save();
-    // Looks at what the workspace has now: takes it where nothing is unsaved here, else says changedElsewhere(). For whoever hears
-    // that channels were saved; what this document saved itself is no news.
+    /// Checks whether the stored channel was changed by someone else. If so, reloads it, or emits
+    /// changedElsewhere() if there are unsaved edits.
     void compareWithStored();
-    // Takes what the workspace has, and throws unsaved edits away.
+    /// Loads the stored channel, discarding unsaved edits.
     void reload();
-    // Edits that a recovery copy brings back: one step, so that they can be undone.
+    /// Applies a recovery copy as one undo step. Fails like edit().
     Result<void> recover(PropertyTree document);
 
 Q_SIGNALS:
-    void changed(); // channel() is another
+    /// Emitted whenever channel() changes.
+    void changed();
     void modifiedChanged(bool isModified);
     void saved();
     void saveFailed(const millrace::Error &error);
-    void flushRequested(); // to views: hand in now what was typed
-    void changedElsewhere(); // imported over, enabled …, while there are unsaved edits: saving puts them in its place
+    /// Asks views to commit buffered input now.
+    void flushRequested();
+    /// Emitted if the stored channel changed while there are unsaved edits. Saving overwrites that
+    /// change.
+    void changedElsewhere();
 
 private:
     class EditCommand;
@@ -67,10 +78,10 @@ private:
 
     Engine &m_engine;
     ChannelConfig m_channel;
-    PropertyTree m_stored; // as the workspace has it, as far as known here
-    PropertyTree m_saved;  // the same as it was sent there: what is not modified
+    PropertyTree m_stored; ///< The last known stored version.
+    PropertyTree m_saved; ///< The baseline for isModified().
     QUndoStack m_undoStack;
-    std::optional<ChannelConfig> m_edited; // from edit() to its command
+    std::optional<ChannelConfig> m_edited; ///< Passed from edit() to its undo command.
     int m_mergeRound = 0;
     bool m_isModified = false;
     bool m_isSaving = false;

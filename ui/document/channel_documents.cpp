@@ -58,7 +58,7 @@ void ChannelDocuments::watch(const std::shared_ptr<ChannelDocument> &document)
     });
 }
 
-// Snapshots come with each counter; documents are compared only where a channel was saved.
+// Snapshots arrive for every statistics change, so compare documents only after a save.
 void ChannelDocuments::follow(const std::vector<ChannelSnapshot> &channels)
 {
     for (const ChannelSnapshot &channel : channels) {
@@ -84,7 +84,7 @@ std::vector<std::shared_ptr<ChannelDocument>> ChannelDocuments::all() const
 QString ChannelDocuments::recoveryFile(const ChannelId &id) const
 {
     QString name = id;
-    name.replace(QLatin1Char('/'), QLatin1Char('_')); // ids come from files of any origin
+    name.replace(QLatin1Char('/'), QLatin1Char('_')); // IDs come from untrusted files.
     return QDir(m_engine.dataDir()).filePath(QStringLiteral("recovery/%1.xml").arg(name));
 }
 
@@ -97,7 +97,7 @@ void ChannelDocuments::writeRecoveryCopies()
             continue;
         const QString fileName = recoveryFile(document->id());
         if (!m_ownCopies.contains(document->id()) && QFile::exists(fileName))
-            continue; // an earlier run's edits, not decided on yet
+            continue; // Keep an earlier run's copy until the user decides.
         QSaveFile file(fileName);
         if (!QDir().mkpath(QFileInfo(fileName).path()) || !file.open(QIODevice::WriteOnly)
             || file.write(writeProperties(document->tree())) < 0 || !file.commit()) {
@@ -156,7 +156,7 @@ void ChannelDocuments::discardRecovery(const ChannelId &id)
 {
     m_ownCopies.erase(id);
     QFile::remove(recoveryFile(id));
-    const auto document = m_documents[id].lock(); // whose own edits may have waited for this
+    const auto document = m_documents[id].lock(); // Its edits can be copied now.
     m_changed[id] = document && document->isModified();
     if (m_changed[id])
         m_recoveryTimer.start();

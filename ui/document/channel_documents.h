@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The channels being edited in this window: one document a channel, shared by all pages on it and gone with the last of them.
-// Keeps a copy of unsaved edits in the workspace's folder "recovery", written ten seconds after a change at the latest, so that
-// they outlive a crash; the next start offers them (recoveries()). Window thread only. spec/gui.md section 5.4.
-
 #include "ui/document/channel_document.h"
 
 #include <QDateTime>
@@ -16,6 +12,10 @@
 
 namespace millrace::ui {
 
+/// Provides one shared ChannelDocument per channel, which lives as long as someone holds it.
+///
+/// To survive a crash, unsaved edits are copied to the workspace's "recovery" folder within ten
+/// seconds. Write errors are reported through recoveryFailed(). UI thread only.
 class ChannelDocuments : public QObject
 {
     Q_OBJECT
@@ -23,32 +23,36 @@ class ChannelDocuments : public QObject
 public:
     explicit ChannelDocuments(Engine &engine, QObject *parent = nullptr);
 
-    // Null: there is no such channel.
+    /// Returns the channel's document, or null if the channel does not exist.
     std::shared_ptr<ChannelDocument> open(const ChannelId &id);
-    // Those that someone has open.
+    /// Returns the open documents.
     std::vector<std::shared_ptr<ChannelDocument>> all() const;
 
+    /// Describes a recovery copy.
     struct Recovery
     {
         ChannelId channelId;
         QString name;
         QDateTime written;
     };
-    // Edits that an earlier run left unsaved, until they are recovered or thrown away. No copy takes their place before that.
+    /// Returns the copies left by an earlier run. They are not overwritten until they are recovered
+    /// or discarded.
     std::vector<Recovery> recoveries() const;
-    // The channel's document with those edits in it, as one step to undo. Error: NotFound, Invalid, Io.
+    /// Opens the document and applies its recovery copy as one undo step. Fails with NotFound,
+    /// Invalid or Io.
     Result<std::shared_ptr<ChannelDocument>> recover(const ChannelId &id);
-    // Throws a channel's copy away, whichever run wrote it.
+    /// Deletes the channel's recovery copy, whichever run wrote it.
     void discardRecovery(const ChannelId &id);
-    // For whoever closes a modified document without saving: this run's copy only.
+    /// Deletes the channel's recovery copy only if this run wrote it.
     void discardOwnCopy(const ChannelId &id);
-    // Writes what is waiting now; a test need not wait for the timer.
+    /// Writes the pending recovery copies now.
     void writeRecoveryCopies();
 
 Q_SIGNALS:
     void opened(millrace::ui::ChannelDocument *document);
-    void modifiedChanged(); // of any of them
-    // When edits can't be kept: a sentence naming the file.
+    /// Emitted when the modified state of any document changes.
+    void modifiedChanged();
+    /// Reports that a recovery copy could not be written. `reason` names the file.
     void recoveryFailed(const QString &reason);
 
 private:
@@ -58,9 +62,10 @@ private:
 
     Engine &m_engine;
     std::map<ChannelId, std::weak_ptr<ChannelDocument>> m_documents;
-    std::map<ChannelId, bool> m_changed; // since the last copy
-    std::set<ChannelId> m_ownCopies;     // of this run; other files in the folder are an earlier one's
-    std::map<ChannelId, std::pair<int, bool>> m_seen; // revision, enabled: what tells that a channel was saved
+    std::map<ChannelId, bool> m_changed; ///< Whether changed since the last copy.
+    std::set<ChannelId> m_ownCopies; ///< The copies written by this run.
+    /// Revision and enabled flag, to detect saves.
+    std::map<ChannelId, std::pair<int, bool>> m_seen;
     QTimer m_recoveryTimer;
 };
 

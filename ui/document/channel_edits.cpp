@@ -39,7 +39,7 @@ PropertyTree element(const QByteArray &name)
     return tree;
 }
 
-// <transformer> without steps, in and out of the same data type.
+// Returns a transformer without steps that has the same inbound and outbound data type.
 PropertyTree emptyTransformer(const QByteArray &name, const QByteArray &dataType, const PropertyTree *properties)
 {
     PropertyTree transformer = element(name);
@@ -86,7 +86,7 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
         if (PropertyTree *part = properties.child(shared))
             part->attributes = {{"version", fileVersion}};
     }
-    // No setting of ours, but OIE does not deploy a connector without it. spec/channels.md, "Shared connector parts".
+    // Millrace does not use this setting, but OIE does not deploy a connector without it.
     for (const char *part : {"sourceConnectorProperties", "destinationConnectorProperties"}) {
         if (PropertyTree *shared = properties.child(part))
             shared->children.push_back({"resourceIds", {{"class", "linked-hash-map"}}, {},
@@ -110,7 +110,8 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
             if (target && kept)
                 *target = *kept;
         }
-        // A default is no wish: a Channel Reader answers nobody, a TCP Listener acknowledges.
+        // Carry over only customized values, because defaults such as the response differ between
+        // types.
         for (const PropertySpec &spec : before ? before->properties : std::vector<PropertySpec>()) {
             const auto same = std::find_if(type.properties.begin(), type.properties.end(), [&](const PropertySpec &other) { return other.key == spec.key; });
             if (same != type.properties.end() && old->value(spec.key, spec.fallback).trimmed() == spec.fallback)

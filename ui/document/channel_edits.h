@@ -1,39 +1,42 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Changes to a channel's document as functions on its tree, for ChannelDocument::edit. They keep what they don't know. An id that
-// the document does not have changes nothing. spec/channels.md, "The format". Pure functions: any thread.
+/// \file
+/// Edits of a channel's XML tree, for use with ChannelDocument::edit(). They preserve unknown
+/// elements, and do nothing if the connector ID does not exist. Reentrant.
 
 #include "engine/services/engine.h"
 
 namespace millrace::ui {
 
-// <sourceConnector>, or the destination's <connector>. Null: none.
+/// Returns `<sourceConnector>` or the destination's `<connector>`, or null if there is none.
 PropertyTree *connectorElement(PropertyTree &document, MetaDataId metaDataId);
 
-// Properties of that type with every setting at its default.
+/// Returns the properties element of `type` with default values.
 PropertyTree defaultProperties(const ConnectorTypeInfo &type);
-// Gives the connector another type: its settings start at their defaults, but what was set of those that both types have (queue,
-// response …) is kept. `before`: the type it has; null where this version does not know it.
+/// Changes the connector's type. Customized settings that both types share are kept; the others get
+/// their defaults. `before` is the current type, or null if that is unsupported.
 void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type, const ConnectorTypeInfo *before);
 
-// Gives one side of a transformer (a <transformer> or <responseTransformer>) another data type, its settings at their defaults.
+/// One side of a transformer.
 enum class DataSide { Inbound, Outbound };
+/// Sets a data type, with default settings, on a `<transformer>` or `<responseTransformer>`.
 void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescription &type);
 
-// At the end of the table, its data types those of the source's outbound. Its id.
+/// Appends a destination that uses the source's outbound data type. Returns its ID.
 MetaDataId addDestination(PropertyTree &document, const QString &name, const ConnectorTypeInfo &type);
-// A copy right behind it, with the next free id.
+/// Inserts a copy after the destination. Returns the new ID, or 0 if there is no such destination.
 MetaDataId cloneDestination(PropertyTree &document, MetaDataId metaDataId, const QString &name);
 void removeDestination(PropertyTree &document, MetaDataId metaDataId);
-// To that row of the table, 0 the first.
+/// Moves the destination to the zero-based `row`, which is clamped to the valid range.
 void moveDestination(PropertyTree &document, MetaDataId metaDataId, int row);
-// The channel's own lists, as a whole.
+/// Replaces all custom metadata columns.
 void setMetaDataColumns(PropertyTree &document, const std::vector<MetaDataColumn> &columns);
+/// Replaces the list of channels that this one depends on.
 void setDependencies(PropertyTree &document, const std::vector<ChannelId> &ids);
 void setAttachmentHandler(PropertyTree &document, const AttachmentHandlerConfig &handler);
 
-// "Destination 2", where "Destination 1" is taken.
+/// Returns an unused destination name derived from `base`, such as "Destination 2".
 QString freeDestinationName(const ChannelConfig &channel, const QString &base);
 
 /// The OIE version that newly created elements declare.

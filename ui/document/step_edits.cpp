@@ -13,7 +13,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr char movedMark[] = "*moved"; // no attribute of a file can be called so
+constexpr char movedMark[] = "*moved"; // Not a valid XML name, so it cannot clash.
 
 QByteArray partName(StepPart part)
 {
@@ -25,7 +25,7 @@ QByteArray partName(StepPart part)
     return {};
 }
 
-// <elements>; made where it is missing. Null: there is no such connector, or it can't have such a list.
+// Returns <elements>, creating it if needed, or null if the connector cannot have this list.
 PropertyTree *listElement(PropertyTree &document, const StepList &list)
 {
     PropertyTree *connector = connectorElement(document, list.connector);
@@ -45,7 +45,7 @@ PropertyTree *childList(PropertyTree &step)
     return const_cast<PropertyTree *>(stepChildren(step));
 }
 
-// Into the order in which they run.
+// Sorts the steps into execution order.
 void sort(PropertyTree &list)
 {
     std::vector<PropertyTree> sorted;
@@ -78,7 +78,7 @@ void mendOperator(PropertyTree &rule, bool isFirst)
         setOperator(rule, "AND");
 }
 
-// Numbers the list as it stands.
+// Assigns sequence numbers in the current order.
 void number(PropertyTree &list, const QByteArray &prefix = {})
 {
     for (size_t at = 0; at < list.children.size(); ++at) {
@@ -105,7 +105,7 @@ PropertyTree *at(PropertyTree &list, const StepPath &path)
     return step;
 }
 
-// The list that the last row of the path is a place in.
+// Returns the list that directly contains `path`.
 PropertyTree *listAround(PropertyTree &list, StepPath path)
 {
     if (path.empty())
@@ -122,7 +122,7 @@ bool contains(const StepPath &outer, const StepPath &inner)
     return outer.size() <= inner.size() && std::equal(outer.begin(), outer.end(), inner.begin());
 }
 
-// Without those that go with an Iterator around them, in the list's order.
+// Sorts the paths and drops those inside an Iterator that is itself listed.
 std::vector<StepPath> outermost(std::vector<StepPath> paths)
 {
     std::sort(paths.begin(), paths.end());
@@ -134,7 +134,7 @@ std::vector<StepPath> outermost(std::vector<StepPath> paths)
     return result;
 }
 
-// Puts them before the row `to` of a sorted list. False: there is no such row.
+// Inserts before row `to` of a sorted list. Returns false if there is no such row.
 bool insert(PropertyTree &list, const StepPath &to, std::vector<PropertyTree> steps)
 {
     PropertyTree *around = listAround(list, to);
@@ -154,7 +154,7 @@ void dropEmpty(PropertyTree &list)
     }
 }
 
-// Where the marked step is; takes the mark off.
+// Removes the mark and returns the path of the step that had it.
 StepPath takeMark(PropertyTree &list)
 {
     for (size_t row = 0; row < list.children.size(); ++row) {
@@ -285,7 +285,7 @@ StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vect
         return {};
     PropertyTree sorted = *elements;
     sort(sorted);
-    // Empty elements keep the places of those taken out until the others are in.
+    // Placeholders keep the paths valid until the steps are reinserted.
     std::vector<PropertyTree> taken;
     for (const StepPath &path : moved) {
         if (PropertyTree *step = at(sorted, path))
@@ -316,7 +316,7 @@ StepPath stepBeside(const PropertyTree &document, const StepList &list, const St
             return neighbour;
         }
         if (direction > 0)
-            ++neighbour.back(); // behind it
+            ++neighbour.back();
         return neighbour;
     }
     if (around.empty())

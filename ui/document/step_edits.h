@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Changes to the rules and steps of a channel's document as functions on its tree, for ChannelDocument::edit. Those that change
-// the order number all of the list anew and give rules the operators they need; unknown steps and properties are kept. A path that the
-// list does not have changes nothing. spec/channels.md, "Steps and rules". Pure functions: any thread.
+/// \file
+/// Edits of filter rules and transformer steps in a channel's XML tree, for use with
+/// ChannelDocument::edit().
+///
+/// Edits that change the order renumber the list and correct the rules' operators. Unknown steps
+/// and properties are preserved. A path that does not exist changes nothing. Reentrant.
 
 #include "engine/base/result.h"
 #include "ui/document/step_kinds.h"
@@ -12,7 +15,7 @@
 
 namespace millrace::ui {
 
-// One of a channel's lists.
+/// Identifies one filter, transformer or response transformer of a channel.
 struct StepList
 {
     MetaDataId connector = sourceMetaDataId;
@@ -20,51 +23,57 @@ struct StepList
     bool operator==(const StepList &) const = default;
 };
 
-// A place in a list: the row, then the row within the Iterator that is there, and so on. Rows count from 0 in the order in which
-// the steps run. As text "3-1", which is also the sequence number that channel files have.
+/// A step's position: its zero-based row in execution order, followed by its row in each nested
+/// Iterator.
 using StepPath = std::vector<int>;
+/// Formats `path` as a sequence number, such as "3-1".
 QString stepPathText(const StepPath &path);
-StepPath stepPath(const QString &text); // empty, where it is none
+/// Parses a sequence number. Returns an empty path if it is malformed.
+StepPath stepPath(const QString &text);
 
-// <filter>, <transformer> or <responseTransformer>. Null: there is none.
+/// Returns the list's `<filter>`, `<transformer>` or `<responseTransformer>`, or null.
 const PropertyTree *stepHolder(const PropertyTree &document, const StepList &list);
-// Null: there is none.
+/// Returns the step at `path`, or null.
 const PropertyTree *stepElement(const PropertyTree &document, const StepList &list, const StepPath &path);
 PropertyTree *stepElement(PropertyTree &document, const StepList &list, const StepPath &path);
-// The Iterators around it, the outermost first.
+/// Returns the Iterators that contain the step, outermost first.
 std::vector<const PropertyTree *> iteratorsAround(const PropertyTree &document, const StepList &list, StepPath path);
-// The place with that sequence number, which files of others need not count as we do; as near as can be.
+/// Returns the path of the step with `sequenceNumber`, or the nearest match. Imported files may not
+/// number their steps consecutively.
 StepPath stepPathOf(const PropertyTree &document, const StepList &list, const QString &sequenceNumber);
-// What is in an Iterator. Null: it is none.
+/// Returns the element that holds an Iterator's steps, or null for other steps.
 const PropertyTree *stepChildren(const PropertyTree &step);
 
-// Before the row `at`; one behind the last: at the end.
+/// Inserts `steps` before `at`. A path one past the last row appends them.
 void insertSteps(PropertyTree &document, const StepList &list, const StepPath &at, std::vector<PropertyTree> steps);
 void removeSteps(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths);
-// Before the row `to`, as it is before the move; one after the other. Where the first of them is then; nowhere: an Iterator
-// can't go into itself.
+/// Moves the steps before `to`, a position in the list before the move. Returns the new path of the
+/// first, or an empty path if the move is impossible, as for an Iterator into itself.
 StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths, const StepPath &to);
-// Where the step goes when it is moved one row up (-1) or down (+1): into an Iterator and out of it on the way. Empty: nowhere.
+/// Returns the moveSteps() target for moving one row up (-1) or down (1), entering and leaving
+/// Iterators. Returns an empty path at either end.
 StepPath stepBeside(const PropertyTree &document, const StepList &list, const StepPath &path, int direction);
-// The copies stand behind the last of them. Where the first copy is.
+/// Inserts copies after the last of the steps. Returns the path of the first copy.
 StepPath duplicateSteps(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths);
 
+/// The operator that combines a rule with the previous one.
 enum class RuleJoin { And, Or };
 void setStepEnabled(PropertyTree &document, const StepList &list, const StepPath &path, bool enabled);
 void renameStep(PropertyTree &document, const StepList &list, const StepPath &path, const QString &name);
-// How a rule is joined to the one before it; the first of a list has nothing to be joined to.
+/// Sets a rule's operator. The first rule of a list has none.
 void setRuleJoin(PropertyTree &document, const StepList &list, const StepPath &path, RuleJoin join);
-// Name, place and what both kinds have stay.
+/// Changes a step's type, keeping its name, position and the properties that both types share.
 void setStepKind(PropertyTree &document, const StepList &list, const StepPath &path, StepKind kind);
 
-// As the reference writes a list of them.
+/// Serializes the steps as an OIE XML list.
 QByteArray copySteps(const PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths);
-// The steps in an element: a filter or transformer as the reference exports it, a list, or one step. Error: Invalid, where
-// there are none that fit the part.
+/// Extracts the steps from an exported filter or transformer, a list, or a single step. Fails with
+/// Invalid if none is suitable for `part`.
 Result<std::vector<PropertyTree>> stepsIn(const PropertyTree &element, StepPart part);
 
-// The sample messages that a transformer keeps; a filter has its transformer's.
+/// Selects one of a transformer's message templates.
 enum class TemplateSide { Inbound, Outbound };
+/// Sets a message template. A filter shares the templates of its transformer.
 void setMessageTemplate(PropertyTree &document, const StepList &list, TemplateSide side, const QByteArray &content);
 
 } // namespace millrace::ui

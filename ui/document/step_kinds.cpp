@@ -18,8 +18,8 @@ using Defaults = std::vector<std::pair<QByteArray, QByteArray>>;
 struct Kind
 {
     StepKind kind;
-    QByteArray stepClass; // empty: there is no such step …
-    QByteArray ruleClass; // … or rule
+    QByteArray stepClass; // Empty if not available as a step.
+    QByteArray ruleClass; // Empty if not available as a rule.
     const char *name;
     const char *icon;
     Defaults defaults; // by path

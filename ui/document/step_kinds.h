@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The kinds of rules and steps that filters and transformers are made of: what they are called, in channel files and by people,
-// and what a new one begins with. spec/channels.md, "Steps and rules". Pure functions: any thread.
+/// \file
+/// The types of filter rules and transformer steps, with their class names, labels and defaults.
+/// Thread-safe.
 
 #include "engine/base/ids.h"
 #include "engine/model/property_tree.h"
@@ -13,9 +14,10 @@
 
 namespace millrace::ui {
 
-// Which list of a connector.
+/// Selects one of a connector's lists of rules or steps.
 enum class StepPart { Filter, Transformer, ResponseTransformer };
 
+/// The type of a rule or step.
 enum class StepKind {
     RuleBuilder,
     Mapper,
@@ -25,20 +27,24 @@ enum class StepKind {
     ExternalScript,
     DestinationSetFilter,
     Iterator,
-    Unknown // of a plugin that is not here: kept, but it can't run
+    Unknown ///< From an unsupported plugin. It is preserved but cannot run.
 };
 
-// Those that one can add there, the usual ones first. Only the source can set destinations.
+/// Returns the types that can be added, in menu order. Only the source offers DestinationSetFilter.
 std::vector<StepKind> stepKinds(StepPart part, MetaDataId connector);
+/// Returns the type for a Java class name in a channel file, or Unknown.
 StepKind stepKind(const QByteArray &className);
+/// Returns whether `className` names a filter rule.
 bool isRule(const QByteArray &className);
-// A new one, with the reference's defaults. Not of Unknown.
+/// Returns a new element with OIE's defaults. `kind` must not be Unknown.
 PropertyTree newStep(StepKind kind, StepPart part);
 
-QString stepKindName(StepKind kind); // "Message Builder"
-QString stepKindIcon(StepKind kind); // as ui/theme/icons.h takes it
+/// Returns the translated label, such as "Message Builder".
+QString stepKindName(StepKind kind);
+/// Returns the name of the type's icon.
+QString stepKindIcon(StepKind kind);
 
-// A pattern and what takes its place, as Mappers and Message Builders keep them.
+/// Returns a string replacement entry for a Mapper or Message Builder step.
 PropertyTree replacementElement(const QByteArray &pattern, const QByteArray &replacement);
 
 } // namespace millrace::ui

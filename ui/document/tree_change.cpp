@@ -10,7 +10,7 @@ std::optional<TreeChange> difference(const PropertyTree &before, const PropertyT
     TreeChange change;
     const PropertyTree *old = &before;
     const PropertyTree *now = &after;
-    // Down as long as the elements differ in one child only.
+    // Descend while the elements differ in exactly one child.
     while (old->name == now->name && old->attributes == now->attributes && old->text == now->text
            && old->children.size() == now->children.size()) {
         std::optional<size_t> different;

@@ -1,26 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What an edit did to a channel's document: the smallest element that holds all of it, before and after. So an undo step is as
-// small as what was changed, however the change was made. Plain values: any thread.
-
 #include "engine/model/property_tree.h"
 
 #include <optional>
 
 namespace millrace::ui {
 
+/// The difference between two trees, stored as the smallest element that contains all changes. This
+/// keeps undo steps small. A plain value.
 struct TreeChange
 {
-    std::vector<size_t> path; // child by child from the root; empty: the root itself
+    std::vector<size_t> path; ///< Child indexes from the root. Empty for the root itself.
     PropertyTree before;
     PropertyTree after;
 };
 
-// Nothing, where the trees are equal.
+/// Returns the change from `before` to `after`, or nullopt if they are equal.
 std::optional<TreeChange> difference(const PropertyTree &before, const PropertyTree &after);
 
-// The element at the path; the tree has it.
+/// Returns the element at `path`. The path must exist; it is not checked.
 PropertyTree &elementAt(PropertyTree &tree, const std::vector<size_t> &path);
 
 } // namespace millrace::ui

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The column beside a form: help for the field that has the focus, with its default, what is accepted and the name that OIE
-// has for it; below, the variables that a template may hold, to drag into a field or to put where the caret is.
-
 #include "ui/forms/property_check.h"
 #include "ui/forms/template_variables.h"
 
@@ -15,6 +12,9 @@ class QListWidget;
 
 namespace millrace::ui {
 
+/// The help column beside a form. Shows the current field's description, default, accepted values
+/// and name in OIE, and lists template variables to drag or insert. It only displays text and
+/// cannot fail. UI thread only.
 class FieldHelp : public QScrollArea
 {
     Q_OBJECT
@@ -24,15 +24,16 @@ public:
 
     void setField(const PropertySpec &spec);
     void setVariables(const std::vector<TemplateVariable> &variables);
-    QString text() const; // what is shown, for tests and screen readers
+    /// Returns the displayed help as plain text.
+    QString text() const;
 
 Q_SIGNALS:
-    void variableChosen(const QString &text); // double click or Enter
+    void variableChosen(const QString &text); ///< Emitted on double-click or Enter.
 
 private:
     QLabel *m_title;
     QLabel *m_text;
-    QLabel *m_facts[3]; // default, accepts, in OIE
+    QLabel *m_facts[3]; ///< Default, accepted values, name in OIE.
     QLabel *m_variablesTitle;
     QListWidget *m_variables;
 };

@@ -23,7 +23,6 @@ constexpr double labelGap = 16;
 constexpr double mostLabel = 176;
 } // namespace
 
-// --- row ----------------------------------------------------------------------------------------------------------------
 
 FormRow::FormRow(PropertyField *field, QWidget *parent)
     : QWidget(parent), m_field(field), m_label(new InkLabel(Token::Text2, this)), m_error(new ErrorLine(this))
@@ -70,7 +69,6 @@ void FormRow::setProblem(const QString &sentence)
     m_field->setProblem(sentence);
 }
 
-// --- the line behind which rare settings are ------------------------------------------------------------------------------
 
 MoreLine::MoreLine(QWidget *parent) : QAbstractButton(parent)
 {
@@ -136,7 +134,6 @@ void MoreLine::keyPressEvent(QKeyEvent *event)
         QAbstractButton::keyPressEvent(event);
 }
 
-// --- section --------------------------------------------------------------------------------------------------------------
 
 FormSection::FormSection(const QString &title, FormColumn column, QWidget *parent)
     : QWidget(parent), m_column(column), m_layout(new QVBoxLayout(this)), m_more(new MoreLine(this))
@@ -154,7 +151,7 @@ FormSection::FormSection(const QString &title, FormColumn column, QWidget *paren
 
 void FormSection::addRow(FormRow *row)
 {
-    // Usual ones stand above the line, rare ones below it.
+    // Common rows precede the More line and rare ones follow it.
     const auto firstRare = std::find_if(m_rows.begin(), m_rows.end(), [this](const FormRow *other) { return isRare(*other); });
     if (isRare(*row)) {
         m_layout->addWidget(row);
@@ -182,7 +179,7 @@ QWidgetList FormSection::focusOrder() const
     QWidgetList order;
     const auto add = [&order](const FormRow &row) {
         for (QWidget *widget : row.findChildren<QWidget *>()) {
-            const bool isPopup = widget->window() != row.window(); // the list of a box
+            const bool isPopup = widget->window() != row.window(); // A combo box's list.
             if (widget->focusPolicy() != Qt::NoFocus && !widget->focusProxy() && !isPopup)
                 order += widget;
         }

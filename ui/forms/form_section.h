@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The parts of a PropertyForm: a row is a label, a field and what is wrong with it; a section is a heading, rows, and the line
-// behind which rare ones are.
+/// \file
+/// The layout widgets of a PropertyForm. They do no validation of their own and cannot fail. UI
+/// thread only.
 
 #include "ui/forms/form_groups.h"
 #include "ui/forms/property_field.h"
@@ -17,6 +18,7 @@ namespace millrace::ui {
 class ErrorLine;
 class InkLabel;
 
+/// A label, a field and the field's error message. Takes ownership of the field.
 class FormRow : public QWidget
 {
     Q_OBJECT
@@ -26,11 +28,14 @@ public:
 
     PropertyField *field() const { return m_field; }
     const PropertySpec &spec() const { return m_field->spec(); }
-    int labelHint() const; // how wide its label would like to be; 0: it has none
+    /// Returns the label's preferred width in pixels, or 0 if there is no label.
+    int labelHint() const;
     void setLabelWidth(int width);
-    void setProblem(const QString &sentence); // empty: all is well
+    /// Shows an error under the field. An empty string clears it.
+    void setProblem(const QString &sentence);
     bool hasProblem() const { return !m_sentence.isEmpty(); }
-    bool isWanted() const { return m_isWanted; } // the settings it depends on let it be shown
+    /// Returns whether the property applies, given the properties it depends on.
+    bool isWanted() const { return m_isWanted; }
     void setWanted(bool isWanted) { m_isWanted = isWanted; }
 
 private:
@@ -41,7 +46,7 @@ private:
     bool m_isWanted = true;
 };
 
-// "› More  Buffer size: 65536 · …": unfolds the rare settings.
+/// The "More" button that expands rarely used settings and summarizes their values.
 class MoreLine : public QAbstractButton
 {
     Q_OBJECT
@@ -61,6 +66,7 @@ private:
     QString m_summary;
 };
 
+/// A heading and its rows, with the rarely used ones collapsed under a MoreLine.
 class FormSection : public QWidget
 {
     Q_OBJECT
@@ -70,11 +76,14 @@ public:
 
     FormColumn column() const { return m_column; }
     const std::vector<FormRow *> &rows() const { return m_rows; }
+    /// Adds `row` and takes ownership of it.
     void addRow(FormRow *row);
     void setLabelWidth(int width);
+    /// Expands the rarely used rows.
     void unfold();
-    QWidgetList focusOrder() const; // what takes the focus, as it stands
-    // Shows the rows that are wanted, and the "More" line where there are rare ones, saying what they are set to.
+    /// Returns the focusable widgets in visual order.
+    QWidgetList focusOrder() const;
+    /// Updates the visibility of the rows and the summary in the MoreLine.
     void refresh(const PropertyTree &properties);
 
 private:
@@ -84,7 +93,7 @@ private:
     FormColumn m_column;
     QVBoxLayout *m_layout;
     MoreLine *m_more;
-    std::vector<FormRow *> m_rows; // usual ones first
+    std::vector<FormRow *> m_rows; ///< Rare rows come last.
 };
 
 } // namespace millrace::ui

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A setting that is a list: a small table whose rows are added, edited in place and removed. One class for names with values,
-// texts, numbers and cron jobs; what they are in the file is told by a pair of functions each.
-
 #include "ui/forms/property_field.h"
 
 class QTableWidget;
@@ -12,12 +9,15 @@ namespace millrace::ui {
 
 class LinkButton;
 
+/// A table editor for list properties: name-value pairs, strings, numbers or cron jobs, depending
+/// on the spec's kind. Empty rows are not written. It accepts any text; PropertyForm validates it
+/// and shows errors. UI thread only.
 class RowsField : public PropertyField
 {
     Q_OBJECT
 
 public:
-    using Rows = std::vector<QStringList>; // a row each, a text a column
+    using Rows = std::vector<QStringList>; ///< One string per column.
 
     RowsField(PropertySpec spec, QWidget *parent);
     void read(const PropertyTree &properties) override;
@@ -29,7 +29,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    Rows rows() const; // without those that are empty
+    Rows rows() const; ///< Omits empty rows.
     void addRow();
     void removeRow();
     void fitHeight();

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Custom metadata columns, of a channel or of those that will be made: a name, a type, and the map variable that fills it. Edited
-// in place; whoever shows them keeps them, and has the undo. Window thread only.
-
 #include "engine/model/channel_config.h"
 
 #include <QWidget>
@@ -15,9 +12,11 @@ namespace millrace::ui {
 class ErrorLine;
 class LinkButton;
 
-// What is wrong with the list, as a sentence; empty: nothing.
+/// Returns a message about the first invalid column, or an empty string.
 QString metaDataColumnProblem(const std::vector<MetaDataColumn> &columns);
 
+/// Edits custom metadata columns (name, type and map variable) in place. Invalid input is explained
+/// in an error line. The owner stores the columns on edited() and provides undo. UI thread only.
 class MetaDataColumnsTable : public QWidget
 {
     Q_OBJECT
@@ -26,18 +25,18 @@ public:
     explicit MetaDataColumnsTable(const QString &title, QWidget *parent = nullptr);
 
     std::vector<MetaDataColumn> columns() const;
-    // What is on the screen already stays untouched, and with it a row that is not done yet.
+    /// Shows `columns`. Does nothing if they are already shown, which preserves an unfinished row.
     void setColumns(const std::vector<MetaDataColumn> &columns);
     QTableWidget *table() const { return m_table; }
 
 Q_SIGNALS:
-    void edited(); // columns() are others now
+    void edited(); ///< The user changed columns().
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void take(); // what stands in the table
+    void take();
     void showProblem();
     void add();
     void remove();

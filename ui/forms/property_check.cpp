@@ -14,7 +14,7 @@ namespace {
 
 constexpr int mostPorts = 65535;
 
-// What the engine says of a setting, in the context of its other texts.
+// Marks a validator message of the engine for translation.
 [[maybe_unused]] constexpr const char *sentences[] = {QT_TRANSLATE_NOOP("PropertySpec", "A value is required.")};
 
 struct PropertyCheckTr

@@ -1,33 +1,41 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What is to be said of a setting's value before any engine sees it: whether it is shown, what is wrong with it, what is
-// allowed. One place for the form, the badges on tabs and flow nodes, and the list of problems. The texts of specs are
-// English in the engine and are translated here, in the context "PropertySpec". Pure functions: any thread.
+/// \file
+/// Validates and describes property values for forms and problem badges, without calling the
+/// engine. Returned texts are translated. The functions can be called from any thread.
 
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
 
 namespace millrace::ui {
 
+/// An invalid property value.
 struct PropertyProblem
 {
     QByteArray key;
-    QString sentence; // what is wrong, then what is allowed
+    QString sentence; ///< Says what is wrong and what is allowed.
 };
 
-QString specText(const QString &text); // a spec's label or help, in the user's language
+/// Translates a spec's label or help in the "PropertySpec" context. An unknown text is returned
+/// unchanged.
+QString specText(const QString &text);
 
-// The text that counts: what the tree has, else the default.
+/// Returns the property's value, or its default if it is missing.
 QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &properties);
-// A setting is shown while the one it depends on is shown and has one of the right values.
+/// Returns whether the property applies: the one it depends on, if any, is shown and has a matching
+/// value.
 bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs, const PropertyTree &properties);
+/// Returns an error message if the property's value is invalid.
 std::optional<QString> propertyProblem(const PropertySpec &spec, const PropertyTree &properties);
-// Of all settings that are shown, in the order of the specs.
+/// Returns the problems of all shown properties, in the order of `specs`.
 std::vector<PropertyProblem> propertyProblems(const std::vector<PropertySpec> &specs, const PropertyTree &properties);
 
-QString acceptedText(const PropertySpec &spec);                          // "1–65535, ${…}"
-QString valueText(const PropertySpec &spec, const QByteArray &value);    // as a person reads it: "on", a choice's label
-QString briefText(const PropertySpec &spec, const PropertyTree &properties); // "Buffer size 65536"
+/// Describes the accepted values, such as "1–65535, ${…}".
+QString acceptedText(const PropertySpec &spec);
+/// Returns `value` for display, such as the label of a choice.
+QString valueText(const PropertySpec &spec, const QByteArray &value);
+/// Returns the label followed by the current value.
+QString briefText(const PropertySpec &spec, const PropertyTree &properties);
 
 } // namespace millrace::ui

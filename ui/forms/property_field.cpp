@@ -57,7 +57,7 @@ bool PropertyField::eventFilter(QObject *watched, QEvent *event)
         if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason && reason != Qt::MenuBarFocusReason)
             Q_EMIT left();
     }
-    // The wheel scrolls the form; it changes no setting on its way.
+    // Scrolling the form with the wheel must not change a combo box under the pointer.
     if (event->type() == QEvent::Wheel && qobject_cast<QComboBox *>(watched)) {
         event->ignore();
         return true;

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The field of one setting: shows what the properties say, and writes what the user makes of it into them. It knows nothing
-// of documents or undo; the form that it stands in does (property_form.h). One class a form of input, chosen by the spec's
-// kind in makePropertyField(). Window thread only. spec/gui.md section 5.9, "Forms".
-
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
 
@@ -14,39 +10,44 @@ namespace millrace::ui {
 
 class ChannelList;
 
+/// Base class of the editors for one property. A field copies its value from and to a PropertyTree,
+/// which cannot fail. PropertyForm handles validation and undo. UI thread only.
 class PropertyField : public QWidget
 {
     Q_OBJECT
 
 public:
     const PropertySpec &spec() const { return m_spec; }
-    // The settings it shows; the first is spec().key.
+    /// Returns the keys of the properties it edits, starting with spec().key.
     virtual std::vector<QByteArray> keys() const { return {m_spec.key}; }
 
-    // Shows what the properties say. What is on the screen already stays untouched, and with it the caret.
+    /// Shows the value in `properties`. An unchanged value keeps the cursor position.
     virtual void read(const PropertyTree &properties) = 0;
-    // Puts what is on the screen into the properties.
+    /// Stores the displayed value in `properties`.
     virtual void write(PropertyTree &properties) const = 0;
 
-    // A red border; the sentence goes to the accessible description.
+    /// Marks the field invalid and sets its accessible description. An empty string clears the
+    /// mark.
     void setProblem(const QString &sentence);
-    // Whether its label is part of it (a check box), so that none stands before it.
+    /// Returns whether the field includes its label, as a check box does.
     virtual bool hasOwnLabel() const { return false; }
-    // Takes the width it can get.
+    /// Returns whether the field should fill the available width.
     virtual bool isWide() const { return false; }
-    // Puts a text, such as ${mrn}, where the caret is. False: it takes none.
+    /// Inserts `text`, such as `${mrn}`, at the cursor. Returns false if the field does not accept
+    /// variables.
     virtual bool insertVariable(const QString &text);
-    // What gets the focus.
+    /// Returns the widget that receives the focus.
     QWidget *editor() const { return m_editor; }
 
 Q_SIGNALS:
-    void edited();  // by the user, each key
-    void entered(); // the focus came
-    void left();    // and went
+    void edited(); ///< Emitted for each change by the user.
+    void entered(); ///< The field gained the focus.
+    void left(); ///< The field lost the focus.
 
 protected:
     PropertyField(PropertySpec spec, QWidget *parent);
-    // Names it for tests and screen readers and follows its focus. `part`: empty for the first, which is the one that gets the focus.
+    /// Gives `editor` its object and accessible names and tracks its focus. Pass an empty `part`
+    /// for the main editor.
     void adopt(QWidget *editor, const QString &part = {}, const QString &accessibleName = {});
     bool eventFilter(QObject *watched, QEvent *event) override;
 
@@ -56,7 +57,8 @@ private:
     std::vector<QWidget *> m_parts;
 };
 
-// `siblings`: all specs of the form; some fields show two settings at once. `channels` is for settings that name a channel.
+/// Creates the field for the kind of `spec`, owned by `parent`. `siblings` are all specs of the
+/// form, for fields that edit two properties. `channels` must outlive the field.
 PropertyField *makePropertyField(const PropertySpec &spec, const std::vector<PropertySpec> &siblings, const ChannelList &channels, QWidget *parent);
 
 } // namespace millrace::ui

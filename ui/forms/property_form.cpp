@@ -121,7 +121,7 @@ void PropertyForm::take(FormRow &row)
         },
         QStringLiteral("field:%1:%2").arg(m_subject, QString::fromUtf8(field.spec().key)));
     m_edited = nullptr;
-    m_found.erase(field.spec().key); // was of what stood there
+    m_found.erase(field.spec().key); // It referred to the previous value.
     if (!done) {
         m_refused = &row;
         row.setProblem(done.error().message);
@@ -149,7 +149,7 @@ void PropertyForm::setFound(std::map<QByteArray, QString> sentences)
         return;
     m_found = std::move(sentences);
     for (FormRow *row : m_rows) {
-        if (!row->field()->editor()->hasFocus()) // there it is told when the field is left
+        if (!row->field()->editor()->hasFocus()) // The focused field is checked on leaving.
             check(*row);
     }
 }
@@ -158,13 +158,13 @@ void PropertyForm::refresh()
 {
     const PropertyTree *tree = properties();
     setEnabled(tree);
-    m_refused = nullptr; // what stands there now is the document's again
+    m_refused = nullptr; // The fields show the document's values again.
     if (!tree)
         return;
     for (FormRow *row : m_rows) {
         row->field()->read(*tree);
         row->setWanted(isShown(row->spec(), m_specs, *tree));
-        // Undo and redo change fields from outside: a sentence about what no longer stands there goes, a new one comes.
+        // Undo and redo change values, so validate them again.
         if (row != m_edited && !row->field()->editor()->hasFocus())
             check(*row);
         else if (row != m_edited)
@@ -193,7 +193,7 @@ bool PropertyForm::goTo(const QByteArray &key)
                 section->unfold();
             row->field()->editor()->setFocus(Qt::OtherFocusReason);
             if (auto *line = qobject_cast<QLineEdit *>(row->field()->editor()))
-                line->selectAll(); // as Tab does: it is to be replaced
+                line->selectAll(); // As Tab does.
             if (QScrollArea *area = scrollAreaOf(this))
                 area->ensureWidgetVisible(row);
             return true;
@@ -230,7 +230,7 @@ void PropertyForm::resizeEvent(QResizeEvent *event)
         arrange();
 }
 
-// Fields are made anew, behind all else in the window, and a section's "More" before its fields: the keys go as one reads.
+// Sets the tab order to the reading order, which differs from the creation order.
 void PropertyForm::chain()
 {
     std::vector<FormSection *> sections = m_sections;

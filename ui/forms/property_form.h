@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A form drawn from property specs: labels, fields in two columns where there is room, rare settings behind "More" with what
-// they are set to, what is wrong under each field. What the user does becomes steps to undo on the channel's document, and
-// what happens to the document shows here. Used by connectors, data types and the channel itself. Window thread only.
-// spec/gui.md sections 5.4 and 5.9.
-
 #include "ui/forms/form_groups.h"
 #include "ui/forms/property_check.h"
 
@@ -25,33 +20,43 @@ class FormRow;
 class FormSection;
 class PropertyField;
 
+/// A form generated from property specs, used for connectors, data types and channel settings.
+/// Input becomes undo steps on the ChannelDocument, and document changes update the fields. Invalid
+/// values and rejected edits are explained under their field.
+///
+/// UI thread only. The document and channel list must outlive it.
 class PropertyForm : public QWidget
 {
     Q_OBJECT
 
 public:
-    // Finds the properties in the channel's document; null: they are gone.
+    /// Finds the edited element in the document. Returns null if it no longer exists.
     using Locate = std::function<PropertyTree *(PropertyTree &document)>;
 
     PropertyForm(ChannelDocument &document, const ChannelList &channels, QWidget *parent = nullptr);
 
-    // `subject` tells the steps of one form's typing from another's: "2" for the connector 2.
+    /// Replaces the form's fields. `subject` identifies the edited element, so that typing in
+    /// different forms is not merged into one undo step.
     void show(const std::vector<FormGroup> &groups, Locate locate, const QString &subject);
-    // Puts the focus into the field, unfolding what hides it. False: there is no such setting, or it is not shown.
+    /// Focuses the field for `key`, expanding its section. Returns false if it is unknown or
+    /// hidden.
     bool goTo(const QByteArray &key);
-    PropertyField *field(const QByteArray &key) const; // null: none
-    PropertyField *currentField() const { return m_current; } // where the focus is or was last
-    // Where the caret is, if the setting is a template.
+    /// Returns the field for `key`, or null.
+    PropertyField *field(const QByteArray &key) const;
+    /// Returns the field that last had the focus, or null.
+    PropertyField *currentField() const { return m_current; }
+    /// Inserts `text` into the current field. Returns false if that is not a template.
     bool insertVariable(const QString &text);
+    /// Returns the edited element, or null if it no longer exists.
     const PropertyTree *properties() const;
-    // Called within each edit, behind the field's own: for settings that bring others with them.
+    /// Updates dependent properties in the same undo step as a field's edit.
     using AfterEdit = std::function<void(PropertyTree &properties, const PropertySpec &spec)>;
     void setAfterEdit(AfterEdit afterEdit) { m_afterEdit = std::move(afterEdit); }
-    // What else is wrong, by key: shown at fields that find nothing themselves.
+    /// Sets error messages by property key, shown at fields that pass the form's own validation.
     void setFound(std::map<QByteArray, QString> sentences);
-    // Its fields come behind that one for the keys, also when others are shown later. It must take the focus.
+    /// Puts the fields after `before`, which must be focusable, in the tab order.
     void setFocusBehind(QWidget *before) { m_before = before; }
-    // One column, however wide.
+    /// Forces a single column at any width.
     void setSingleColumn(bool isSingle);
 
 Q_SIGNALS:
@@ -62,9 +67,9 @@ protected:
 
 private:
     void addRows(FormSection &section, const FormGroup &group);
-    void take(FormRow &row);  // an edit of the user
-    void check(FormRow &row); // says what is wrong, now
-    void refresh();           // what the document says
+    void take(FormRow &row); ///< Applies the user's edit to the document.
+    void check(FormRow &row); ///< Updates the row's error message.
+    void refresh(); ///< Reloads the fields from the document.
     void arrange();
     void chain();
     int labelWidth(FormColumn column) const;
@@ -79,8 +84,8 @@ private:
     std::vector<FormSection *> m_sections;
     std::vector<FormRow *> m_rows;
     PropertyField *m_current = nullptr;
-    FormRow *m_edited = nullptr;  // whose edit is on its way through the document
-    FormRow *m_refused = nullptr; // whose edit the document did not take; its sentence stays
+    FormRow *m_edited = nullptr; ///< The row whose edit is being applied.
+    FormRow *m_refused = nullptr; ///< The row whose edit the document rejected.
     QPointer<QWidget> m_before;
     QVBoxLayout *m_columns[2];
     bool m_isSingle = false;

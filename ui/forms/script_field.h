@@ -7,7 +7,8 @@ namespace millrace::ui {
 
 class ScriptEditor;
 
-// A script, in the editor for scripts: colours, completion, syntax checked while one types.
+/// Edits a script property in a ScriptEditor, with highlighting and completion. Syntax errors are
+/// marked while typing but do not prevent the edit. UI thread only.
 class ScriptField : public PropertyField
 {
     Q_OBJECT

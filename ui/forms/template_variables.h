@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a template may name as ${…}: what every message has, and the map variables that this channel's scripts and steps set.
-// Pure functions: any thread.
+/// \file
+/// Finds the variables to offer for a channel's templates. The search is best effort and cannot
+/// fail. The functions can be called from any thread.
 
 #include "engine/model/channel_config.h"
 
@@ -10,25 +11,27 @@
 
 namespace millrace::ui {
 
+/// A variable that can be inserted into a template.
 struct TemplateVariable
 {
-    QString text; // "${message.encodedData}"
-    QString what; // for people: "What the transformer made"
+    QString text; ///< For example "${message.encodedData}".
+    QString what; ///< A description for the user.
 };
 
-// What of a channel sets map variables. Taken in no time, and cheap to hand over: reading the scripts of a large channel takes
-// longer than a frame, and belongs on another thread.
+/// The parts of a channel that can set map variables. Cheap to collect and copy, so that a large
+/// channel can be scanned off the UI thread.
 struct SettingTexts
 {
     QByteArrayList scripts;
-    QByteArrayList variables; // of its mappers
+    QByteArrayList variables; ///< The variables of Mapper steps.
 
     qsizetype bytes() const;
     bool operator==(const SettingTexts &) const = default;
 };
+/// Collects the scripts and Mapper variables of `channel`.
 SettingTexts settingTexts(const ChannelConfig &channel);
 
-// Those of the channel's maps first, by name.
+/// Returns the channel's map variables sorted by name, followed by the built-in variables.
 std::vector<TemplateVariable> templateVariables(const SettingTexts &texts);
 
 } // namespace millrace::ui

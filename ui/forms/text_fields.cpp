@@ -36,7 +36,8 @@ class TextBox : public QPlainTextEdit
 public:
     explicit TextBox(QWidget *parent) : QPlainTextEdit(parent)
     {
-        setFrameStyle(int(QFrame::Box) | int(QFrame::Plain)); // painted below; scroll bars stand inside it
+        // The frame is painted below and encloses the scroll bars.
+        setFrameStyle(int(QFrame::Box) | int(QFrame::Plain));
         setLineWidth(2);
         setTabChangesFocus(true);
         setLineWrapMode(QPlainTextEdit::NoWrap);
@@ -153,7 +154,7 @@ MultiLineField::MultiLineField(PropertySpec fieldSpec, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_text, 0, Qt::AlignTop);
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    if (spec().use == PropertyUse::Literal) { // prose, where no line break counts
+    if (spec().use == PropertyUse::Literal) { // Prose can be wrapped.
         m_text->setLineWrapMode(QPlainTextEdit::WidgetWidth);
         m_text->setFont(font());
     }
@@ -167,7 +168,7 @@ MultiLineField::MultiLineField(PropertySpec fieldSpec, QWidget *parent)
 
 void MultiLineField::read(const PropertyTree &properties)
 {
-    // The pane knows one kind of line end; a text that has others is left alone until it is edited.
+    // The editor normalizes line endings, so the stored text is kept until the user edits it.
     QString text = QString::fromUtf8(properties.value(spec().key, spec().fallback));
     text.replace(QStringLiteral("\r\n"), QStringLiteral("\n")).replace(QLatin1Char('\r'), QLatin1Char('\n'));
     if (m_text->toPlainText() == text)

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Fields that hold text: one line (also numbers, ports, passwords, times with their unit, folders with a chooser), and
-// several lines (templates). They take variables where the setting is a template: dragged in or by double click.
+/// \file
+/// Text editors for properties. They accept any input; PropertyForm validates it and shows errors.
+/// Template properties also accept inserted variables. UI thread only.
 
 #include "ui/forms/property_field.h"
 
@@ -11,6 +12,7 @@ class QPlainTextEdit;
 
 namespace millrace::ui {
 
+/// A single-line editor for text, numbers, ports, passwords, durations and folders.
 class LineField : public PropertyField
 {
     Q_OBJECT
@@ -28,6 +30,7 @@ private:
     QLineEdit *m_line;
 };
 
+/// A multi-line editor that grows with its content.
 class MultiLineField : public PropertyField
 {
     Q_OBJECT

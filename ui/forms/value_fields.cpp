@@ -27,7 +27,7 @@ QHBoxLayout *rowLayout(QWidget *field)
     return layout;
 }
 
-// As wide as its longest text, within what a field may take.
+// Sizes the box to its longest item, up to the maximum field width.
 void addBox(QHBoxLayout *layout, QComboBox *box)
 {
     box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
@@ -39,7 +39,6 @@ void addBox(QHBoxLayout *layout, QComboBox *box)
 
 } // namespace
 
-// --- flags ------------------------------------------------------------------------------------------------------------
 
 FlagField::FlagField(PropertySpec fieldSpec, QWidget *parent) : PropertyField(std::move(fieldSpec), parent), m_box(new QCheckBox(this))
 {
@@ -61,7 +60,6 @@ void FlagField::write(PropertyTree &properties) const
     properties.set(spec().key, m_box->isChecked() ? "true" : "false");
 }
 
-// --- choices ----------------------------------------------------------------------------------------------------------
 
 ChoiceField::ChoiceField(PropertySpec fieldSpec, QWidget *parent) : PropertyField(std::move(fieldSpec), parent), m_box(new QComboBox(this))
 {
@@ -70,7 +68,7 @@ ChoiceField::ChoiceField(PropertySpec fieldSpec, QWidget *parent) : PropertyFiel
     addBox(rowLayout(this), m_box);
     adopt(m_box);
     connect(m_box, &QComboBox::activated, this, [this](int row) {
-        // A foreign value can be left, not chosen again.
+        // An unknown stored value cannot be selected again.
         if (row < int(spec().choices.size()))
             Q_EMIT edited();
     });
@@ -112,7 +110,7 @@ EditableChoiceField::EditableChoiceField(PropertySpec fieldSpec, QWidget *parent
 void EditableChoiceField::addChoice(const QString &text, const QByteArray &value)
 {
     m_box->addItem(text, value);
-    m_box->lineEdit()->setCursorPosition(0); // long ones are read from their begin
+    m_box->lineEdit()->setCursorPosition(0); // Show the start of a long value.
 }
 
 void EditableChoiceField::read(const PropertyTree &properties)
@@ -173,7 +171,6 @@ void ChannelField::fill()
     read(shown);
 }
 
-// --- days -------------------------------------------------------------------------------------------------------------
 
 WeekDaysField::WeekDaysField(PropertySpec fieldSpec, QWidget *parent)
     : PropertyField(std::move(fieldSpec), parent), m_days(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
@@ -208,14 +205,13 @@ void WeekDaysField::write(PropertyTree &properties) const
         properties.set(spec().key, {});
     PropertyTree &list = *properties.find(spec().key);
     list.text.clear();
-    list.children.assign(8, PropertyTree{"boolean", {}, "false", {}}); // the first is of no day
+    list.children.assign(8, PropertyTree{"boolean", {}, "false", {}}); // Element 0 is unused.
     for (size_t day = 0; day < 7; ++day) {
         if (m_days->isOn(int(day)))
             list.children[day + 1].text = "true";
     }
 }
 
-// --- the queue --------------------------------------------------------------------------------------------------------
 
 QueueField::QueueField(PropertySpec queueEnabled, PropertySpec sendFirst, QWidget *parent)
     : PropertyField(std::move(queueEnabled), parent), m_sendFirst(std::move(sendFirst)),
@@ -250,7 +246,7 @@ void QueueField::write(PropertyTree &properties) const
 {
     const int current = m_switch->current();
     properties.set(spec().key, current == 0 ? "false" : "true");
-    if (current != 0) // while there is no queue, the file keeps what it had
+    if (current != 0) // Preserve sendFirst while the queue is off.
         properties.set(m_sendFirst.key, current == 1 ? "true" : "false");
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Fields with which one chooses: flags, choices, channels, character sets, days, and how a destination queues.
+/// \file
+/// Editors for properties that are chosen from a set of values. They cannot fail; PropertyForm
+/// validates the values and shows errors. UI thread only.
 
 #include "ui/forms/property_field.h"
 
@@ -12,6 +14,7 @@ namespace millrace::ui {
 
 class SegmentedSwitch;
 
+/// A check box for a Boolean property.
 class FlagField : public PropertyField
 {
     Q_OBJECT
@@ -26,7 +29,8 @@ private:
     QCheckBox *m_box;
 };
 
-// One of the choices. A value that is none of them, from another version's file, is shown as it is until another is chosen.
+/// A combo box of the spec's choices. An unknown stored value is shown and kept until the user
+/// picks another.
 class ChoiceField : public PropertyField
 {
     Q_OBJECT
@@ -40,7 +44,7 @@ private:
     QComboBox *m_box;
 };
 
-// Choices with a name, or any other text.
+/// A combo box that also accepts free text.
 class EditableChoiceField : public PropertyField
 {
     Q_OBJECT
@@ -56,6 +60,7 @@ protected:
     QComboBox *m_box;
 };
 
+/// Offers common charsets and accepts any other name.
 class EncodingField : public EditableChoiceField
 {
     Q_OBJECT
@@ -64,7 +69,7 @@ public:
     EncodingField(PropertySpec spec, QWidget *parent);
 };
 
-// A channel by its name; the file has its id. A template is possible, too.
+/// Shows a channel by name and stores its ID. Also accepts a template.
 class ChannelField : public EditableChoiceField
 {
     Q_OBJECT
@@ -78,6 +83,7 @@ private:
     const ChannelList &m_channels;
 };
 
+/// One toggle per day of the week, for polling schedules.
 class WeekDaysField : public PropertyField
 {
     Q_OBJECT
@@ -92,7 +98,7 @@ private:
     bool m_isReading = false;
 };
 
-// Never, on failure, always: two flags of the file, queueEnabled and sendFirst.
+/// Edits `queueEnabled` and `sendFirst` as one choice: never, on failure or always.
 class QueueField : public PropertyField
 {
     Q_OBJECT

@@ -22,13 +22,13 @@ struct Hl7NamesTr
     Q_DECLARE_TR_FUNCTIONS(Hl7Names)
 };
 
-// The file, by lines of cells with tabs between: "V 2.5" begins a version, "S PID Patient Identification" a segment and
-// "T XPN Extended Person Name" a data type, and the lines below are its parts: number, type, use, table, name. A version lists
-// only what it has otherwise than the one before it, so each has an index of where its segments and types are.
+// The file has tab-separated lines. "V 2.5" starts a version, "S PID ..." a segment and "T XPN ..."
+// a data type. The following lines are its parts: number, type, optionality, table and name. A
+// version lists only its differences from the previous one, so each has its own index.
 struct Version
 {
     QVersionNumber number;
-    QHash<QByteArray, qsizetype> parts; // "SPID", "TXPN" to the line behind the title's
+    QHash<QByteArray, qsizetype> parts; // From "SPID" or "TXPN" to its first part.
     QHash<QByteArray, QString> titles;
 };
 
@@ -96,7 +96,7 @@ Hl7Element partOf(const Version &version, const QByteArray &key, int number)
     return {};
 }
 
-// The component `number` of what is of this type; the thing itself where the type has no components.
+// Returns component `number` of `whole`, or `whole` itself if its type is primitive.
 Hl7Element componentOf(const Version &version, const Hl7Element &whole, int number)
 {
     const QByteArray key = 'T' + whole.dataType.toLatin1();

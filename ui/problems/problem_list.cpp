@@ -136,7 +136,7 @@ void ProblemList::watch(ChannelDocument *document)
         m_edited.insert(id);
         m_editTimer.start();
     });
-    // What was not saved is gone with it.
+    // Closing the document discards its unsaved edits.
     connect(document, &QObject::destroyed, this, [this, id] { check(id, Turn::Next); }, Qt::QueuedConnection);
 }
 
@@ -166,7 +166,7 @@ void ProblemList::checkAll()
         check(id, Turn::Last);
 }
 
-// Who takes a port changes with what runs.
+// Port conflicts depend on which channels are running.
 void ProblemList::channelsChanged(const std::vector<ChannelSnapshot> &changed)
 {
     bool runOthers = false;
@@ -185,7 +185,7 @@ void ProblemList::channelsChanged(const std::vector<ChannelSnapshot> &changed)
     }
 }
 
-// What is known of the channel is of an older one.
+// Marks the channel's results as stale.
 void ProblemList::forget(const ChannelId &id)
 {
     const auto found = m_entries.find(id);
@@ -239,7 +239,7 @@ void ProblemList::publish(const ChannelId &id, Entry &entry)
 {
     entry.all = entry.problems;
     entry.all.insert(entry.all.end(), entry.unreachable.begin(), entry.unreachable.end());
-    recount(); // before changed(): who hears that, may ask for the count
+    recount(); // Receivers of changed() may read the count.
     Q_EMIT changed(id);
 }
 

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What is wrong with the channels of the workspace, kept up to date: of channels that are being edited as they stand in their
-// document, checked 300 ms after an edit; of all others as they are saved. The Problems panel shows it, and editors ask it for
-// their dots, counts and for what blocks deploying. The engine checks, one channel at a time beside the window; results of what
-// has changed meanwhile are dropped. Window thread only. spec/gui.md section 5.4.
-
 #include "engine/services/engine.h"
 #include "engine/model/channel_problem.h"
 #include "ui/core/place.h"
@@ -22,6 +17,12 @@ namespace millrace::ui {
 class ChannelDocument;
 class ChannelDocuments;
 
+/// Keeps the validation errors and warnings of all channels up to date, for the Problems panel and
+/// the editors.
+///
+/// Open channels are validated as edited, 300 ms after a change, and the others as saved.
+/// Validation runs in the background, one channel at a time, and stale results are discarded.
+/// Queries never fail: an unknown channel has no problems and an empty name. UI thread only.
 class ProblemList : public QObject
 {
     Q_OBJECT
@@ -36,32 +37,39 @@ public:
         bool operator==(const Count &) const = default;
     };
 
+    /// The objects passed by reference must outlive the list.
     ProblemList(Engine &engine, ChannelDocuments &documents, QObject *parent = nullptr);
 
-    // Those of the newest check that has come back, first what deploying would say first.
+    /// Returns the latest result, in the order in which deployment would report the problems.
     const std::vector<ChannelProblem> &problemsOf(const ChannelId &id) const;
-    // Whether problemsOf() is about the channel as it is now: false from an edit on until its check is back.
+    /// Returns false between a change to the channel and the end of its validation.
     bool isCurrent(const ChannelId &id) const;
     Count countOf(const ChannelId &id) const;
-    // Why the channel can be saved but not deployed, as a sentence for a button; empty: nothing stands in the way.
+    /// Returns a sentence that explains why the channel cannot be deployed, or an empty string.
     QString blockedBecause(const ChannelId &id) const;
-    Count count() const { return m_count; }  // of all channels
-    std::vector<ChannelId> channels() const; // that have any, by name
+    /// Returns the totals of all channels.
+    Count count() const { return m_count; }
+    /// Returns the channels that have problems, sorted by name.
+    std::vector<ChannelId> channels() const;
     QString channelName(const ChannelId &id) const;
 
-    // Tries to reach the destinations of this channel, once: what can't be reached is among its problems until the channel
-    // changes. Only where a person asks for it.
+    /// Tests the connections of the channel's destinations in the background. Failures are listed
+    /// as problems until the channel changes. This causes network traffic, so call it only at the
+    /// user's request.
     void checkDestinations(const ChannelId &id);
     bool isCheckingDestinations() const { return m_destinationChecks > 0; }
 
-    static QString countText(const Count &count); // "2 errors, 1 warning"
-    // Where the problem is mended.
+    /// Returns text such as "2 errors, 1 warning".
+    static QString countText(const Count &count);
+    /// Returns the editor location at which the problem can be fixed.
     static Place placeOf(const ChannelId &id, const ChannelProblem &problem);
 
 Q_SIGNALS:
-    void changed(const QString &channelId); // problemsOf() or isCurrent() of this one
+    /// Emitted when problemsOf() or isCurrent() changes for the channel.
+    void changed(const QString &channelId);
     void countChanged();
-    void destinationsChecked(); // isCheckingDestinations() changed
+    /// Emitted when isCheckingDestinations() changes.
+    void destinationsChecked();
 
 private:
     struct Entry
@@ -69,11 +77,11 @@ private:
         QString name;
         std::vector<ChannelProblem> problems;
         std::vector<ChannelProblem> unreachable;
-        std::vector<ChannelProblem> all; // both
-        int revision = 0;                // as saved
-        int round = 0;                   // + 1 with each change of the channel
+        std::vector<ChannelProblem> all; ///< `problems` and `unreachable` combined.
+        int revision = 0; ///< The saved revision.
+        int round = 0; ///< Incremented on each change, to detect stale results.
         bool isCurrent = false;
-        ChannelState state = ChannelState::Undeployed; // what listens when changes with it
+        ChannelState state = ChannelState::Undeployed; ///< Affects port conflicts.
     };
 
     enum class Turn { Next, Last };
@@ -87,12 +95,13 @@ private:
     void take(const ChannelId &id, int round, const std::vector<ChannelProblem> &problems);
     void publish(const ChannelId &id, Entry &entry);
     void recount();
-    std::optional<ChannelConfig> config(const ChannelId &id) const; // as it is edited, else as saved
+    /// Returns the edited channel if it is open, and otherwise the saved one.
+    std::optional<ChannelConfig> config(const ChannelId &id) const;
 
     Engine &m_engine;
     ChannelDocuments &m_documents;
     std::map<ChannelId, Entry> m_entries;
-    std::deque<ChannelId> m_waiting; // each once
+    std::deque<ChannelId> m_waiting; ///< Has no duplicates.
     std::set<ChannelId> m_edited;    // wait for m_editTimer
     QTimer m_editTimer;
     bool m_isChecking = false;

@@ -30,7 +30,8 @@ void ProblemModel::refresh(const ChannelId &id)
     const std::vector<ChannelProblem> &now = m_problems.problemsOf(id);
     const QString name = m_problems.channelName(id);
     int row = rowOf(id);
-    if (row >= 0 && (now.empty() || m_groups[size_t(row)].name != name)) { // gone, or renamed: it may stand elsewhere
+    // A new name may sort differently.
+    if (row >= 0 && (now.empty() || m_groups[size_t(row)].name != name)) {
         beginRemoveRows({}, row, row);
         m_groups.erase(m_groups.begin() + row);
         endRemoveRows();
@@ -52,7 +53,7 @@ void ProblemModel::insert(Group group)
     endInsertRows();
 }
 
-// Only the rows between what is alike at the beginning and at the end.
+// Replaces only the rows between the common prefix and suffix.
 void ProblemModel::replace(int row, std::vector<ChannelProblem> now)
 {
     std::vector<ChannelProblem> &shown = m_groups[size_t(row)].problems;

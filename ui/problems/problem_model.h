@@ -7,8 +7,10 @@
 
 namespace millrace::ui {
 
-// The problems of all channels as a tree of two levels: channels by name, and below each what is wrong with it. Follows the
-// ProblemList row by row, so that what is selected stays so while one types. Window thread only.
+/// A read-only tree model of a ProblemList: channels sorted by name, each with its problems. It
+/// updates row by row, so the selection survives while the user types.
+///
+/// It does no I/O and cannot fail. UI thread only.
 class ProblemModel : public QAbstractItemModel
 {
     Q_OBJECT
@@ -17,11 +19,15 @@ public:
     enum Column { ProblemColumn, WhereColumn, ColumnCount };
     enum Role { IsErrorRole = Qt::UserRole + 1, ChannelIdRole, SearchRole };
 
+    /// `problems` must outlive the model.
     explicit ProblemModel(const ProblemList &problems, QObject *parent = nullptr);
 
+    /// Returns the channel of a channel row or problem row.
     ChannelId channelAt(const QModelIndex &index) const;
-    Place placeAt(const QModelIndex &index) const; // of a channel's row: its page
+    /// Returns the location of a problem, or the channel's editor for a channel row.
+    Place placeAt(const QModelIndex &index) const;
     bool isChannel(const QModelIndex &index) const { return index.isValid() && index.internalId() == 0; }
+    /// Returns the channel's row, or an invalid index if it has no problems.
     QModelIndex indexOf(const ChannelId &id) const;
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
@@ -34,7 +40,7 @@ public:
 private:
     struct Group
     {
-        quintptr key = 0; // stays while rows move: what the indexes of its children carry
+        quintptr key = 0; ///< A stable key, used as the internal ID of child indexes.
         ChannelId id;
         QString name;
         std::vector<ChannelProblem> problems;
@@ -42,7 +48,7 @@ private:
     void refresh(const ChannelId &id);
     void insert(Group group);
     void replace(int row, std::vector<ChannelProblem> problems);
-    int rowOf(const ChannelId &id) const; // -1: has none
+    int rowOf(const ChannelId &id) const; ///< Returns -1 if not listed.
     int rowOfKey(quintptr key) const;
     QVariant groupData(const Group &group, int column, int role) const;
     QVariant problemData(const Group &group, const ChannelProblem &problem, int column, int role) const;

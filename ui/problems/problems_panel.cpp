@@ -33,7 +33,7 @@ enum Severity { Errors, Warnings };
 
 } // namespace
 
-// Channels are shown for what is below them.
+// A channel is shown only if one of its problems is.
 class ProblemProxy : public QSortFilterProxyModel
 {
 public:
@@ -95,7 +95,7 @@ ProblemsPanel::ProblemsPanel(ProblemList &problems, const ChannelCommands &comma
     connect(&commands, &ChannelCommands::selectionChanged, this, &ProblemsPanel::refresh);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &ProblemsPanel::refresh);
     connect(m_proxy, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &channel, int first, int last) {
-        for (int row = first; row <= last && !channel.isValid(); ++row) // a channel that comes new is seen with all it has
+        for (int row = first; row <= last && !channel.isValid(); ++row)
             m_view->expand(m_proxy->index(row, 0));
     });
     m_view->expandAll();
@@ -149,7 +149,8 @@ void ProblemsPanel::makeView()
     m_view->setModel(m_proxy);
     m_view->setFrameShape(QFrame::NoFrame);
     m_view->setUniformRowHeights(true);
-    m_view->setTextElideMode(Qt::ElideMiddle); // the field stands at a place's end, behind a name that may be long
+    // The field name follows a possibly long connector name.
+    m_view->setTextElideMode(Qt::ElideMiddle);
     m_view->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_view->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_view->setExpandsOnDoubleClick(false);

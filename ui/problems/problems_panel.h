@@ -17,19 +17,23 @@ class LinkButton;
 class ProblemProxy;
 class SegmentedSwitch;
 
-// The list of problems, a dock: by channel, errors and warnings to be switched off, a filter line. A click or Enter leads to the
-// place where a problem is mended. "Check destinations" tries those of the channel in question. Window thread only.
+/// The Problems panel: errors and warnings grouped by channel, with severity and text filters.
+///
+/// A button tests the connections of the current channel's destinations, and failures appear in the
+/// list. The panel has no errors of its own. UI thread only.
 class ProblemsPanel : public QWidget
 {
     Q_OBJECT
 
 public:
+    /// `problems` and `commands` must outlive the panel.
     ProblemsPanel(ProblemList &problems, const ChannelCommands &commands, QWidget *parent = nullptr);
     ~ProblemsPanel() override;
 
     QTreeView *view() const { return m_view; }
 
 Q_SIGNALS:
+    /// Emitted when the user clicks a row or presses Enter, with the location to open.
     void placeRequested(const millrace::ui::Place &place);
 
 protected:
@@ -41,7 +45,8 @@ private:
     void activate(const QModelIndex &index);
     void copySelected() const;
     void refresh();
-    ChannelId channelInQuestion() const; // of the row, else the one selected in the window; empty: none
+    /// Returns the channel of the current row, or else the one selected in the UI, or an empty ID.
+    ChannelId channelInQuestion() const;
     void checkDestinations();
 
     ProblemList &m_problems;

@@ -43,7 +43,7 @@ std::vector<ScriptPart> partsOfChannel()
     return result;
 }
 
-constexpr int namesDelay = 500; // ms behind the last edit
+constexpr int namesDelay = 500; // Milliseconds after the last edit.
 
 } // namespace
 

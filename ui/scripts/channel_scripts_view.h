@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A channel's own scripts (preprocessor, postprocessor, deploy, undeploy) as a tab of its editor: edits are steps of the
-// channel's document. GUI thread only. spec/gui.md section 5.4.
-
 #include "ui/code/channel_names.h"
 #include "ui/document/channel_document.h"
 
@@ -14,23 +11,33 @@ namespace millrace::ui {
 
 class ScriptSet;
 
+/// The Scripts tab of the channel editor: preprocessor, postprocessor, deploy and undeploy scripts.
+/// Edits are applied to the ChannelDocument and can be undone there.
+///
+/// Syntax errors are marked in the editor and the list. If the document rejects an edit,
+/// editFailed() is emitted. UI thread only.
 class ChannelScriptsView : public QWidget
 {
     Q_OBJECT
 
 public:
-    // Both outlive it.
+    /// The objects passed by reference must outlive the view.
     ChannelScriptsView(ChannelDocument &document, const Engine &engine, QWidget *parent = nullptr);
 
-    // The part of a Place's spot behind "scripts": "preprocessor", "postprocessor", "deploy" or "undeploy", then line and column.
+    /// Returns the navigation path: "preprocessor", "postprocessor", "deploy" or "undeploy", then
+    /// line and column.
     QStringList spot() const;
+    /// Shows the given navigation path. An unknown script is ignored.
     void goTo(const QStringList &spot);
-    QString statusText() const; // where the caret is
+    /// Returns the cursor position for the status bar.
+    QString statusText() const;
     int problemCount() const;
-    int scriptCount() const; // those that are there
+    /// Returns the number of scripts that contain code.
+    int scriptCount() const;
 
 Q_SIGNALS:
-    void moved(); // to another script
+    /// Emitted when another script is selected.
+    void moved();
     void statusTextChanged();
     void problemsChanged();
     void editFailed(const QString &reason);
@@ -44,9 +51,9 @@ private:
     const Engine &m_engine;
     ScriptSet *m_scripts;
     QTimer m_namesTimer;
-    std::vector<CodeTemplate> m_templates; // whose functions are offered
-    KeyTexts m_keyTexts;                   // whose variables are
-    int m_variablesRound = 0;              // those of older texts are dropped
+    std::vector<CodeTemplate> m_templates; ///< The source of function completions.
+    KeyTexts m_keyTexts; ///< The source of variable completions.
+    int m_variablesRound = 0; ///< Identifies stale background results.
 };
 
 } // namespace millrace::ui

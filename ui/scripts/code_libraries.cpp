@@ -73,7 +73,7 @@ public:
         if (other->m_mergeKey != m_mergeKey || other->m_round != m_round)
             return false;
         m_after = other->m_after;
-        setObsolete(m_before == m_after); // typed and taken back
+        setObsolete(m_before == m_after); // The edits cancel out.
         return true;
     }
 
@@ -93,7 +93,7 @@ CodeLibraries::CodeLibraries(Engine &engine, QObject *parent) : QObject(parent),
 
 CodeLibraries::~CodeLibraries()
 {
-    m_undoStack.disconnect(this); // it says that it is clean while it goes
+    m_undoStack.disconnect(this); // Its destructor emits cleanChanged().
 }
 
 const CodeTemplateLibrary *CodeLibraries::library(const QString &id) const
@@ -134,7 +134,7 @@ QString CodeLibraries::addLibrary()
     CodeTemplateLibrary library;
     library.id = newId();
     library.name = freeName(m_libraries, tr("New library"));
-    library.includeNewChannels = true; // on for all, until somebody says otherwise
+    library.includeNewChannels = true;
     edit(tr("Add a library"), [&](Libraries &libraries) { libraries.push_back(library); });
     return library.id;
 }
@@ -183,13 +183,13 @@ QString CodeLibraries::takeTemplates(const QString &libraryId, std::vector<CodeT
                 taken.id = newId();
                 taken.revision = 1;
                 taken.name = tr("%1 copy").arg(taken.name);
-                taken.document = {}; // says id, revision and dates of the other
+                taken.document = {}; // It holds the original's ID, revision and dates.
             }
             if (first.isEmpty())
                 first = taken.id;
             if (same && known == Known::Replace) {
                 const QString id = same->id;
-                std::vector<CodeTemplate> others; // in its library, which may have got it by this very import
+                std::vector<CodeTemplate> others; // Includes templates added by this import.
                 for (const CodeTemplateLibrary &library : libraries) {
                     if (std::any_of(library.templates.begin(), library.templates.end(), [&id](const CodeTemplate &one) { return one.id == id; }))
                         others = library.templates;
@@ -232,8 +232,8 @@ void CodeLibraries::saveFinished()
         Q_EMIT saveFailed(outcome.error());
         return;
     }
-    m_stored = m_engine.codeTemplateLibraries(); // which counted revisions
-    if (m_libraries == m_sent) // who went on editing meanwhile stays modified
+    m_stored = m_engine.codeTemplateLibraries(); // Saving updated the revisions.
+    if (m_libraries == m_sent) // Edits made during the save remain unsaved.
         m_undoStack.setClean();
     else
         m_undoStack.resetClean(); // no older step is the saved one

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The workspace's code template libraries being edited: all of them as one value, with a stack of undo steps. The engine hears of
-// it only by save(). Window thread only.
-
 #include "engine/services/engine.h"
 
 #include <QFutureWatcher>
@@ -14,6 +11,11 @@
 
 namespace millrace::ui {
 
+/// An editable copy of the workspace's code template libraries, with undo. Nothing reaches the
+/// engine until save(); if that fails, saveFailed() is emitted and the edits are kept.
+///
+/// Lookups return null for an unknown ID, and their pointers are valid until the next change. UI
+/// thread only.
 class CodeLibraries : public QObject
 {
     Q_OBJECT
@@ -24,33 +26,40 @@ public:
     explicit CodeLibraries(Engine &engine, QObject *parent = nullptr);
     ~CodeLibraries() override;
 
-    const Libraries &all() const { return m_libraries; } // as edited
+    const Libraries &all() const { return m_libraries; }
     const CodeTemplateLibrary *library(const QString &id) const;
     const CodeTemplate *codeTemplate(const QString &id) const;
     const CodeTemplateLibrary *libraryOf(const QString &templateId) const;
     QUndoStack *undoStack() { return &m_undoStack; }
     bool isModified() const { return !m_undoStack.isClean(); }
     bool isSaving() const { return m_saving.isRunning(); }
-    // Somebody else saved them since they were read.
+    /// Returns true if the stored libraries have changed since they were loaded.
     bool areOutdated() const { return m_engine.codeTemplateLibraries() != m_stored; }
 
-    // One step to undo; steps with the same non-empty `mergeKey`, one right after the other, become one.
     using Change = std::function<void(Libraries &libraries)>;
+    /// Applies `change` as one undo step named `text`. Consecutive edits with the same non-empty
+    /// `mergeKey` form one step, until endMerging() is called.
     void edit(const QString &text, const Change &change, const QString &mergeKey = {});
     void endMerging() { ++m_round; }
 
-    // Steps that are made often. The id of what was made.
+    /// Adds a library and returns its ID.
     QString addLibrary();
+    /// Adds a template and returns its ID, or an empty string for an unknown library.
     QString addTemplate(const QString &libraryId);
+    /// Returns the ID of the copy, or an empty string for an unknown template.
     QString duplicateTemplate(const QString &id);
-    void remove(const QString &id); // a library or a template
-    // Templates of a file: one whose id is known takes that one's place, or becomes a copy; all others go to the end of the library.
-    // The id of the first as it is here.
+    /// Removes a library or a template.
+    void remove(const QString &id);
+    /// How to import a template whose ID already exists.
     enum class Known { Replace, Copy };
+    /// Appends the templates to the library, or replaces existing ones as `known` specifies.
+    /// Returns the resulting ID of the first.
     QString takeTemplates(const QString &libraryId, std::vector<CodeTemplate> templates, Known known);
 
-    void save(); // nothing while one is under way
-    void reload(); // the engine's, without unsaved edits
+    /// Saves asynchronously, then emits saved() or saveFailed(). Ignored while a save is running.
+    void save();
+    /// Discards the edits and loads the stored libraries.
+    void reload();
 
 Q_SIGNALS:
     void changed();
@@ -65,14 +74,14 @@ private:
 
     Engine &m_engine;
     Libraries m_libraries;
-    Libraries m_stored; // as the engine had them when they were last read or saved
-    Libraries m_sent; // by the last save()
+    Libraries m_stored; ///< As last loaded or saved.
+    Libraries m_sent; ///< As passed to the last save.
     QUndoStack m_undoStack;
     int m_round = 0;
     QFutureWatcher<Result<void>> m_saving;
 };
 
-// Finds them in a value that is being changed; null: gone.
+/// These look up an item inside a CodeLibraries::Change. They return null for an unknown ID.
 CodeTemplateLibrary *findLibrary(CodeLibraries::Libraries &libraries, const QString &id);
 CodeTemplate *findTemplate(CodeLibraries::Libraries &libraries, const QString &id);
 

@@ -95,7 +95,7 @@ QWidget *CodeLibraryForm::buildChannels()
     layout->addWidget(m_channels, 1);
     connect(m_filter, &QLineEdit::textChanged, this, &CodeLibraryForm::filterChannels);
     connect(m_newChannels, &QCheckBox::clicked, this, [this](bool on) {
-        // Those that are there stay as they are.
+        // Existing channels keep their current state.
         edit(tr("Change “Include new channels”"), [this, on](CodeTemplateLibrary &library) {
             for (const ChannelSnapshot &channel : m_channelList.all())
                 library.setOnFor(channel.id, library.isOnFor(channel.id));

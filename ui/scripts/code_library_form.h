@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One code template library: name, description, and the channels it is on for. Edits are steps of the libraries. Window thread
-// only.
-
 #include "ui/scripts/code_libraries.h"
 
 #include <QWidget>
@@ -20,15 +17,22 @@ class ChannelList;
 class ErrorLine;
 class FilterEdit;
 
+/// Edits the name, description and enabled channels of a code template library. Each change is an
+/// undo step in CodeLibraries.
+///
+/// An empty or duplicate name is reported next to the name field. UI thread only.
 class CodeLibraryForm : public QWidget
 {
     Q_OBJECT
 
 public:
+    /// `libraries` and `channels` must outlive the form.
     CodeLibraryForm(CodeLibraries &libraries, const ChannelList &channels, QWidget *parent = nullptr);
 
+    /// Shows the given library. An unknown ID leaves the fields unchanged.
     void setLibrary(const QString &id);
-    void selectName(); // of one that was just made
+    /// Focuses the name field and selects its text.
+    void selectName();
 
 private:
     QWidget *buildFields();

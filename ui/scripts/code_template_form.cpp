@@ -103,7 +103,7 @@ QWidget *CodeTemplateForm::buildHeader()
     m_name->setObjectName(QStringLiteral("templateName"));
     m_name->setAccessibleName(tr("Name"));
     m_name->setPlaceholderText(tr("Name"));
-    m_name->setMinimumWidth(scaled(120, this)); // where there is less the page is scrolled, rather than the name
+    m_name->setMinimumWidth(scaled(120, this)); // Below this width the page scrolls.
     m_type = new QComboBox(header);
     m_type->setObjectName(QStringLiteral("templateType"));
     m_type->setAccessibleName(tr("Type"));
@@ -279,7 +279,7 @@ void CodeTemplateForm::contextsClicked()
         }
     }
     edit(tr("Change the context"), [contexts](CodeTemplate &codeTemplate) { codeTemplate.contexts = contexts; });
-    showTemplate(); // also where nothing changed: a group's box shows what its own say
+    showTemplate(); // Resynchronizes the group check boxes even if nothing changed.
 }
 
 } // namespace millrace::ui

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One code template: name, type, the places it is for as check boxes, and its code. Edits are steps of the libraries. Window
-// thread only.
-
 #include "ui/scripts/code_libraries.h"
 
 #include <QWidget>
@@ -18,15 +15,23 @@ namespace millrace::ui {
 class ErrorLine;
 class ScriptEditor;
 
+/// Edits the name, type, contexts and code of a code template. Each change is an undo step in
+/// CodeLibraries.
+///
+/// An empty or duplicate name is reported next to the name field, and syntax errors in the editor.
+/// UI thread only.
 class CodeTemplateForm : public QWidget
 {
     Q_OBJECT
 
 public:
+    /// `libraries` must outlive the form.
     explicit CodeTemplateForm(CodeLibraries &libraries, QWidget *parent = nullptr);
 
+    /// Shows the given template. An unknown ID leaves the fields unchanged.
     void setTemplate(const QString &id);
-    void selectName(); // of one that was just made
+    /// Focuses the name field and selects its text.
+    void selectName();
     ScriptEditor *editor() const { return m_editor; }
 
 private:
@@ -53,8 +58,8 @@ private:
     QLabel *m_typeText = nullptr;
     ScriptEditor *m_editor = nullptr;
     std::vector<ContextGroup> m_contexts;
-    std::vector<CodeTemplate> m_offered; // name and code of those whose functions are offered
-    int m_offerRound = 0;                // functions of older code are dropped
+    std::vector<CodeTemplate> m_offered; ///< The source of function completions.
+    int m_offerRound = 0; ///< Identifies stale background results.
     bool m_isShowing = false;
 };
 

@@ -1,26 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Libraries and their templates as a tree of names. Window thread only.
-
 #include "engine/model/code_template.h"
 
 #include <QAbstractItemModel>
 
 namespace millrace::ui {
 
+/// A read-only, two-level model of code template libraries and their templates. It keeps its own
+/// copy of the names and cannot fail. UI thread only.
 class CodeTemplateTree : public QAbstractItemModel
 {
     Q_OBJECT
 
 public:
+    /// The role for the ID of a library or template.
     static constexpr int IdRole = Qt::UserRole + 1;
 
     using QAbstractItemModel::QAbstractItemModel;
 
-    // Rows stay while the ids are the same; else all is new.
+    /// Updates the rows in place if the IDs and their order are unchanged, and otherwise resets the
+    /// model.
     void setLibraries(const std::vector<CodeTemplateLibrary> &libraries);
-    QModelIndex indexOf(const QString &id) const; // invalid: no such row
+    /// Returns the row of a library or template, or an invalid index.
+    QModelIndex indexOf(const QString &id) const;
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     QModelIndex parent(const QModelIndex &index) const override;

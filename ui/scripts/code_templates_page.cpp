@@ -104,7 +104,7 @@ CodeTemplatesPage::CodeTemplatesPage(Engine &engine, const ChannelList &channels
 CodeTemplatesPage::~CodeTemplatesPage()
 {
     m_engine.disconnect(this);
-    delete m_pages; // the forms go before what they edit
+    delete m_pages; // The forms refer to m_libraries.
 }
 
 QAction *CodeTemplatesPage::addCommand(const QString &name, const QString &text, const QString &iconName, void (CodeTemplatesPage::*run)())
@@ -153,7 +153,7 @@ QWidget *CodeTemplatesPage::buildSide()
     m_tree->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_tree->addActions(actions());
-    // The key is the tree's alone: a page's commands work in all of the window.
+    // A page command would take the Delete key from every other widget.
     auto *removeByKey = new QShortcut(QKeySequence::Delete, m_tree);
     removeByKey->setContext(Qt::WidgetShortcut);
     connect(removeByKey, &QShortcut::activated, this, &CodeTemplatesPage::removeCurrent);
@@ -181,7 +181,6 @@ QWidget *CodeTemplatesPage::buildEmpty()
     return empty;
 }
 
-// --- what is chosen -------------------------------------------------------------------------------------------------------
 
 QString CodeTemplatesPage::currentId() const
 {
@@ -220,7 +219,7 @@ void CodeTemplatesPage::showCurrent()
     Q_EMIT statusTextChanged();
 }
 
-// The libraries changed: the same row stays chosen, or one near it.
+// Keeps the selection, or moves it to a nearby row.
 void CodeTemplatesPage::showLibraries()
 {
     const QString id = currentId();
@@ -273,7 +272,6 @@ QString CodeTemplatesPage::statusText() const
     return tr("Line %1, column %2").arg(m_templateForm->editor()->line()).arg(m_templateForm->editor()->column());
 }
 
-// --- commands -------------------------------------------------------------------------------------------------------------
 
 void CodeTemplatesPage::newLibrary()
 {
@@ -337,7 +335,7 @@ void CodeTemplatesPage::importFile(const QString &path)
         askAboutKnown(*templates);
 }
 
-// The engine stores them, so nothing may wait here that is older.
+// The engine saves imported libraries directly, so there must be no unsaved edits.
 void CodeTemplatesPage::importLibraries(const QByteArray &xml)
 {
     whenSaved(tr("There are unsaved changes."), tr("Save and import"), [this, xml] { m_importing.setFuture(m_engine.importXml(xml)); });
@@ -358,7 +356,7 @@ void CodeTemplatesPage::askAboutKnown(std::vector<CodeTemplate> templates)
                  {tr("Import a copy"), [this, templates] { takeTemplates(templates, CodeLibraries::Known::Copy); }}});
 }
 
-// Steps to undo, as everything on this page: saved with the rest.
+// Imported templates are ordinary edits that can be undone.
 void CodeTemplatesPage::takeTemplates(const std::vector<CodeTemplate> &templates, CodeLibraries::Known known)
 {
     m_bar->dismiss();

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The workspace's code templates: libraries and their templates at the left, the chosen one at the right. Place
-// "codeTemplates", no subject; spot: the id of a library or a template, then line and column of its code. Window thread only.
-
 #include "engine/services/engine.h"
 #include "ui/scripts/code_libraries.h"
 #include "ui/core/page.h"
@@ -20,11 +17,17 @@ class CodeTemplateForm;
 class CodeTemplateTree;
 class MessageBar;
 
+/// The Code Templates page: a tree of libraries and templates, and a form for the selected item.
+/// Errors in saving, importing and exporting appear in the page's message bar.
+///
+/// Its navigation target is "codeTemplates", with the path: library or template ID, line, column.
+/// An unknown ID is ignored. UI thread only.
 class CodeTemplatesPage : public Page
 {
     Q_OBJECT
 
 public:
+    /// The objects passed by reference must outlive the page.
     CodeTemplatesPage(Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
     ~CodeTemplatesPage() override;
 
@@ -37,8 +40,10 @@ public:
     void save() override { m_libraries.save(); }
     QUndoStack *undoStack() const override { return m_libraries.undoStack(); }
 
+    /// Imports libraries or templates from an OIE export file.
     void importFile(const QString &path);
-    void exportTo(const QString &path); // the library that is chosen, or whose template is
+    /// Exports the selected library, or the library of the selected template.
+    void exportTo(const QString &path);
 
 private:
     void makeCommands();
@@ -61,7 +66,7 @@ private:
     void askAboutKnown(std::vector<CodeTemplate> templates);
     void takeTemplates(const std::vector<CodeTemplate> &templates, CodeLibraries::Known known);
     void chooseExport();
-    // Runs it with nothing unsaved; else offers to save first.
+    /// Calls `run` now if there are no unsaved edits, and otherwise offers to save first.
     void whenSaved(const QString &question, const QString &link, std::function<void()> run);
     void failed(const QString &lead, const QString &reason);
 

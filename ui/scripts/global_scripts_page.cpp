@@ -97,7 +97,7 @@ void GlobalScriptsPage::offerNames()
         m_scripts->editor(i)->setFunctions(functionsOf(templates, globalParts()[size_t(i)].context));
 }
 
-// They came with an import, say: what is shown may not be saved over them unseen.
+// The stored scripts may have changed, for example by an import. Do not overwrite them unnoticed.
 void GlobalScriptsPage::followWorkspace()
 {
     if (m_saving.isRunning())
@@ -150,7 +150,7 @@ void GlobalScriptsPage::saved()
         return;
     }
     m_saved = m_sent;
-    edited(); // who typed on meanwhile is modified still
+    edited(); // Edits made during the save remain unsaved.
     if (outcome->isEmpty())
         m_bar->show(MessageBar::Kind::Good, tr("Saved."), tr("Changes apply when a channel is next deployed."));
     else

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The workspace's global scripts. Place "globalScripts", no subject; spot: "preprocessor", "postprocessor", "deploy" or
-// "undeploy", then line and column. Saved by Ctrl+S; channels have them from their next deployment on. GUI thread only.
-
 #include "engine/services/engine.h"
 #include "ui/core/page.h"
 
@@ -14,6 +11,11 @@ namespace millrace::ui {
 class MessageBar;
 class ScriptSet;
 
+/// The Global Scripts page. Saved scripts apply to each channel from its next deployment.
+///
+/// Scripts with syntax errors are saved with a warning in the message bar. A failed save is
+/// reported there too, and keeps the edits. The navigation target is "globalScripts", with a path
+/// as in ScriptSet. UI thread only.
 class GlobalScriptsPage : public Page
 {
     Q_OBJECT
@@ -44,8 +46,8 @@ private:
     Engine &m_engine;
     ScriptSet *m_scripts;
     MessageBar *m_bar;
-    ChannelScripts m_saved;   // as the engine has them
-    ChannelScripts m_sent;    // by the last save()
+    ChannelScripts m_saved; ///< As stored in the engine.
+    ChannelScripts m_sent; ///< As passed to the last save.
     bool m_isModified = false;
     QFutureWatcher<Result<QStringList>> m_saving;
 };

@@ -8,7 +8,8 @@ class QLabel;
 
 namespace millrace::ui {
 
-// The strip above a list or an editor, closed by a line: a title, and what stands behind it. GUI thread only.
+/// A header strip above a list or editor: a title, then optional text and buttons, over a separator
+/// line. It owns these widgets and cannot fail. UI thread only.
 class PaneHeader : public QWidget
 {
     Q_OBJECT
@@ -17,7 +18,8 @@ public:
     explicit PaneHeader(const QString &title, QWidget *parent = nullptr);
 
     QLabel *title() const { return m_title; }
-    QLabel *addText(); // quiet, takes the room that is left
+    /// Appends and returns a label for secondary text, which takes the remaining width.
+    QLabel *addText();
     void addButton(QWidget *button);
 
 protected:

@@ -23,7 +23,7 @@ namespace millrace::ui {
 
 namespace {
 
-// Two lines: the name, and how much there is; a script that is not there is quiet, one that is wrong has the octagon.
+// Paints a script's name and size. Empty scripts are dimmed and invalid ones get an error icon.
 class ScriptDelegate : public QStyledItemDelegate
 {
 public:
@@ -78,7 +78,6 @@ int linesOf(const QString &script)
 
 } // namespace
 
-// --- model ----------------------------------------------------------------------------------------------------------------
 
 ScriptSetModel::ScriptSetModel(std::vector<ScriptPart> parts, QObject *parent) : QAbstractListModel(parent)
 {
@@ -132,7 +131,6 @@ QVariant ScriptSetModel::data(const QModelIndex &index, int role) const
     }
 }
 
-// --- widget ---------------------------------------------------------------------------------------------------------------
 
 ScriptSet::ScriptSet(std::vector<ScriptPart> parts, const QString &settingsKey, QWidget *parent)
     : QWidget(parent), m_model(new ScriptSetModel(std::move(parts), this))
@@ -173,7 +171,7 @@ QWidget *ScriptSet::buildList()
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     side->setMinimumWidth(scaled(160, this));
-    // Enter goes into the script.
+    // Enter moves the focus to the editor.
     connect(m_list, &QListView::activated, this, [this] { m_editors[size_t(current())]->setFocus(Qt::OtherFocusReason); });
     layout->addWidget(header);
     layout->addWidget(m_list, 1);

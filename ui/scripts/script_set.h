@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Some scripts that belong together, each with its place: a list at the left that tells which are there and which are wrong,
-// and the editor of the chosen one. The pages of global scripts and of a channel's scripts are made of it. Each script keeps
-// its caret and its undo while another is shown. GUI thread only. spec/gui.md section 5.4.
-
 #include "engine/model/code_template.h"
 
 #include <QAbstractListModel>
@@ -20,14 +16,17 @@ namespace millrace::ui {
 
 class ScriptEditor;
 
+/// Describes one script of a ScriptSet.
 struct ScriptPart
 {
-    QString id;   // "preprocessor": in places, and in objectNames
-    QString name; // "Preprocessor"
-    QString text; // when it runs and what it may do: a sentence
+    QString id; ///< For navigation and object names, such as "preprocessor".
+    QString name; ///< The display name.
+    QString text; ///< A sentence that explains when the script runs.
     CodeContext context = CodeContext::None;
 };
 
+/// The list model of a ScriptSet: each script's name, line count and problem. Row arguments must be
+/// in range.
 class ScriptSetModel : public QAbstractListModel
 {
     Q_OBJECT
@@ -39,7 +38,8 @@ public:
 
     const ScriptPart &part(int row) const { return m_rows[size_t(row)].part; }
     void setScript(int row, const QString &script);
-    void setProblem(int row, const QString &problem); // empty: none
+    /// An empty `problem` clears it.
+    void setProblem(int row, const QString &problem);
     int rowCount(const QModelIndex &parent = {}) const override;
     QVariant data(const QModelIndex &index, int role) const override;
 
@@ -55,26 +55,36 @@ private:
     std::vector<Row> m_rows;
 };
 
+/// A list of related scripts beside an editor for the selected one, used for global and channel
+/// scripts. Each script keeps its own cursor and undo history.
+///
+/// Syntax errors are marked in both the editor and the list. The owner loads and saves the text.
+/// Indexes must be in [0, count()). UI thread only.
 class ScriptSet : public QWidget
 {
     Q_OBJECT
 
 public:
+    /// `settingsKey` is the key under which the layout is remembered.
     ScriptSet(std::vector<ScriptPart> parts, const QString &settingsKey, QWidget *parent = nullptr);
     ~ScriptSet() override;
 
     int count() const { return m_model->rowCount(); }
     QString script(int index) const;
-    void setScript(int index, const QString &script); // by the owner: no scriptEdited()
+    /// Replaces the text without emitting scriptEdited().
+    void setScript(int index, const QString &script);
     ScriptEditor *editor(int index) const { return m_editors[size_t(index)]; }
     int current() const;
     void setCurrent(int index);
-    int problemCount() const; // of all scripts
+    /// Returns the number of problems in all scripts.
+    int problemCount() const;
 
-    // As a Place's spot: the script's id, then line and column.
+    /// Returns the navigation path: the script's ID, then line and column.
     QStringList spot() const;
+    /// Shows the given navigation path. An unknown ID is ignored.
     void goTo(const QStringList &spot);
-    QString statusText() const; // where the caret is
+    /// Returns the cursor position for the status bar.
+    QString statusText() const;
 
 Q_SIGNALS:
     void scriptEdited(int index);

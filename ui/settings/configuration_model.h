@@ -7,8 +7,10 @@
 
 namespace millrace::ui {
 
-// The configuration map as a table that can be edited: key, value, comment. An edit is told, not made: whoever keeps the map
-// decides and calls setMap(). Window thread only.
+/// An editable table model of the configuration map.
+///
+/// setData() does not change the map. It emits edited(), and the owner calls setMap(), so that
+/// edits can be undone. Invalid entries are rejected when the owner saves the map. UI thread only.
 class ConfigurationModel : public QAbstractTableModel
 {
     Q_OBJECT
@@ -29,7 +31,8 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
 
 Q_SIGNALS:
-    void edited(const millrace::ConfigurationMap &map); // as a person wants it now
+    /// Emitted with the map as it would be after the user's edit.
+    void edited(const millrace::ConfigurationMap &map);
 
 private:
     ConfigurationMap m_map;

@@ -29,7 +29,7 @@ namespace millrace::ui {
 
 namespace {
 
-// The map before and after: it is small, and a step is then right whatever it did.
+// Stores the whole map before and after an edit, since it is small.
 class MapChange : public QUndoCommand
 {
 public:
@@ -74,7 +74,7 @@ ConfigurationPage::ConfigurationPage(Engine &engine, QWidget *parent)
 
 ConfigurationPage::~ConfigurationPage()
 {
-    m_undo->disconnect(this); // a stack that goes empties itself, and says so
+    m_undo->disconnect(this); // ~QUndoStack emits signals.
 }
 
 QWidget *ConfigurationPage::makeHeader()
@@ -97,7 +97,7 @@ QWidget *ConfigurationPage::makeHeader()
         button->setFocusPolicy(Qt::TabFocus);
         layout->addWidget(button);
     }
-    m_save = new QToolButton(header); // no command of the page: that is the window's
+    m_save = new QToolButton(header); // The Save command itself belongs to the main window.
     m_save->setObjectName(QStringLiteral("configurationSave"));
     m_save->setText(tr("Save"));
     m_save->setAccessibleName(tr("Save the configuration map"));
@@ -188,10 +188,10 @@ bool ConfigurationPage::isModified() const
 void ConfigurationPage::save()
 {
     if (m_view->viewport()->isAncestorOf(QApplication::focusWidget()))
-        m_view->setFocus(Qt::OtherFocusReason); // what is being typed counts
+        m_view->setFocus(Qt::OtherFocusReason); // Commits an open cell editor.
     m_savesAgain = m_isSaving;
     if (m_savesAgain)
-        return; // one after the other
+        return;
     m_isSaving = true;
     const ConfigurationMap saved = m_model->map();
     whenReady(this, m_engine.saveConfigurationMap(saved), [this, saved](const Result<void> &outcome) {
@@ -208,7 +208,7 @@ void ConfigurationPage::save()
         if (m_model->map() == saved)
             m_undo->setClean();
         else
-            m_undo->resetClean(); // neither what is shown nor what undo leads to is what was saved
+            m_undo->resetClean(); // No undo state matches the saved version.
     });
 }
 
@@ -285,7 +285,7 @@ void ConfigurationPage::showMap(const ConfigurationMap &map)
     refresh();
 }
 
-// What others saved is shown where nothing of one's own would be lost.
+// Shows external changes unless there are unsaved edits.
 void ConfigurationPage::reload()
 {
     if (isModified() || m_isSaving || m_model->map() == m_engine.configurationMap()) {

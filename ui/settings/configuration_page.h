@@ -14,8 +14,11 @@ namespace millrace::ui {
 class ConfigurationModel;
 class MessageBar;
 
-// The configuration map: values that scripts of all channels read by $cfg('key'). The page "configurationMap"; it has no spots.
-// Edits are steps to undo; scripts see them once they are saved. Window thread only. spec/engine.md section 21.
+/// The page "configurationMap", which edits the values that scripts read with `$cfg('key')`. It has
+/// no subpaths.
+///
+/// Edits can be undone and take effect when saved. If saving fails, the error appears in the page's
+/// message bar and the edits are kept. UI thread only.
 class ConfigurationPage : public Page
 {
     Q_OBJECT
@@ -32,8 +35,10 @@ public:
     void save() override;
     QUndoStack *undoStack() const override { return m_undo; }
 
-    // The reference's file: its values are put to those that are there. Empty: done; else what is wrong.
+    /// Merges an OIE configuration map file into the table. Returns an error message, or an empty
+    /// string on success.
     QString importFile(const QString &fileName);
+    /// Writes the table in OIE's format. Returns an error message, or an empty string on success.
     QString exportFile(const QString &fileName) const;
 
 private:
@@ -55,7 +60,7 @@ private:
     ConfigurationModel *m_model;
     QTableView *m_view;
     bool m_isSaving = false;
-    bool m_savesAgain = false; // asked for while it was saving
+    bool m_savesAgain = false; ///< Another save was requested during this one.
     QWidget *m_empty;
     MessageBar *m_bar;
     QToolButton *m_save = nullptr;

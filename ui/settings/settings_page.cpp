@@ -29,7 +29,7 @@ namespace millrace::ui {
 
 namespace {
 
-// Edits of the same kind one after the other are one step: typing a schedule is.
+// Consecutive edits of the same kind merge into one undo step.
 class SettingsChange : public QUndoCommand
 {
 public:
@@ -53,7 +53,7 @@ private:
     const std::function<void(const SettingsPage::State &)> m_show;
 };
 
-// All of one width, so that the fields of all sections stand below each other.
+// Labels share one width so that the fields of all sections line up.
 QLabel *fieldLabel(const QString &text, QWidget *field)
 {
     auto *label = new QLabel(text, field->parentWidget());
@@ -102,8 +102,8 @@ SettingsPage::SettingsPage(Engine &engine, QWidget *parent) : Page(parent), m_en
 SettingsPage::~SettingsPage()
 {
     if (QWidget *focused = focusWidget())
-        focused->clearFocus(); // a cell that is being edited hands its text in while all is still there
-    m_undo->disconnect(this); // a stack that goes empties itself, and says so
+        focused->clearFocus(); // Commit an open cell editor before members are destroyed.
+    m_undo->disconnect(this); // ~QUndoStack emits signals.
 }
 
 Place SettingsPage::place() const
@@ -131,7 +131,6 @@ bool SettingsPage::isModified() const
     return !m_undo->isClean();
 }
 
-// --- the form ------------------------------------------------------------------------------------------------------------
 
 void SettingsPage::addSection(QVBoxLayout *layout, const QString &title, const QString &help)
 {
@@ -271,7 +270,6 @@ void SettingsPage::makeBackupSection(QVBoxLayout *layout)
     layout->addLayout(row);
 }
 
-// --- state ---------------------------------------------------------------------------------------------------------------
 
 SettingsPage::State SettingsPage::formState() const
 {
@@ -331,7 +329,7 @@ void SettingsPage::edited()
     m_undo->push(new SettingsChange(m_state, wanted, field, [this](const State &state) { showState(state); }));
 }
 
-// What others saved is shown where nothing of one's own would be lost.
+// Shows external changes unless there are unsaved edits.
 void SettingsPage::reload()
 {
     whenReady(this, m_engine.prunerSettings(), [this](const Result<PrunerSettings> &pruner) {
@@ -357,7 +355,7 @@ void SettingsPage::save()
 {
     m_savesAgain = m_savesLeft > 0;
     if (m_savesAgain)
-        return; // one after the other
+        return;
     m_savesLeft = 2;
     m_saving = m_state;
     m_saveFailed = false;
@@ -383,10 +381,10 @@ void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
     else if (m_state == m_saving)
         m_undo->setClean();
     else
-        m_undo->resetClean(); // neither what is shown nor what undo leads to is what was saved
+        m_undo->resetClean(); // No undo state matches the saved version.
 }
 
-// Under its field; empty: it is right.
+// An empty `problem` hides the error.
 void SettingsPage::showScheduleProblem(const QString &problem)
 {
     m_scheduleProblem->setText(problem);
@@ -395,7 +393,6 @@ void SettingsPage::showScheduleProblem(const QString &problem)
     m_schedule->update();
 }
 
-// --- pruner and backup ---------------------------------------------------------------------------------------------------
 
 void SettingsPage::runPruner()
 {

@@ -21,8 +21,10 @@ class LinkButton;
 class MessageBar;
 class MetaDataColumnsTable;
 
-// The workspace's settings, the Data Pruner's, and the backup. The page "settings"; it has no spots. Edits are steps to undo and
-// take effect when saved. Window thread only. spec/engine.md sections 14 and 17.
+/// The page "settings", for workspace settings, the Data Pruner and backups. It has no subpaths.
+///
+/// Edits can be undone and take effect when saved. Errors appear in the page's message bar or below
+/// the schedule field, and the edits are kept. UI thread only.
 class SettingsPage : public Page
 {
     Q_OBJECT
@@ -39,7 +41,8 @@ public:
     void save() override;
     QUndoStack *undoStack() const override { return m_undo; }
 
-    struct State // what the form shows
+    /// The values of the form.
+    struct State
     {
         WorkspaceSettings workspace;
         PrunerSettings pruner;
@@ -71,12 +74,12 @@ private:
 
     Engine &m_engine;
     QUndoStack *m_undo;
-    State m_state; // shown now; each edit is a step from it
+    State m_state; ///< The values currently shown.
     bool m_showing = false;
     State m_saving;
     int m_savesLeft = 0;
     bool m_saveFailed = false;
-    bool m_savesAgain = false; // asked for while it was saving
+    bool m_savesAgain = false; ///< Another save was requested during this one.
 
     QCheckBox *m_deployAtStart = nullptr;
     QCheckBox *m_clearGlobalMap = nullptr;

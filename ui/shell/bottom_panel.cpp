@@ -74,7 +74,7 @@ void BottomPanel::setFolded(bool folded)
     m_pages->setVisible(!folded);
     m_tabs->setProperty("folded", folded);
     m_tabs->update();
-    // The strip alone has a fixed height, so that the splitter gives the room to what is above.
+    // Fix the collapsed height so that the splitter gives the space to the pages.
     setMaximumHeight(folded ? scaled(33, this) : QWIDGETSIZE_MAX);
     setMinimumHeight(folded ? scaled(33, this) : scaled(120, this));
     m_fold->setIcon(icon(folded ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down"), Token::Text2));
@@ -105,7 +105,7 @@ void BottomPanel::setCurrent(int page)
 
 bool BottomPanel::eventFilter(QObject *watched, QEvent *event)
 {
-    // A tab does not see that its badge has grown; setting its text makes it look.
+    // QTabBar ignores a resized badge; setting the text forces a new layout.
     if (event->type() == QEvent::Resize) {
         for (int tab = 0; tab < m_tabs->count(); ++tab) {
             if (m_tabs->tabButton(tab, QTabBar::RightSide) == watched)

@@ -9,7 +9,11 @@ class QToolButton;
 
 namespace millrace::ui {
 
-// The tool panes below: a strip of tabs that stays when folded, with the pages above the status bar.
+/// A collapsible tab container for the tool panes at the bottom of the main window. The tab bar
+/// stays visible when the panel is collapsed ("folded").
+///
+/// Pages are identified by the index from addPage(); selecting an unknown index keeps the current
+/// page. UI thread only.
 class BottomPanel : public QWidget
 {
     Q_OBJECT
@@ -17,13 +21,14 @@ class BottomPanel : public QWidget
 public:
     explicit BottomPanel(QWidget *parent = nullptr);
 
-    // `badge`, if any, sits in the tab.
+    /// Appends a page and returns its index. The optional `badge` appears in its tab. Takes
+    /// ownership of both widgets.
     int addPage(QWidget *page, const QString &title, QWidget *badge = nullptr);
     void setToolTip(int page, const QString &toolTip);
     using QWidget::setToolTip;
     bool isFolded() const;
     void setFolded(bool folded);
-    // Opens the page, or folds the panel where it is open already.
+    /// Shows the page, or collapses the panel if that page is already showing.
     void toggle(int page);
     int current() const;
     void setCurrent(int page);

@@ -37,7 +37,7 @@ ChannelDialogs::ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCom
     connect(&commands, &ChannelCommands::removeRequested, this, &ChannelDialogs::askRemove);
     connect(&commands, &ChannelCommands::removeMessagesRequested, this, &ChannelDialogs::askRemoveMessages);
     connect(&commands, &ChannelCommands::clearStatisticsRequested, this, &ChannelDialogs::askClearStatistics);
-    // News does not take the place of a question.
+    // A notice must not replace a pending question.
     connect(&commands, &ChannelCommands::told, this, [this](const QString &lead, const QString &text) {
         if (!m_notice->asks())
             m_notice->show(MessageBar::Kind::Info, lead, text);
@@ -48,7 +48,7 @@ ChannelDialogs::ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCom
         m_notice->show(MessageBar::Kind::Good, lead);
         QTimer::singleShot(6s, m_notice, [notice = m_notice, text = m_notice->text()] {
             if (notice->text() == text)
-                notice->dismiss(); // it needs no answer
+                notice->dismiss();
         });
     });
     connect(&channels, &ChannelList::failed, this, &ChannelDialogs::showFailure);
@@ -139,7 +139,7 @@ void ChannelDialogs::askKnown(const std::vector<ChannelId> &ids)
         return [this, ids, unsaved, unsavedNow, choice] {
             m_notice->dismiss();
             if (choice == Importer::Known::Replace && unsavedNow().size() > unsaved.size())
-                askKnown(ids); // one went on editing: that was not asked about
+                askKnown(ids); // There are new edits that the question did not cover.
             else
                 m_importer.goOn(choice);
         };
@@ -155,7 +155,8 @@ void ChannelDialogs::askKnown(const std::vector<ChannelId> &ids)
     m_knownSentence = lead;
 }
 
-// Its cross means no where it asks about an import. Another notice may have taken the question's place: then that is told.
+// Closing the import confirmation cancels the import. If another notice replaced the confirmation,
+// the user is informed.
 void ChannelDialogs::noticeClosed()
 {
     if (!m_importer.isWaiting())
@@ -169,7 +170,8 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
 {
     m_channels.reload();
     for (const auto &document : m_documents.all()) {
-        // Replacing was decided on: deploying, which saves first, must not bring the old edits back.
+        // The user chose to replace the channel. Deploying saves first and must not restore the old
+        // edits.
         if (document->isModified() && std::find(outcome.channels.begin(), outcome.channels.end(), document->id()) != outcome.channels.end())
             document->reload();
     }
@@ -227,7 +229,6 @@ void ChannelDialogs::chooseGroupExport(const QString &groupId)
     }
 }
 
-// Asks where to.
 void ChannelDialogs::exportTo(const QString &name, const Result<QByteArray> &xml)
 {
     QString fileName = name;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What is asked and told while channels are made, imported, exported, sent to and removed: file dialogs, the send dialog, and
-// bars in place. Window thread only.
-
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/shell/importer.h"
@@ -19,20 +16,28 @@ class ChannelDocuments;
 class MessageBar;
 class SendDialog;
 
+/// Shows the dialogs, confirmations and results for creating, importing, exporting, deleting and
+/// sending to channels, in response to ChannelCommands and ChannelMaker.
+///
+/// Errors appear in the message bar given to the constructor. UI thread only.
 class ChannelDialogs : public QObject
 {
     Q_OBJECT
 
 public:
-    // `notice` shows what came of it; dialogs stand over `window`.
+    /// Results appear in `notice`, and `window` is the parent of the dialogs. All arguments must
+    /// outlive this object.
     ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCommands &commands, ChannelMaker &maker, ChannelDocuments &documents,
                    MessageBar *notice, QWidget *window);
 
+    /// Asks for files and imports them.
     void chooseImport();
-    // Takes files in, told by their content: channel files are imported, a message goes to the send dialog.
+    /// Imports the channel files and opens a message file in the Send Message dialog.
     void takeFiles(const QStringList &fileNames);
     void openSendDialog(const ChannelId &channelId);
+    /// Asks for a file name and exports the group with its channels.
     void chooseGroupExport(const QString &groupId);
+    /// Shows an error with the headline `lead`.
     void showFailure(const QString &lead, const QString &reason);
 
 Q_SIGNALS:
@@ -40,7 +45,7 @@ Q_SIGNALS:
 
 private:
     void askKnown(const std::vector<ChannelId> &ids);
-    void noticeClosed(); // by its cross
+    void noticeClosed();
     void showImport(const Importer::Outcome &outcome);
     void showMade(const ChannelId &id);
     void chooseExport(const ChannelId &id);
@@ -56,8 +61,8 @@ private:
     ChannelDocuments &m_documents;
     Importer m_importer;
     MessageBar *m_notice;
-    QString m_importQuestion; // as the notice asked it …
-    QString m_knownSentence;  // … and what it began with
+    QString m_importQuestion; ///< The full text of the pending import confirmation.
+    QString m_knownSentence; ///< Its first sentence.
     QWidget *m_window;
     QPointer<SendDialog> m_sendDialog;
 };

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the tool panes at the bottom have in common: the look of their tables, and the sentence in place of an empty one. Window
-// thread only.
+/// \file
+/// Table setup and placeholder text shared by the tool panes. No operation can fail. UI thread
+/// only.
 
 #include <QList>
 #include <QString>
@@ -14,13 +15,15 @@ class QWidget;
 
 namespace millrace::ui {
 
-// Shows the model in rows of one line. `widths`: of all columns but the last, which takes what is left; those a person chose are
-// in the settings under `key`.
+/// Sets up `view` to show `model` in single-line rows. `widths` are the default widths of all
+/// columns but the last, which stretches. Widths saved in QSettings under `key` take precedence.
 void setUpDockTable(QTableView *view, QAbstractItemModel *model, const QList<double> &widths, const QString &key);
+/// Saves the column layout in QSettings under `key`.
 void saveDockTable(const QTableView *view, const QString &key);
 
+/// Creates the label shown instead of an empty table.
 QLabel *makeDockNotice(QWidget *parent);
-// What the notice says while a filter hides that many lines.
+/// Returns the placeholder text for a filter that hides all `lines` rows.
 QString allHiddenText(int lines);
 
 } // namespace millrace::ui

@@ -20,7 +20,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype valueLimit = 1 << 20; // of a value in the pane beside
+constexpr qsizetype valueLimit = 1 << 20; // For the detail view.
 constexpr qsizetype cellLimit = 200;
 
 QString oneLine(const QString &text)
@@ -117,7 +117,7 @@ void MapsPanel::read()
     const auto add = [&](const QString &map, const QString &key, const Value &value) {
         const QString id = map + QLatin1Char('/') + key;
         const auto before = m_known.find(id);
-        // What lives in a script changes without being another value.
+        // A script object can change while its Value still compares equal.
         const bool isKnown = before != m_known.end() && before->second.value.variant() == value.variant()
             && !value.get<std::shared_ptr<const ScriptObject>>();
         rows.push_back(isKnown ? before->second.row : row(id, map, key, value));
@@ -157,7 +157,7 @@ ThreadsPanel::ThreadsPanel(const ChannelList &channels, QWidget *parent)
 {
 }
 
-// "Destination Chain Thread 1 on ADT in (8f3b…)": threads of the same name are one line.
+// Threads with the same name share a row.
 void ThreadsPanel::read()
 {
     static const QRegularExpression idInName(QStringLiteral("\\s+on\\s.*?\\(([0-9a-fA-F-]{36})\\)"));

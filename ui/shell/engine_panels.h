@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Tool panes that look into the engine: what waits in queues, what scripts keep in shared maps, which threads there are. Window
-// thread only.
+/// \file
+/// Read-only tool panes for the engine's queues, maps and threads. They refresh once a second while
+/// visible. UI thread only.
 
 #include "ui/core/channel_list.h"
 #include "ui/shell/state_panel.h"
@@ -13,7 +14,8 @@ class QPlainTextEdit;
 
 namespace millrace::ui {
 
-// Queues that are not empty; a click opens their messages.
+/// Lists the nonempty queues, with links to their messages. If a refresh fails, the previous rows
+/// remain.
 class QueuesPanel : public StatePanel
 {
     Q_OBJECT
@@ -22,7 +24,8 @@ public:
     QueuesPanel(Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
 
 Q_SIGNALS:
-    void countChanged(qint64 queued); // messages in all queues, also while nobody looks
+    /// Reports the total number of queued messages, even while the pane is hidden.
+    void countChanged(qint64 queued);
 
 protected:
     void read() override;
@@ -35,7 +38,8 @@ private:
     bool m_isReading = false;
 };
 
-// Global map, configuration map and global channel maps; the value that is selected stands beside, indented.
+/// Lists the global map, configuration map and global channel maps, and shows the selected value
+/// beside the table. Very long values are truncated.
 class MapsPanel : public StatePanel
 {
     Q_OBJECT
@@ -55,13 +59,13 @@ private:
     StateRow row(const QString &id, const QString &map, const QString &key, const Value &value) const;
     void showValue();
 
-    std::map<QString, Known> m_known; // by row: making texts of lists and objects is no work for each second
+    std::map<QString, Known> m_known; ///< By row key, to avoid formatting values on every refresh.
     const Engine &m_engine;
     const ChannelList &m_channels;
     QPlainTextEdit *m_value;
 };
 
-// As `millrace status --threads` has them.
+/// Lists the engine's threads, like `millrace status --threads`.
 class ThreadsPanel : public StatePanel
 {
     Q_OBJECT

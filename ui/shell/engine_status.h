@@ -7,7 +7,9 @@
 
 namespace millrace::ui {
 
-// "● Engine running  2 of 3 channels started · 14 msg/s", at the right end of the toolbar.
+/// The toolbar indicator that shows how many channels are started and the message rate. It updates
+/// itself from the constructor's arguments, which must outlive it. No operation can fail. UI thread
+/// only.
 class EngineStatus : public QWidget
 {
     Q_OBJECT
@@ -16,7 +18,8 @@ public:
     EngineStatus(const ChannelList &channels, const Activity &activity, QWidget *parent = nullptr);
 
     QSize sizeHint() const override;
-    QString text() const { return m_text; } // the second half
+    /// Returns the summary, such as "2 of 3 channels started · 14 msg/s".
+    QString text() const { return m_text; }
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -17,7 +17,7 @@ namespace millrace::ui {
 
 namespace {
 
-// Groups name channels by elements of the same name that hold little but the id.
+// Groups also contain <channel> elements, but those are only references.
 bool isChannel(const PropertyTree &element)
 {
     return element.name == "channel" && element.child("sourceConnector");
@@ -40,7 +40,7 @@ struct NewChannel
 };
 using NewChannels = std::map<QByteArray, NewChannel>; // by the old id
 
-// What an element holds by its name and that of the one it is in.
+// Returns whether the element holds a channel ID, judging by its name and its parent's.
 bool namesAChannel(const PropertyTree &element, const QByteArray &parent)
 {
     return element.name == "channelId" || (element.name == "id" && parent == "channel") || (element.name == "string" && parent.endsWith("Ids"));
@@ -48,8 +48,8 @@ bool namesAChannel(const PropertyTree &element, const QByteArray &parent)
 
 enum class Within { Workspace, Channel };
 
-// Wherever one of the ids stands: at its channel, in groups, tags, dependencies, Channel Writers. In a channel's scripts, too,
-// where it can't be anything else. What takes the place of the workspace's own stays about the channels there are.
+// Replaces channel IDs in channels, groups, tags, dependencies, connector settings and channel
+// scripts. Items that replace workspace-wide ones keep referring to the existing channels.
 void renumber(PropertyTree &element, const NewChannels &channels, const QByteArray &parent = {}, Within within = Within::Workspace)
 {
     static const std::set<QByteArray> shared{"alertModel", "codeTemplate", "globalScripts", "configurationMap"};
@@ -104,7 +104,7 @@ void Importer::importFiles(const QStringList &fileNames)
               [this](const Import &examinedImport) { askOrGoOn(examinedImport); });
 }
 
-// What can't be read is told when it is imported.
+// Parse errors are ignored here because the import reports them.
 Importer::Import Importer::examined(Import import)
 {
     for (File &file : import.files) {
@@ -134,7 +134,7 @@ void Importer::askOrGoOn(Import import)
         next(std::move(import));
         return;
     }
-    // What waits already is asked about anew, with these.
+    // Ask again, for the waiting files and the new ones together.
     m_waiting.files.insert(m_waiting.files.end(), import.files.begin(), import.files.end());
     m_waiting.outcome.problems += import.outcome.problems;
     Q_EMIT known(knownOf(m_waiting));

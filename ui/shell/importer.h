@@ -9,51 +9,59 @@
 
 namespace millrace::ui {
 
-// What a file is, told by what is in it, not by its name.
+/// Distinguishes importable configuration from message content.
 enum class FileKind { ChannelFile, Message };
+/// Classifies a file by its XML root element. Anything unrecognized is a Message.
 FileKind fileKind(const QByteArray &content);
 
-// Imports files one after the other and says at the end what came of it. Where the workspace has a channel of theirs already, it
-// asks first, once for all. Window thread only.
+/// Imports channel files asynchronously, in order. If any of their channels already exist, it emits
+/// known() once and waits for goOn() or cancel().
+///
+/// An unreadable or invalid file is listed in Outcome::problems and does not stop the others. UI
+/// thread only.
 class Importer : public QObject
 {
     Q_OBJECT
 
 public:
+    /// The combined result of importing a set of files.
     struct Outcome
     {
         std::vector<ChannelId> channels;
-        QStringList parts;    // names of what else came: groups, tags, libraries, alerts …
-        QStringList warnings; // each names its file
-        QStringList problems; // "adt.xml: line 3, column 7: …"
+        QStringList parts; ///< The names of imported groups, tags, libraries and alerts.
+        QStringList warnings; ///< Each names its file.
+        QStringList problems; ///< Errors, such as "adt.xml: line 3, column 7: ...".
     };
 
     explicit Importer(Engine &engine, QObject *parent = nullptr);
 
     void importFiles(const QStringList &fileNames);
-    // The answer to known().
+    /// How to import channels that already exist.
     enum class Known {
         Replace,
-        Copy // they come in under new ids and names
+        Copy ///< Import them with new IDs and names.
     };
+    /// Resumes the import after known().
     void goOn(Known choice);
-    bool isWaiting() const { return !m_waiting.files.empty(); } // for that answer
+    /// Returns whether an import is waiting for goOn() or cancel().
+    bool isWaiting() const { return !m_waiting.files.empty(); }
     void cancel() { m_waiting = {}; }
 
 Q_SIGNALS:
-    // The workspace has these channels already: nothing is imported until goOn(), or at all.
+    /// Emitted if these channels already exist. Nothing is imported until goOn() is called.
     void known(const std::vector<QString> &channelIds);
     void finished(const millrace::ui::Importer::Outcome &outcome);
 
 private:
     struct File
     {
-        QString name; // without its folder
+        QString name; ///< Without the directory.
         QByteArray content;
-        std::map<ChannelId, QString> channels; // id and name of those in it
-        bool isLooseTemplates = false;         // code templates without their library
+        std::map<ChannelId, QString> channels; ///< The names of the file's channels.
+        bool isLooseTemplates = false; ///< Holds code templates without a library.
     };
-    struct Import // the files that are still to come
+    /// The remaining files and the results so far.
+    struct Import
     {
         std::vector<File> files;
         Outcome outcome;
@@ -65,7 +73,7 @@ private:
     std::vector<ChannelId> knownOf(const Import &import) const;
 
     Engine &m_engine;
-    Import m_waiting; // for an answer
+    Import m_waiting;
 };
 
 } // namespace millrace::ui

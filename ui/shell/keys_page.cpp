@@ -19,7 +19,7 @@
 
 namespace millrace::ui {
 
-// A row a command.
+// One row per command.
 class KeysModel : public QAbstractTableModel
 {
 public:
@@ -28,7 +28,7 @@ public:
     KeysModel(const CommandRegistry &registry, QObject *parent) : QAbstractTableModel(parent), m_registry(registry), m_actions(registry.all())
     {
         connect(&registry, &CommandRegistry::pageCommandsChanged, this, [this] {
-            beginResetModel(); // once a page comes to the front, not while one works here
+            beginResetModel(); // Happens only when the current page changes.
             m_actions = m_registry.all();
             endResetModel();
         });
@@ -132,7 +132,7 @@ KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
 
     connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &KeysPage::showCurrent);
-    // Another page in front has other commands; nobody tells then that none is the current one.
+    // A model reset clears the current row without emitting currentChanged().
     connect(m_proxy, &QAbstractItemModel::modelReset, this, [this] {
         m_view->setCurrentIndex(m_proxy->mapFromSource(m_model->indexOf(m_shown)));
         showCurrent();
@@ -239,7 +239,7 @@ void KeysPage::assign(const QKeySequence &key)
     QAction *action = current();
     if (!action)
         return;
-    // The default may be another's by now; then that is told as if it had been typed.
+    // Another command may use the default shortcut by now. Report that as a conflict.
     if (m_registry.commandWith(key, action)) {
         m_key->setKeySequence(key);
         return;

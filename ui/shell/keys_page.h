@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The page "keys": all commands with their keys, and another key for the one that is selected. A key that another command has is
-// told in place, and can be taken from it. Spot: {command id}. Window thread only. spec/gui.md section 5.7.
-
 #include "ui/core/page.h"
 
 #include <QKeySequence>
@@ -22,6 +19,11 @@ class FilterEdit;
 class KeysModel;
 class MessageBar;
 
+/// The page "keys", which lists all commands and lets the user change their shortcuts. Its subpath
+/// is {command ID}.
+///
+/// Changes apply immediately. A conflict is shown in a message bar that offers to reassign the
+/// shortcut. UI thread only.
 class KeysPage : public Page
 {
     Q_OBJECT
@@ -36,7 +38,7 @@ public:
 
 private:
     QWidget *makeForm();
-    QAction *current() const; // null: none is selected
+    QAction *current() const; ///< Null if nothing is selected.
     void showCurrent();
     void typed();
     void assign(const QKeySequence &key);
@@ -46,7 +48,7 @@ private:
     QSortFilterProxyModel *m_proxy;
     FilterEdit *m_filter;
     QTreeView *m_view;
-    QString m_shown; // id of the command
+    QString m_shown; ///< A command ID.
     QLabel *m_name;
     QKeySequenceEdit *m_key;
     QPushButton *m_assign;

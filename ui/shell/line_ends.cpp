@@ -9,7 +9,7 @@ namespace millrace::ui {
 
 namespace {
 
-// What QTextDocument takes for the end of a line.
+// The characters that QTextDocument treats as line endings.
 bool isEnd(QChar c)
 {
     return c == u'\r' || c == u'\n' || c == QChar::ParagraphSeparator || c == QChar(0xfdd0) || c == QChar(0xfdd1);
@@ -48,7 +48,7 @@ QString LineEnds::common() const
 
 QString LineEnds::join(const QStringList &lines) const
 {
-    // What is the same at the start and at the end was not edited.
+    // The common prefix and suffix were not edited.
     const qsizetype most = std::min(lines.size(), m_lines.size());
     qsizetype before = 0;
     while (before < most && lines[before] == m_lines[before])

@@ -1,29 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How the lines of a text end. An editor keeps lines only; this gives each of them its own end back, so that an edit of one letter
-// changes one letter. A value; any thread.
-
 #include <QStringList>
 
 namespace millrace::ui {
 
+/// Records the line endings of a text so that they can be restored after editing. Qt's editors
+/// normalize line endings, which would silently change a message.
+///
+/// A reentrant value type that accepts any text.
 class LineEnds
 {
 public:
-    LineEnds() = default; // of a text that is written here: LF
+    /// Uses LF for every line.
+    LineEnds() = default;
     explicit LineEnds(const QString &text);
 
-    // Whether there is none but CR, as in HL7 v2; true also for a text of one line.
+    /// Returns whether every line ending is CR, as in HL7 v2. True for a single line.
     bool areAllCr() const;
-    // The one that all lines have; empty: they differ. LF for a text of one line.
+    /// Returns the ending that all lines share, or an empty string if they differ. Returns LF for a
+    /// single line.
     QString common() const;
-    // The text with these lines: those that are as they were keep their ends, new ones get the most frequent.
+    /// Joins the edited `lines`. Existing lines keep their endings, and new lines get the most
+    /// frequent one.
     QString join(const QStringList &lines) const;
 
 private:
     QStringList m_lines;
-    QStringList m_ends; // one fewer than the lines
+    QStringList m_ends; ///< One fewer than m_lines.
     QString m_usual = QStringLiteral("\n");
 };
 

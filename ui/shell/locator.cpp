@@ -23,7 +23,7 @@ namespace {
 
 constexpr int rowsShown = 12;
 
-// Icon, the text with the letters that were typed in semibold, what it is in grey, its key at the right.
+// Paints the icon, the text with matches in bold, the detail and the shortcut.
 class LocatorDelegate : public QStyledItemDelegate
 {
 public:
@@ -66,7 +66,7 @@ public:
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const override { return {scaled(240, option.font), scaled(28, option.font)}; }
 
 private:
-    // How wide it became.
+    // Returns the painted width.
     static int paintText(QPainter *painter, const QRect &rect, const LocatorItem &item, const QStyleOptionViewItem &option, const Tokens &tokens)
     {
         const QString text = QFontMetrics(semibold(option.font)).elidedText(item.text, Qt::ElideRight, rect.width());
@@ -174,7 +174,7 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
 
 QSize Locator::sizeHint() const
 {
-    return {scaled(220, this), QLineEdit::sizeHint().height()}; // more where the toolbar has it
+    return {scaled(220, this), QLineEdit::sizeHint().height()};
 }
 
 void Locator::open(const QString &prefix)
@@ -188,7 +188,7 @@ void Locator::open(const QString &prefix)
     if (prefix.isEmpty())
         selectAll();
     else
-        end(false); // a key's focus selects all, and the next letter would take the prefix away
+        end(false); // Deselect, or the next key would replace the prefix.
     refresh();
 }
 
@@ -218,7 +218,7 @@ void Locator::placeStandIn()
         m_standIn->placePopup();
 }
 
-// The bar has its new place once the window's own event is over.
+// The toolbar's geometry is final only after the window has handled the event.
 bool Locator::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == window() && event->type() == QEvent::Resize && m_standIn->isVisible())
@@ -250,7 +250,8 @@ void Locator::placeKey()
     const bool isShown = !hasFocus() && text().isEmpty();
     m_key->setVisible(isShown);
     m_key->setGeometry(QRect(QPoint(width() - size.width() - right, (height() - size.height()) / 2), size));
-    setTextMargins(0, 0, isShown ? size.width() + right : 0, 0); // the hint ends before it
+    // Keep the placeholder clear of the shortcut.
+    setTextMargins(0, 0, isShown ? size.width() + right : 0, 0);
 }
 
 void Locator::placePopup()

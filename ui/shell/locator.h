@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The locator: a field in the toolbar and the list below it while it has the focus. ↑ and ↓ choose, Enter goes there, Esc goes
-// back to where one was. Where the toolbar has no room for the field, another one takes its part: it lies over the toolbar for as
-// long as it has the focus. Window thread only.
-
 #include "ui/shell/locator_index.h"
 
 #include <QAbstractListModel>
@@ -19,6 +15,7 @@ namespace millrace::ui {
 
 class KeyCap;
 
+/// The list model of the locator's search results. UI thread only.
 class LocatorModel : public QAbstractListModel
 {
     Q_OBJECT
@@ -27,14 +24,21 @@ public:
     using QAbstractListModel::QAbstractListModel;
 
     void setItems(std::vector<LocatorItem> items);
-    const LocatorItem *item(const QModelIndex &index) const; // null: none
+    /// Returns the item, or null for an invalid index.
+    const LocatorItem *item(const QModelIndex &index) const;
     int rowCount(const QModelIndex &parent = {}) const override;
-    QVariant data(const QModelIndex &index, int role) const override; // DisplayRole: text; AccessibleTextRole: with its detail
+    /// Provides the text as DisplayRole, and the text with its detail as AccessibleTextRole.
+    QVariant data(const QModelIndex &index, int role) const override;
 
 private:
     std::vector<LocatorItem> m_items;
 };
 
+/// The toolbar's search field for commands, pages and channels, with a popup of results. Up and
+/// Down select, Enter activates, and Esc restores the previous focus. If the toolbar is too narrow
+/// for the field, a temporary one overlays it.
+///
+/// A search without matches shows a placeholder. UI thread only.
 class Locator : public QLineEdit
 {
     Q_OBJECT
@@ -42,7 +46,7 @@ class Locator : public QLineEdit
 public:
     explicit Locator(LocatorIndex *index, QWidget *parent = nullptr);
 
-    // Takes the focus; `prefix` is typed already.
+    /// Focuses the field and fills in `prefix`.
     void open(const QString &prefix = {});
     QListView *list() const { return m_list; }
 
@@ -74,8 +78,8 @@ private:
     QListView *m_list;
     QLabel *m_empty;
     KeyCap *m_key;
-    QPointer<QWidget> m_before; // where the focus was
-    Locator *m_standIn = nullptr; // made when the field is out of sight
+    QPointer<QWidget> m_before; ///< The previous focus widget.
+    Locator *m_standIn = nullptr; ///< Created when this field is hidden.
     bool m_isStandIn = false;
 };
 

@@ -11,7 +11,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int wasThere = 20; // on top of the score: one returns to where one was
+constexpr int wasThere = 20; // The score bonus for visited targets.
 
 QString stepKind(const QByteArray &className)
 {
@@ -58,7 +58,7 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
     }
     std::vector<std::pair<int, LocatorItem>> found;
     for (LocatorItem &item : all) {
-        // What stands in grey counts too: "lab transformer" means the transformer of Lab.
+        // The detail is searched too, so "lab transformer" finds the transformer of Lab.
         const auto match = matchPhrase(pattern, item.text);
         const auto wider = match ? match : matchPhrase(pattern, item.text + QLatin1Char(' ') + item.detail, PhraseLetters::Together);
         if (!wider)
@@ -116,7 +116,7 @@ LocatorIndex::Items LocatorIndex::channels()
     return items;
 }
 
-// Connectors, steps and scripts: places of the channel's editors.
+// Returns the channel's connectors, steps and scripts.
 LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
 {
     Items items;

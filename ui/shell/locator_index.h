@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// All that the locator can lead to: commands, pages, channels with their connectors, steps and scripts, places one has been at,
-// and a message by its number. ">" in front asks for commands only, "#12" for message 12 of the selected channel. Window thread
-// only. spec/gui.md section 5.1.
-
 #include "engine/services/engine.h"
 #include "ui/shell/phrase_match.h"
 #include "ui/core/place.h"
@@ -23,16 +19,23 @@ class ChannelList;
 class CommandRegistry;
 class PageArea;
 
+/// A search result, which either triggers a command or navigates to a target.
 struct LocatorItem
 {
     QString text;
-    QString detail; // what kind of thing, or where it is
+    QString detail; ///< The item's kind or location.
     QString iconName;
-    QPointer<QAction> action; // either this
-    Place place;              // or this
-    QList<int> positions = {}; // of the letters in `text` that were typed
+    QPointer<QAction> action; ///< The command to trigger, if any.
+    Place place; ///< The target if there is no command.
+    QList<int> positions = {}; ///< The indexes of the matched characters in `text`.
 };
 
+/// Searches commands, pages, channels, connectors, steps, scripts and the navigation history for
+/// the Locator. The prefix ">" searches only commands, and "#12" finds message 12 of the selected
+/// channel.
+///
+/// Any query is valid; one without matches gives an empty list. The constructor's arguments must
+/// outlive the index. UI thread only.
 class LocatorIndex : public QObject
 {
     Q_OBJECT
@@ -43,7 +46,8 @@ public:
     LocatorIndex(Engine &engine, const ChannelList &channels, const ChannelCommands &commands, const CommandRegistry &registry, PageArea &pages,
                  QObject *parent = nullptr);
 
-    // The best first, at most `limit`. Nothing typed: where one has been, the latest first.
+    /// Returns at most `limit` results, best first. An empty query returns the most recently
+    /// visited targets.
     std::vector<LocatorItem> find(const QString &typed);
 
 private:
@@ -67,8 +71,8 @@ private:
     const ChannelCommands &m_commands;
     const CommandRegistry &m_registry;
     PageArea &m_pages;
-    std::map<ChannelId, Parts> m_parts; // read again when the channel was saved
-    std::map<QString, LocatorItem> m_titles; // of pages that were in front, by their place without a spot
+    std::map<ChannelId, Parts> m_parts; ///< Rebuilt when a channel's revision changes.
+    std::map<QString, LocatorItem> m_titles; ///< Visited pages, by target without subpath.
 };
 
 } // namespace millrace::ui

@@ -60,7 +60,7 @@ void LookCommands::addLanguages()
         return; // nothing to choose
     auto *group = new QActionGroup(this);
     for (const QString &code : QStringList{QString()} + Language::available()) {
-        // A language is called by its own name, whatever the window speaks.
+        // Each language is listed under its native name.
         const QString name = code.isEmpty() ? tr("System &default") : code == QLatin1String("en") ? QStringLiteral("English") : QLocale(code).nativeLanguageName();
         QAction *action = m_registry.add(QStringLiteral("view.language.") + (code.isEmpty() ? QStringLiteral("system") : code),
                                          {name, {}, {}, tr("User interface language")}, [this, code] {

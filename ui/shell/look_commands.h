@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The commands that change how the window looks: theme, scale, motion, language. Window thread only. spec/gui.md section 5.8.
-
 #include <QObject>
 
 class QAction;
@@ -13,6 +11,9 @@ class CommandRegistry;
 class Language;
 class Theme;
 
+/// Registers the View menu's commands for theme, scale, animation and language. The choices persist
+/// between runs. The constructor's arguments must outlive this object. No operation can fail. UI
+/// thread only.
 class LookCommands : public QObject
 {
     Q_OBJECT
@@ -21,7 +22,7 @@ public:
     LookCommands(CommandRegistry &registry, Theme &theme, Language &language);
 
 Q_SIGNALS:
-    // The choice is kept; a window made anew has it.
+    /// Emitted after storing a choice that takes effect only when the window is recreated.
     void rebuildRequested();
 
 private:

@@ -74,8 +74,8 @@ MainWindow::MainWindow(Engine &engine, QWidget *parent)
     , m_problems(engine, m_documents)
     , m_registry(new CommandRegistry(this))
 {
-    setFont(QApplication::font()); // the theme's; a window made before it would hand the old one to its parts
-    setIconSize({});                // as the style has it for that font
+    setFont(QApplication::font()); // The theme changed the font after this widget was created.
+    setIconSize({}); // Use the style's size for that font.
     setObjectName(QStringLiteral("mainWindow"));
     setWindowTitle(tr("%1 – Millrace").arg(QDir(engine.dataDir()).dirName()));
     setAcceptDrops(true);
@@ -104,7 +104,7 @@ MainWindow::~MainWindow()
     m_pages->disconnect(this);
     saveLayout();
     m_unsaved->leave();
-    // Pages save their column widths; they go while what they look at is still there.
+    // Destroy the pages before the members that they refer to.
     delete centralWidget();
 }
 
@@ -112,7 +112,7 @@ void MainWindow::openPlace(const Place &place)
 {
     if (m_pages->open(place))
         return;
-    m_channels.reload(); // a channel made a moment ago may not be announced yet
+    m_channels.reload(); // The notification for a new channel may still be pending.
     if (!m_pages->open(place))
         m_dialogs->showFailure(tr("The page can't be opened."), tr("The item is no longer in this workspace."));
 }
@@ -122,7 +122,6 @@ void MainWindow::takeFiles(const QStringList &fileNames)
     m_dialogs->takeFiles(fileNames);
 }
 
-// --- the parts ---------------------------------------------------------------------------------------------------------
 
 void MainWindow::makeCentre()
 {
@@ -326,7 +325,8 @@ void MainWindow::makeMenus()
     connect(m_locator, &Locator::placeRequested, this, &MainWindow::openPlace);
     menus->addToToolBar(m_locator);
     auto *gap = new QWidget(this);
-    gap->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred); // what the locator leaves
+    // Takes the remaining width.
+    gap->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     menus->addToToolBar(gap);
     menus->addToToolBar(new EngineStatus(m_channels, m_activity, this));
     auto *edge = new QWidget(this);
@@ -343,7 +343,7 @@ void MainWindow::connectParts()
     connect(m_pages, &PageArea::entered, this, &MainWindow::pageEntered);
     connect(&m_channels, &ChannelList::listChanged, this, [this] {
         if (m_commands.selection().empty())
-            pageEntered(); // its channel may be known only now
+            pageEntered(); // The page's channel may have just appeared.
     });
     connect(m_pages, &PageArea::actionsChanged, this, [this] {
         refreshPageCommands();
@@ -374,18 +374,17 @@ void MainWindow::connectParts()
     });
 }
 
-// --- pages -------------------------------------------------------------------------------------------------------------
 
 void MainWindow::showFirstPage()
 {
-    openPlace(m_channels.all().empty() ? startPlace : dashboardPlace); // never an empty grey pane
+    openPlace(m_channels.all().empty() ? startPlace : dashboardPlace);
 }
 
 void MainWindow::currentPageChanged()
 {
     pageEntered();
-    // A page of no channel: one that was looked at before is out of sight now, and no command may reach it there. The dashboard
-    // has a selection of its own.
+    // Commands must not act on a channel that is no longer visible. The dashboard has its own
+    // selection.
     if (const Page *page = m_pages->current(); page && !m_channels.find(page->place().subject)) {
         if (!page->place().isSamePage(dashboardPlace))
             m_commands.setSelection({});
@@ -395,7 +394,7 @@ void MainWindow::currentPageChanged()
     currentTextChanged();
 }
 
-// The commands act on the channel one looks at: a row that was selected in the workspace meanwhile is left for it.
+// Makes the commands act on the current page's channel instead of the sidebar's selection.
 void MainWindow::pageEntered()
 {
     const Page *page = m_pages->current();
@@ -426,7 +425,7 @@ void MainWindow::offerRecovery()
         m_recovery->dismiss();
         return;
     }
-    // One after the other: each is a decision of its own.
+    // Ask about one channel at a time.
     const ChannelDocuments::Recovery &first = recoveries.front();
     const QString time = QLocale().toString(first.written, QLocale::ShortFormat);
     m_recovery->setDismissable(false);
@@ -465,7 +464,6 @@ void MainWindow::showAbout()
     box->open();
 }
 
-// --- the window itself -------------------------------------------------------------------------------------------------
 
 void MainWindow::focusNextPane(int step)
 {

@@ -29,9 +29,12 @@ class StatusLine;
 class UnsavedEdits;
 class WorkspacePane;
 
-// One window on a workspace: the tree of channels on the left, pages in tabs, tool panes below. Puts the parts together and
-// leads from one to the other by places; the parts know nothing of each other, and of pages it knows nothing but Page. The
-// engine outlives it. Window thread only. Implements spec/gui.md section 5.1.
+/// The main window of one workspace: the channel tree on the left, pages in tabs, and tool panes
+/// below. It creates these parts and routes NavigationTarget values between them, so they do not
+/// depend on each other.
+///
+/// Failed commands are reported in a message bar above the pages. The engine must outlive the
+/// window. UI thread only.
 class MainWindow : public QMainWindow
 {
     Q_OBJECT
@@ -40,17 +43,21 @@ public:
     explicit MainWindow(Engine &engine, QWidget *parent = nullptr);
     ~MainWindow() override;
 
+    /// Opens the page for the target, or shows an error if its subject no longer exists.
     void openPlace(const Place &place);
     PageArea *pages() const { return m_pages; }
     CommandRegistry *registry() const { return m_registry; }
     ChannelDocuments &documents() { return m_documents; }
-    StallWatchdog *watchdog() const { return m_watchdog; } // null in release builds
-    // Takes files in, told by their content: channel files are imported, a message goes to the send dialog.
+    StallWatchdog *watchdog() const { return m_watchdog; } ///< Null in release builds.
+    /// Imports the channel files and opens a message file in the Send Message dialog. Files are
+    /// classified by content; see fileKind().
     void takeFiles(const QStringList &fileNames);
 
 Q_SIGNALS:
+    /// Asks the application to switch to the workspace in `folder`.
     void openWorkspaceRequested(const QString &folder);
-    void rebuildRequested(); // a new window in its place has another scale or language
+    /// Asks the application to recreate the window because the scale or language changed.
+    void rebuildRequested();
 
 protected:
     void dragEnterEvent(QDragEnterEvent *event) override;
@@ -83,7 +90,7 @@ private:
     QString sessionKey() const;
 
     Engine &m_engine;
-    Language m_language; // before all that has texts
+    Language m_language; ///< Must be constructed before anything that has translated text.
     Theme m_theme;
     ChannelList m_channels;
     Activity m_activity;
@@ -106,7 +113,7 @@ private:
     PageArea *m_pages = nullptr;
     BottomPanel *m_bottom = nullptr;
     UnsavedEdits *m_unsaved = nullptr;
-    int m_bottomHeight = 0; // while unfolded
+    int m_bottomHeight = 0; ///< The height while expanded.
 };
 
 } // namespace millrace::ui

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Where one has been, for back and forward. Window thread only.
-
 #include "ui/core/place.h"
 
 #include <QList>
@@ -10,6 +8,8 @@
 
 namespace millrace::ui {
 
+/// The history for Back and Forward. It keeps the latest `limit` targets. No operation can fail. UI
+/// thread only.
 class NavigationHistory : public QObject
 {
     Q_OBJECT
@@ -19,16 +19,17 @@ public:
 
     using QObject::QObject;
 
-    // One is there now. Being where one is already is no step; what was ahead is forgotten.
+    /// Records a visit and clears the forward history. Ignores a null target and the current one.
     void visit(const Place &place);
-    // One step; null where there is none.
+    /// Moves one entry back and returns it, or returns a null target if there is none.
     Place back();
+    /// Moves one entry forward and returns it, or returns a null target if there is none.
     Place forward();
     bool canGoBack() const { return m_at > 0; }
     bool canGoForward() const { return m_at + 1 < m_places.size(); }
-    // Each place once, the latest first.
+    /// Returns the distinct targets, latest first.
     QList<Place> recent() const;
-    // What a page was of is gone: nothing leads there any more.
+    /// Removes all entries on the same page as `page`.
     void forget(const Place &page);
 
 Q_SIGNALS:

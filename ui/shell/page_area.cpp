@@ -42,9 +42,9 @@ PageArea::~PageArea()
     m_panes->disconnect(this);
     for (Page *page : pages()) {
         page->disconnect(this);
-        page->removeEventFilter(this); // its actions go one by one, when there is no pane to ask any more
+        page->removeEventFilter(this); // Its actions are removed after the panes are gone.
     }
-    delete m_panes; // pages end while what they look at, and this, are still there
+    delete m_panes; // Pages use this object during destruction.
 }
 
 bool PageArea::knows(const QString &page) const
@@ -87,7 +87,7 @@ Page *PageArea::open(const Place &place)
         page = make(place, nullptr);
     if (!page)
         return nullptr;
-    // Where it was before is not where one wanted to go: no step for back.
+    // Keep the page's previous position out of the history.
     const bool travels = std::exchange(m_travels, true);
     m_panes->bringToFront(page);
     page->goTo(place);
@@ -98,7 +98,7 @@ Page *PageArea::open(const Place &place)
     return page;
 }
 
-// Unless it is somewhere on the page.
+// Focuses the page unless it already contains the focus.
 void PageArea::takeFocus(Page *page)
 {
     if (const QWidget *focus = QApplication::focusWidget(); focus && page->isAncestorOf(focus))
@@ -133,7 +133,7 @@ void PageArea::watch(Page *page)
     });
     if (QUndoStack *stack = page->undoStack()) {
         m_undoGroup->addStack(stack);
-        // Who edits on, because saving failed, does not want it closed by a later save.
+        // Editing after a failed save cancels the pending close.
         connect(stack, &QUndoStack::indexChanged, this, [this, page] {
             if (page == m_closesWhenSaved)
                 m_closesWhenSaved.clear();
@@ -166,7 +166,6 @@ void PageArea::stepTab(int step)
     next->setFocus(Qt::TabFocusReason);
 }
 
-// --- closing -----------------------------------------------------------------------------------------------------------
 
 bool PageArea::hasOwnEdits(const Page *page, const QList<Page *> &among) const
 {
@@ -257,7 +256,6 @@ void PageArea::closeNow(Page *page)
         Q_EMIT emptied();
 }
 
-// --- back and forward --------------------------------------------------------------------------------------------------
 
 void PageArea::goBack()
 {
@@ -273,7 +271,6 @@ void PageArea::goForward()
     m_travels = false;
 }
 
-// --- tabs --------------------------------------------------------------------------------------------------------------
 
 void PageArea::showMenu(Page *page, const QPoint &position)
 {
@@ -304,13 +301,12 @@ bool PageArea::eventFilter(QObject *watched, QEvent *event)
 {
     if ((event->type() == QEvent::ActionAdded || event->type() == QEvent::ActionRemoved) && watched == current())
         Q_EMIT actionsChanged();
-    // A press that no part of the page took: who clicks beside the fields works there all the same.
+    // A click on the page's background also activates it.
     if (auto *page = event->type() == QEvent::MouseButtonPress ? qobject_cast<Page *>(watched) : nullptr)
         takeFocus(page);
     return QWidget::eventFilter(watched, event);
 }
 
-// --- the session -------------------------------------------------------------------------------------------------------
 
 QByteArray PageArea::session() const
 {
@@ -344,7 +340,7 @@ bool PageArea::restoreSession(const QByteArray &session)
                 pane = m_panes->makePane(state);
             Page *page = make(place, pane);
             if (!page)
-                continue; // its subject is gone meanwhile
+                continue; // Its subject has been deleted.
             page->goTo(place);
             if (!current || at == value[QStringLiteral("current")].toInt())
                 current = page;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The centre of the window: the open pages. Leads to a place by the page that is open on it, or makes one by the table of
-// pages; asks before a modified page is closed; remembers where one has been. Window thread only. spec/gui.md section 5.1.
-
 #include "ui/shell/pages.h"
 #include "ui/shell/navigation_history.h"
 
@@ -18,6 +15,9 @@ namespace millrace::ui {
 class PagePane;
 class PagePanes;
 
+/// Opens, owns and closes the pages in the center of the main window, and keeps the navigation
+/// history. It asks before closing a modified page; a page that fails to save stays open. UI thread
+/// only.
 class PageArea : public QWidget
 {
     Q_OBJECT
@@ -26,36 +26,50 @@ public:
     PageArea(const std::vector<PageType> &types, const PageContext &context, QWidget *parent = nullptr);
     ~PageArea() override;
 
-    // Null: no such place (any more).
+    /// Navigates to the target, creating its page if needed. Returns null if the page type or
+    /// subject does not exist.
     Page *open(const Place &place);
-    Page *find(const Place &place) const; // the open page of it; null: none
+    /// Returns the open page for the target, or null.
+    Page *find(const Place &place) const;
+    /// Returns the current page, or null if none is open.
     Page *current() const;
-    bool knows(const QString &page) const; // whether there is that kind of page
+    /// Returns whether `page` names a registered page type.
+    bool knows(const QString &page) const;
     QList<Page *> pages() const;
-    QList<Page *> modifiedPages() const; // those that share their edits once
+    /// Returns the pages with unsaved edits, only one for each shared document.
+    QList<Page *> modifiedPages() const;
     PagePanes *panes() const { return m_panes; }
     NavigationHistory &history() { return m_history; }
-    QUndoGroup *undoGroup() const { return m_undoGroup; } // follows the page in front
+    /// Returns the undo group, whose active stack is that of the current page.
+    QUndoGroup *undoGroup() const { return m_undoGroup; }
 
-    // Closes those that have nothing to save, or whose edits another open page still shows; asks for the others one by one.
+    /// Closes the pages, asking about each one whose unsaved edits no other open page shares.
     void close(const QList<Page *> &pages);
-    void stepTab(int step); // ±1, round and round
-    // The page's edits won't be saved; the next start does not offer them either.
+    /// Activates the next (1) or previous (-1) tab, wrapping around.
+    void stepTab(int step);
+    /// Discards the page's unsaved edits, including their recovery copy.
     void discardEdits(Page *page);
     void goBack();
     void goForward();
 
-    // The open places and how they stand, as text for the settings.
+    /// Serializes the open pages and their layout for restoreSession().
     QByteArray session() const;
-    bool restoreSession(const QByteArray &session); // false: nothing of it could be opened
+    /// Reopens the pages that still exist. Returns false if none could be opened.
+    bool restoreSession(const QByteArray &session);
 
 Q_SIGNALS:
-    void currentChanged(); // another page is in front, or none
-    void entered();        // one works on the page in front again, after being elsewhere or not
-    void currentTextChanged(); // its title, its status text, whether there is something to save
-    void actionsChanged(); // of the page in front
+    /// Emitted when another page, or none, becomes current.
+    void currentChanged();
+    /// Emitted when the user focuses the current page or clicks its tab.
+    void entered();
+    /// Emitted when a title, status text or modified state changes.
+    void currentTextChanged();
+    /// Emitted when the current page's actions change.
+    void actionsChanged();
+    /// Emitted when the last page has closed.
     void emptied();
-    void placeRequested(const millrace::ui::Place &place); // by a page
+    /// Forwards Page::navigationRequested().
+    void placeRequested(const millrace::ui::Place &place);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -78,8 +92,8 @@ private:
     NavigationHistory m_history;
     QPointer<Page> m_current;
     QPointer<Page> m_closesWhenSaved;
-    QList<QPointer<Page>> m_closing; // still to be closed; a question may stand before the first
-    bool m_travels = false; // what happens on the way to a place is no step for back
+    QList<QPointer<Page>> m_closing; ///< Still to be closed; the first may await confirmation.
+    bool m_travels = false; ///< Suppresses history entries for intermediate positions.
 };
 
 } // namespace millrace::ui

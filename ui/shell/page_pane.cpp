@@ -25,7 +25,7 @@ namespace {
 
 constexpr double widestTab = 280;
 
-// The cross of a tab; a dot while its page is modified and the pointer is elsewhere.
+// A tab's close button. It shows a dot for a modified page unless hovered.
 class TabCross : public QAbstractButton
 {
 public:
@@ -76,7 +76,7 @@ QScrollArea *scrollOf(Page *page)
     return qobject_cast<QScrollArea *>(page->parentWidget()->parentWidget());
 }
 
-// Tabs move along the row as QTabBar has it; pulled well out of the row, a tab is let go of somewhere else.
+// A tab bar whose tabs can also be dragged out.
 class PageTabBar : public QTabBar
 {
 public:
@@ -86,15 +86,15 @@ public:
     }
 
 protected:
-    // Hidden tabs tell their layout of nothing, and once something has asked where one of them is (choosing another does), showing
-    // them tells it of nothing either: they would keep the room they had when there were none.
+    // A hidden QTabBar does not invalidate its layout, nor does showing it once tab geometry has
+    // been queried. It would keep the size it had when empty.
     void showEvent(QShowEvent *event) override
     {
         updateGeometry();
         QTabBar::showEvent(event);
     }
 
-    // One page with a long name does not push the others out of sight; its tooltip has all of it.
+    // Limit the width so that a long title does not push other tabs out of view.
     QSize tabSizeHint(int tab) const override
     {
         const QSize whole = QTabBar::tabSizeHint(tab);
@@ -115,7 +115,7 @@ protected:
         const QPoint position = event->position().toPoint();
         const bool isOut = m_dragged >= 0 && !rect().adjusted(-height(), -height(), height(), height()).contains(position);
         if (isOut && !m_isOut) {
-            // QTabBar's own drag ends here, as if let go of in the row.
+            // End QTabBar's own drag with a synthetic release.
             QMouseEvent release(QEvent::MouseButtonRelease, event->position(), event->globalPosition(), Qt::LeftButton, {}, {});
             QTabBar::mouseReleaseEvent(&release);
             m_dragged = currentIndex(); // it may have moved along the row before
@@ -187,7 +187,7 @@ PagePane::PagePane(QWidget *parent)
 
 void PagePane::add(Page *page)
 {
-    // A page that needs more room than there is is scrolled: the window must not grow beyond the screen because of it.
+    // Scroll large pages so that they cannot force the window beyond the screen.
     auto *scroll = new QScrollArea;
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
@@ -197,7 +197,7 @@ void PagePane::add(Page *page)
     auto *cross = new TabCross(m_tabs);
     connect(cross, &QAbstractButton::clicked, this, [this, page] { Q_EMIT closeRequested(page); });
     connect(page, &Page::titleChanged, this, [this, page] { refreshTab(page); });
-    // The first tab of all becomes the current one at once, before it has its data; what follows is told when all is set.
+    // The first tab becomes current before its data is set, so defer the signals.
     const QSignalBlocker blocker(m_tabs);
     const int tab = m_tabs->addTab(icon(page->iconName()), page->title());
     m_tabs->setTabData(tab, QVariant::fromValue<QObject *>(page));
@@ -209,8 +209,8 @@ void PagePane::take(Page *page)
 {
     page->disconnect(this);
     QScrollArea *scroll = scrollOf(page);
-    m_tabs->removeTab(tabOf(page)); // first: what comes to the front may take the focus, and must be known for the current one then
-    scroll->takeWidget();           // its parent is nobody now
+    m_tabs->removeTab(tabOf(page)); // First, so the next page is current when it gets the focus.
+    scroll->takeWidget(); // Releases ownership.
     m_stack->removeWidget(scroll);
     scroll->deleteLater();
 }

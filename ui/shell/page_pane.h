@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Pages behind a row of tabs. The tab shows its page's icon, title and, while there is something to save, a dot in the place
-// of its cross. Shows what it is given; what opens, closes and moves is decided by others. Window thread only.
-
 #include "ui/core/page.h"
 
 class QStackedWidget;
@@ -13,6 +10,11 @@ namespace millrace::ui {
 
 class MessageBar;
 
+/// A tab bar with a stack of pages. Each tab shows its page's icon and title, and a dot if the page
+/// is modified. The pane only signals requests to close or move a page.
+///
+/// Passing take() or setCurrent() a page that is not in this pane is a programming error. UI thread
+/// only.
 class PagePane : public QWidget
 {
     Q_OBJECT
@@ -20,22 +22,28 @@ class PagePane : public QWidget
 public:
     explicit PagePane(QWidget *parent = nullptr);
 
-    void add(Page *page); // as the last tab
-    void take(Page *page); // its parent is nobody then
-    QList<Page *> pages() const; // in the order of the tabs
-    Page *current() const;       // null: empty
+    /// Appends a tab and takes ownership of `page`.
+    void add(Page *page);
+    /// Removes the tab and passes ownership of `page` to the caller.
+    void take(Page *page);
+    /// Returns the pages in tab order.
+    QList<Page *> pages() const;
+    /// Returns the current page, or null if the pane is empty.
+    Page *current() const;
     void setCurrent(Page *page);
-    // Between tabs and page: what is asked about the page in front.
+    /// Returns the message bar below the tabs, used for confirmations about the current page.
     MessageBar *question() const { return m_question; }
     QTabBar *tabs() const { return m_tabs; }
-    // Another pane is the one in use: its tab has the accent.
+    /// Removes the accent from the current tab while another pane is active.
     void setQuiet(bool quiet);
 
 Q_SIGNALS:
     void currentChanged();
     void closeRequested(millrace::ui::Page *page);
-    void menuRequested(millrace::ui::Page *page, const QPoint &position); // of the screen
-    void dropped(millrace::ui::Page *page, const QPoint &position);       // dragged out of the tabs and let go there
+    /// Requests a tab's context menu at a global position.
+    void menuRequested(millrace::ui::Page *page, const QPoint &position);
+    /// Emitted when a tab is dragged out of the bar and released at a global position.
+    void dropped(millrace::ui::Page *page, const QPoint &position);
     void pressed();
 
 protected:
@@ -47,7 +55,7 @@ private:
     int tabOf(const Page *page) const;
     void refreshTab(Page *page);
 
-    QTabBar *m_tabs; // a tab's data is its page
+    QTabBar *m_tabs; ///< Each tab's data is its page.
     MessageBar *m_question;
     QStackedWidget *m_stack;
 };

@@ -28,7 +28,7 @@ PagePanes::PagePanes(QWidget *parent) : QWidget(parent), m_splitter(new QSplitte
 PagePanes::~PagePanes()
 {
     qApp->disconnect(this);
-    // Windows belong to nobody else; pages end while what they look at is still there.
+    // Destroy detached windows now, while the objects that their pages use still exist.
     for (PagePane *pane : std::as_const(m_windows)) {
         pane->disconnect(this);
         pane->window()->removeEventFilter(this);
@@ -65,7 +65,6 @@ PagePane *PagePanes::otherSide(const PagePane *pane) const
     return m_sides.size() < 2 ? nullptr : m_sides.first() == pane ? m_sides.last() : m_sides.first();
 }
 
-// --- panes come and go -------------------------------------------------------------------------------------------------
 
 PagePane *PagePanes::makePane(QWidget *parent)
 {
@@ -142,7 +141,6 @@ void PagePanes::removeIfEmpty(PagePane *pane)
         activate(m_lastSide);
 }
 
-// --- which one is in front ---------------------------------------------------------------------------------------------
 
 void PagePanes::activate(PagePane *pane)
 {
@@ -167,7 +165,7 @@ void PagePanes::focusMoved(QWidget *now)
             return;
         }
     }
-    // Elsewhere in the main window: its commands mean its own pages, not those of a window that was in use before.
+    // With the focus in the main window, commands must not apply to a detached page.
     if (now->window() == window() && m_windows.contains(m_active))
         activate(m_lastSide);
 }
@@ -184,7 +182,6 @@ void PagePanes::bringToFront(Page *page)
     pane->setCurrent(page);
 }
 
-// --- pages come, go and move -------------------------------------------------------------------------------------------
 
 void PagePanes::add(Page *page, PagePane *pane)
 {
@@ -269,7 +266,7 @@ void PagePanes::drop(Page *page, const QPoint &globalPosition)
     for (PagePane *pane : panes()) {
         if (!pane->isVisible() || !pane->rect().contains(pane->mapFromGlobal(globalPosition)))
             continue;
-        // Let go on the right part of its own pane: there it shall stand.
+        // Dropping a tab on the right third of its own pane splits the pane.
         const bool isRight = pane->mapFromGlobal(globalPosition).x() > pane->width() * 2 / 3;
         if (pane != from)
             move(page, pane);
@@ -283,7 +280,7 @@ void PagePanes::drop(Page *page, const QPoint &globalPosition)
 
 bool PagePanes::eventFilter(QObject *watched, QEvent *event)
 {
-    // Whoever closes a window of pages wants its room, not to lose them: they stand in the main one again.
+    // Closing a detached window returns its pages to the main window.
     if (event->type() == QEvent::Close && window()->isVisible()) {
         const QList<PagePane *> windows = m_windows;
         for (PagePane *pane : windows) {

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Where the open pages stand: one row of tabs, or two side by side, and windows of their own that were torn off. Knows which of
-// them a person works in, and moves pages from one to another: by command, or where a tab is dragged to. Window thread only.
-// spec/gui.md section 5.1.
-
 #include "ui/shell/page_pane.h"
 
 #include <QPointer>
@@ -13,6 +9,11 @@ class QSplitter;
 
 namespace millrace::ui {
 
+/// Arranges the open pages in one or two side-by-side panes and any number of detached windows. It
+/// tracks the active pane and moves pages on command or when a tab is dragged.
+///
+/// It owns the panes and their pages. Pages must be added before they are moved or removed; there
+/// are no other failure cases. UI thread only.
 class PagePanes : public QWidget
 {
     Q_OBJECT
@@ -21,42 +22,52 @@ public:
     explicit PagePanes(QWidget *parent = nullptr);
     ~PagePanes() override;
 
-    PagePane *active() const { return m_active; } // where one works; never null
+    /// Returns the pane that the user is working in. Never null.
+    PagePane *active() const { return m_active; }
     Page *current() const { return m_active->current(); }
-    QList<Page *> pages() const; // left side, right side, windows
+    /// Returns the pages of the left pane, the right pane and the detached windows, in that order.
+    QList<Page *> pages() const;
     PagePane *paneOf(const Page *page) const;
 
-    void add(Page *page, PagePane *pane = nullptr); // null: the side of the main window where one worked last
+    /// Adds `page` to `pane`, by default the main window's most recently active pane.
+    void add(Page *page, PagePane *pane = nullptr);
     void bringToFront(Page *page);
-    void remove(Page *page); // it belongs to nobody then; a pane that is empty goes too
+    /// Passes ownership of `page` to the caller, and removes an extra pane that becomes empty.
+    void remove(Page *page);
     void removeIfEmpty(PagePane *pane);
 
     bool isSplit() const { return m_sides.size() > 1; }
+    /// Returns whether `page` is in a detached window.
     bool isInWindow(const Page *page) const;
     bool canMoveAside(const Page *page) const;
-    // To the other side of the main window; splits it where there is one side yet.
+    /// Moves `page` to the other side of the main window, splitting it if needed.
     void moveAside(Page *page);
     void moveToWindow(Page *page, const QRect &geometry = {});
-    void moveBack(Page *page); // from a window of its own
-    void join();               // two sides to one
-    // The windows go with the main one; their pages stay theirs.
+    /// Moves `page` from a detached window to the main window.
+    void moveBack(Page *page);
+    /// Merges the two sides into one pane.
+    void join();
+    /// Hides the detached windows without closing their pages.
     void hideWindows();
 
-    // How it all stands, for the next start.
+    /// The saved layout of one pane.
     struct State
     {
         enum class Where { Side, Window };
         Where where = Where::Side;
         QStringList places;
         int current = 0;
-        QByteArray geometry; // of a window
+        QByteArray geometry; ///< Only for a detached window.
     };
     std::vector<State> state() const;
-    PagePane *makePane(const State &state); // without its pages; the first side is there already
+    /// Returns an empty pane for restoring `state`. The first side is reused.
+    PagePane *makePane(const State &state);
 
 Q_SIGNALS:
-    void currentChanged(); // another page, or another pane
-    void entered();        // one works on the current page again: the focus came to it, or its tab was pressed
+    /// Emitted when the current page or the active pane changes.
+    void currentChanged();
+    /// Emitted when the user focuses the current page or clicks its tab.
+    void entered();
     void closeRequested(millrace::ui::Page *page);
     void menuRequested(millrace::ui::Page *page, const QPoint &position);
     void windowMade(QWidget *window);
@@ -76,8 +87,8 @@ private:
     PagePane *otherSide(const PagePane *pane) const;
 
     QSplitter *m_splitter;
-    QList<PagePane *> m_sides;   // one or two
-    QList<PagePane *> m_windows; // each the only child of its window
+    QList<PagePane *> m_sides; ///< One or two.
+    QList<PagePane *> m_windows; ///< Each is the only child of its window.
     PagePane *m_active = nullptr;
     PagePane *m_lastSide = nullptr;
 };

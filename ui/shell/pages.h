@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The one table of the window's pages, and what a page may be made of. A new kind of page is its folder and a row here. Window
-// thread only. spec/gui.md section 5.1.
+/// \file
+/// The registry of page types. To add a page, add a row to pageTypes(). UI thread only.
 
 #include "ui/core/page.h"
 
@@ -24,7 +24,7 @@ class CommandRegistry;
 class ProblemList;
 class Theme;
 
-// All outlive every page.
+/// The shared objects that page factories may use. All of them outlive every page.
 struct PageContext
 {
     Engine &engine;
@@ -34,19 +34,22 @@ struct PageContext
     ChannelCommands &commands;
     ChannelDocuments &documents;
     ChannelMaker &maker;
-    CommandRegistry &registry; // for links that do what a command does
+    CommandRegistry &registry; ///< For links that trigger a command.
     ProblemList &problems;
 };
 
+/// Describes one kind of page and how to create it.
 struct PageType
 {
-    QString name; // Place::page
-    // Null: what the place is of does not exist (any more).
+    QString name; ///< Matches NavigationTarget::page.
+    /// Creates the page. Returns null if the target's subject does not exist.
     std::function<Page *(const Place &place, const PageContext &context, QWidget *parent)> make;
-    // Of a page that has no subject: it gets the command "tools.<name>", in the menu Tools and in the locator.
+    /// If set, the page has no subject and gets a command "tools.<name>" with this title in the
+    /// Tools menu and the locator.
     QString (*title)() = nullptr;
 };
 
+/// Returns all page types.
 const std::vector<PageType> &pageTypes();
 
 } // namespace millrace::ui

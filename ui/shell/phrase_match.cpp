@@ -7,7 +7,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int wholeWord = 100; // found as it stands, the more
+constexpr int wholeWord = 100; // The score for a substring match.
 constexpr int atBeginning = 60;
 constexpr int atWordStart = 30;
 constexpr int letterAtWordStart = 8;
@@ -18,7 +18,7 @@ bool startsWord(const QString &text, qsizetype at)
     return at == 0 || !text[at - 1].isLetterOrNumber() || (text[at].isUpper() && text[at - 1].isLower());
 }
 
-// As it stands; at the start of a word rather than within one.
+// Finds a substring, preferably at the start of a word.
 std::optional<PhraseMatch> findWhole(const QString &word, const QString &text)
 {
     qsizetype best = -1;
@@ -35,7 +35,7 @@ std::optional<PhraseMatch> findWhole(const QString &word, const QString &text)
     return match;
 }
 
-// Letter by letter, in order. A letter that starts a word is taken before one within a word.
+// Finds a subsequence, preferring letters that start a word.
 std::optional<PhraseMatch> findLetters(const QString &word, const QString &text)
 {
     PhraseMatch match;
@@ -46,7 +46,7 @@ std::optional<PhraseMatch> findLetters(const QString &word, const QString &text)
             return std::nullopt;
         const bool follows = !match.positions.isEmpty() && match.positions.last() == at - 1;
         for (qsizetype later = at; later >= 0 && !follows; later = text.indexOf(letter, later + 1, Qt::CaseInsensitive)) {
-            // Only where the rest can still be found behind it is it worth a jump; two words on is far enough.
+            // Skip ahead by about two words at most, so the remaining letters can still match.
             if (startsWord(text, later) && later - at < 24) {
                 at = later;
                 break;
@@ -66,7 +66,7 @@ std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &te
     PhraseMatch all;
     for (const QString &word : pattern.split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
         std::optional<PhraseMatch> match = findWhole(word, text);
-        // Two letters apart are found nearly everywhere, so they must start words.
+        // Two separate letters match almost anything, so they must start words.
         if (!match && letters == PhraseLetters::Apart) {
             match = findLetters(word, text);
             if (match && word.size() < 3 && match->score < int(word.size()) * letterBehindLast)
@@ -79,7 +79,7 @@ std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &te
     }
     std::sort(all.positions.begin(), all.positions.end());
     all.positions.erase(std::unique(all.positions.begin(), all.positions.end()), all.positions.end());
-    all.score -= int(text.size()) / 8; // of two that match alike, the shorter was meant
+    all.score -= int(text.size()) / 8; // Prefer shorter texts.
     return all;
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Whether what one typed means a text: each word of it must be found, as it stands or letter by letter in order, as "dp adt" in
-// "Deploy ADT in". Pure; any thread.
+/// \file
+/// Fuzzy text matching for the locator. Thread-safe.
 
 #include <QList>
 #include <QString>
@@ -11,13 +11,17 @@
 
 namespace millrace::ui {
 
+/// The quality and position of a match.
 struct PhraseMatch
 {
-    int score = 0;        // the larger, the better
-    QList<int> positions; // of the letters found, ascending, each once
+    int score = 0; ///< Higher is better.
+    QList<int> positions; ///< The distinct indexes of the matched characters, ascending.
 };
 
-enum class PhraseLetters { Apart, Together }; // Together: each word only as it stands
+/// Whether a word may match as a subsequence (Apart) or only as a substring (Together).
+enum class PhraseLetters { Apart, Together };
+/// Matches every word of `pattern` in `text`, ignoring case; "dp adt" matches "Deploy ADT in".
+/// Returns nullopt if any word is not found.
 std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &text, PhraseLetters letters = PhraseLetters::Apart);
 
 } // namespace millrace::ui

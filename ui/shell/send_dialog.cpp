@@ -92,7 +92,7 @@ SendDialog::SendDialog(Engine &engine, const ChannelList &channels, QWidget *par
     connect(m_send, &QPushButton::clicked, this, &SendDialog::send);
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_editor->document(), &QTextDocument::contentsChange, this, [this](int from, int removed) {
-        if (from == 0 && removed >= m_length) { // what comes now is another message
+        if (from == 0 && removed >= m_length) { // The whole text was replaced.
             m_lineEnds = {};
             m_sourceMap.clear();
         }
@@ -163,7 +163,7 @@ void SendDialog::setChannel(const ChannelId &id)
     m_channel->setCurrentIndex(at);
     m_outcome->dismiss();
     m_response->hide();
-    m_editor->selectAll(); // what is typed or pasted takes the other channel's place
+    m_editor->selectAll(); // Typing replaces the previous channel's message.
 }
 
 void SendDialog::openFile()
@@ -181,10 +181,10 @@ void SendDialog::openFile()
 
 void SendDialog::setContent(const QByteArray &content, const QString &name, const ValueMap &sourceMap)
 {
-    // A byte order mark and the half of a character at the end are part of the content.
+    // A byte order mark or a truncated final character must not be dropped.
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless | QStringDecoder::Flag::ConvertInitialBom);
     const QString text = decoder.decode(content);
-    // What is not text can be sent, but not edited: the editor could not give the same bytes back.
+    // Binary content is read-only because the editor could not reproduce its bytes.
     const bool isText = !decoder.hasError() && !content.contains('\0');
     m_editor->setPlainText(isText ? text : tr("%1 is not UTF-8 text. It is sent byte for byte.").arg(name));
     m_editor->setReadOnly(!isText);
@@ -207,7 +207,7 @@ QByteArray SendDialog::content() const
 {
     if (m_fromFile)
         return m_fileBytes;
-    // Not toPlainText(): it makes other spaces of some.
+    // toPlainText() would replace no-break spaces.
     const QStringList lines = m_editor->document()->toRawText().split(QChar::ParagraphSeparator);
     return (m_carriageReturns->isChecked() ? lines.join(QLatin1Char('\r')) : m_lineEnds.join(lines)).toUtf8();
 }

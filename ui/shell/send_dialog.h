@@ -16,8 +16,11 @@ namespace millrace::ui {
 
 class MessageBar;
 
-// Hands a message to a channel: pasted, from a file or a sample, or one that is stored. A content is sent byte for byte until its
-// text is edited, and then with its own line ends, unless CR is asked for.
+/// The Send Message dialog, which sends typed, loaded or stored content to a channel.
+///
+/// Loaded content is sent byte for byte unless it is edited. Edited text keeps its line endings
+/// unless the user asks for CR. Content that is not UTF-8 text can be sent but not edited. The
+/// response or error appears in the dialog. UI thread only.
 class SendDialog : public QDialog
 {
     Q_OBJECT
@@ -25,14 +28,15 @@ class SendDialog : public QDialog
 public:
     SendDialog(Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
 
-    // For whoever opens it: what was said of another channel goes, and the text waits to be replaced.
+    /// Selects the channel. Switching channels clears the last result and selects the text.
     void setChannel(const ChannelId &id);
-    // Takes over a file's bytes; `name` says where they are from. `sourceMap`: of a stored message, goes with them.
+    /// Loads `content`. `name` labels its origin, and `sourceMap` is sent with it.
     void setContent(const QByteArray &content, const QString &name, const ValueMap &sourceMap = {});
-    // What Send would send now.
+    /// Returns the bytes that would be sent now.
     QByteArray content() const;
 
 Q_SIGNALS:
+    /// Asks to show the sent message in the Message Browser.
     void messageRequested(const QString &channelId, qlonglong messageId);
 
 private:
@@ -54,11 +58,11 @@ private:
     QPushButton *m_send;
     MessageBar *m_outcome;
     QPlainTextEdit *m_response;
-    QByteArray m_fileBytes; // as long as the editor's text is theirs
+    QByteArray m_fileBytes; ///< Valid until the text is edited.
     QString m_fileName;
-    LineEnds m_lineEnds; // of the content that was taken over
+    LineEnds m_lineEnds; ///< Those of the loaded content.
     ValueMap m_sourceMap;
-    int m_length = 0; // of the text, before the edit that comes
+    int m_length = 0; ///< The text length before the current edit.
     bool m_fromFile = false;
 };
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Notices when the thread it lives on was busy for so long that a person could feel it: its timer then comes late. What it saw
-// is logged (Debug) and counted, for measurements. Made in debug builds. spec/gui.md sections 5.9 and 6.
-
 #include <QElapsedTimer>
 #include <QTimer>
 
 namespace millrace::ui {
 
+/// Detects stalls of its thread's event loop by measuring how late a timer fires. It counts stalls
+/// and logs them at Debug level, but never interrupts them. Debug builds run one on the UI thread.
+/// No operation can fail.
 class StallWatchdog : public QObject
 {
     Q_OBJECT
@@ -18,7 +18,8 @@ public:
 
     explicit StallWatchdog(QObject *parent = nullptr);
 
-    qint64 stalls() const { return m_stalls; } // longer than the limit
+    /// Returns the number of stalls longer than limitMillis since the last reset().
+    qint64 stalls() const { return m_stalls; }
     qint64 longestMillis() const { return m_longest; }
     void reset();
 

@@ -62,7 +62,7 @@ void StateModel::setRows(std::vector<StateRow> rows)
     }
 }
 
-// Those from `at` on that were not there before; returns where the next one is that was.
+// Inserts the run of new rows starting at `at`. Returns the index of the next existing row.
 size_t StateModel::insertNew(std::vector<StateRow> &rows, size_t at, const QSet<QString> &kept)
 {
     const auto first = rows.begin() + std::ptrdiff_t(at);

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A tool pane that shows how things are at the moment, as a table with a filter line: queues, maps, threads. It is read anew
-// once a second while it can be seen; rows stay where they are, so that a selection holds. Window thread only.
-
 #include "ui/core/place.h"
 #include "ui/theme/tokens.h"
 
@@ -23,25 +20,30 @@ namespace millrace::ui {
 
 class FilterEdit;
 
+/// One row of a StatePanel.
 struct StateRow
 {
-    QString key; // which thing it is, from one reading to the next
+    QString key; ///< Identifies the row across refreshes. Must be unique.
     QStringList cells;
-    Place place = {};   // where its link leads; null: it has none
-    QString whole = {}; // what a pane beside shows of it
+    Place place = {}; ///< The link target, or null.
+    QString whole = {}; ///< The full text for a detail view.
 
     bool operator==(const StateRow &) const = default;
 };
 
+/// A read-only table model of StateRow values. UI thread only.
 class StateModel : public QAbstractTableModel
 {
     Q_OBJECT
 
 public:
-    // `numbers`: columns with figures, to the right; `link`: the column whose cells lead to the row's place, -1: none.
+    /// `numbers` lists the right-aligned columns. `link` is the column that links to the row's
+    /// target, or -1.
     StateModel(const QStringList &columns, const QList<int> &numbers, int link, QObject *parent = nullptr);
 
+    /// Updates the rows by key without resetting the model, so the selection is preserved.
     void setRows(std::vector<StateRow> rows);
+    /// Returns the row at `index`, which must be valid.
     const StateRow &row(const QModelIndex &index) const { return m_rows[size_t(index.row())]; }
 
     int rowCount(const QModelIndex &parent = {}) const override;
@@ -59,18 +61,24 @@ private:
     std::vector<StateRow> m_rows;
 };
 
+/// The base class of tool panes that show current engine state in a filterable table. It calls
+/// read() once a second while visible.
+///
+/// It displays no errors: the previous rows remain until a subclass calls setRows(). UI thread
+/// only.
 class StatePanel : public QWidget
 {
     Q_OBJECT
 
 public:
+    /// The pane's labels and columns. See StateModel for `numbers` and `link`.
     struct Form
     {
-        QString name;        // of its widgets and settings: "queues"
-        QString title;       // for screen readers
-        QString empty;       // said while there is nothing
+        QString name; ///< The prefix of object names and settings keys.
+        QString title; ///< The accessible name.
+        QString empty; ///< The placeholder shown when there are no rows.
         QStringList columns;
-        QList<double> widths; // of all columns but the last
+        QList<double> widths; ///< For all columns but the last.
         QList<int> numbers = {};
         int link = -1;
     };
@@ -84,11 +92,13 @@ Q_SIGNALS:
     void placeRequested(const millrace::ui::Place &place);
 
 protected:
-    // Reads how it is and calls setRows(), now or when the answer is there.
+    /// Fetches the state and calls setRows(), immediately or asynchronously.
     virtual void read() = 0;
     void setRows(std::vector<StateRow> rows);
-    const StateRow *current() const; // null: none is selected
-    QWidget *body() const { return m_body; } // the table, for one who puts something beside it
+    /// Returns the selected row, or null.
+    const StateRow *current() const;
+    /// Returns the table's container, to which a subclass may add a detail view.
+    QWidget *body() const { return m_body; }
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 

@@ -98,7 +98,7 @@ void StatusLine::refreshErrors(qint64 errors)
     m_errors->setEnabled(errors > 0);
 }
 
-// Of the one channel that has any, or of the one chosen.
+// Opens the errors directly if only one channel has any, and otherwise offers a menu.
 void StatusLine::openErrors()
 {
     m_errorChannels->clear();

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the status bar says: at the left what the page in front has to say, else what is wrong with the selected channel; at
-// the right the counts of the whole workspace. Window thread only.
-
 #include "ui/commands/channel_commands.h"
 #include "ui/theme/theme.h"
 
@@ -14,18 +11,23 @@ class QToolButton;
 
 namespace millrace::ui {
 
+/// Keeps the status bar up to date. The left side shows the current page's status text or the
+/// selected channel's problem; the right side shows workspace totals. No operation can fail. UI
+/// thread only.
 class StatusLine : public QObject
 {
     Q_OBJECT
 
 public:
-    // Fills `bar`, which owns it from then on.
+    /// Adds its widgets to `bar`, which takes ownership of this object.
     StatusLine(QStatusBar *bar, const ChannelList &channels, const ChannelCommands &commands, const Theme &theme);
 
-    void setPageText(const QString &text); // empty: the page has nothing to say
+    /// Sets the current page's status text. If it is empty, the channel's status is shown.
+    void setPageText(const QString &text);
 
 Q_SIGNALS:
-    void errorsRequested(const QString &channelId); // to see the messages with errors
+    /// Asks to show the channel's messages that have errors.
+    void errorsRequested(const QString &channelId);
 
 private:
     void refresh();

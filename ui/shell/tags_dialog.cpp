@@ -28,7 +28,7 @@ namespace millrace::ui {
 
 namespace {
 
-// A colour to choose, by its name for those who don't see it.
+// A color button with an accessible name.
 class Swatch : public QAbstractButton
 {
 public:
@@ -82,7 +82,7 @@ QIcon dotIcon(const TagColour &colour, const QWidget *widget)
     const double inset = scaled(3, widget);
     paintTagDot(&painter, QRectF(0, 0, side, side).adjusted(inset, inset, -inset, -inset), colour, Tokens::of(widget->palette()));
     QIcon icon(pixmap);
-    icon.addPixmap(pixmap, QIcon::Selected); // as it is: a tint would be another colour
+    icon.addPixmap(pixmap, QIcon::Selected); // Prevent the selection from tinting the color.
     return icon;
 }
 
@@ -218,7 +218,7 @@ void TagsDialog::follow(const std::vector<ChannelTag> &stored)
 
 void TagsDialog::fillList(int row)
 {
-    const QSignalBlocker quiet(m_list); // shown when all are there
+    const QSignalBlocker quiet(m_list);
     m_list->clear();
     for (size_t at = 0; at < m_tags.size(); ++at) {
         m_list->addItem(new QListWidgetItem);
@@ -228,7 +228,6 @@ void TagsDialog::fillList(int row)
     showCurrent();
 }
 
-// --- what is chosen --------------------------------------------------------------------------------------------------------
 
 void TagsDialog::showCurrent()
 {
@@ -266,7 +265,7 @@ void TagsDialog::refresh()
             problem = tr("The tag needs a name.");
         else if (std::count_if(m_tags.begin(), m_tags.end(), isSame) > 1)
             problem = tr("A tag with this name already exists.");
-        m_swatches->setExclusive(false); // none of them may be its colour
+        m_swatches->setExclusive(false); // A custom color matches no swatch.
         for (QAbstractButton *swatch : m_swatches->buttons())
             swatch->setChecked(static_cast<Swatch *>(swatch)->colour() == m_tags[size_t(row)].colour);
         m_swatches->setExclusive(true);
@@ -325,7 +324,7 @@ void TagsDialog::removeTag()
     if (row < 0)
         return;
     m_tags.erase(m_tags.begin() + row);
-    const QSignalBlocker quiet(m_list); // its row is not there any more
+    const QSignalBlocker quiet(m_list); // The tag has already been removed.
     delete m_list->takeItem(row);
     showCurrent();
 }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The workspace's tags: their names and colours, and which there are. What is done here is saved by whoever opened it, when it is
-// accepted. Window thread only.
-
 #include "engine/model/workspace.h"
 
 #include <QDialog>
@@ -21,6 +18,10 @@ class ErrorLine;
 class InkLabel;
 class LinkButton;
 
+/// A dialog for adding, removing, renaming and coloring channel tags. It edits a copy; the caller
+/// saves tags() when the dialog is accepted.
+///
+/// An invalid name is explained in the form and disables saving. UI thread only.
 class TagsDialog : public QDialog
 {
     Q_OBJECT
@@ -29,8 +30,10 @@ public:
     explicit TagsDialog(std::vector<ChannelTag> tags, QWidget *parent = nullptr);
 
     const std::vector<ChannelTag> &tags() const { return m_tags; }
-    void setColour(const TagColour &colour); // of the chosen tag
-    // The workspace has these now: what is done here is done to them. A tag that is gone there is gone here.
+    /// Sets the color of the selected tag.
+    void setColour(const TagColour &colour);
+    /// Reapplies the user's edits to `stored` after the workspace's tags changed. Tags deleted from
+    /// the workspace disappear from the dialog.
     void follow(const std::vector<ChannelTag> &stored);
 
 private:
@@ -44,10 +47,10 @@ private:
     void removeTag();
     void chooseOther();
 
-    void fillList(int row); // with that one chosen
+    void fillList(int row); ///< Selects `row` afterward.
 
-    std::vector<ChannelTag> m_stored; // what is edited here
-    std::vector<ChannelTag> m_tags;   // edited, in the list's order
+    std::vector<ChannelTag> m_stored; ///< The tags before editing.
+    std::vector<ChannelTag> m_tags; ///< The edited tags, in list order.
     QListWidget *m_list;
     InkLabel *m_empty;
     LinkButton *m_remove;

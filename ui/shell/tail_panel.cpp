@@ -43,7 +43,6 @@ QString levelWord(LogLevel level)
 
 } // namespace
 
-// --- TailModel ---------------------------------------------------------------------------------------------------------
 
 TailModel::TailModel(const QStringList &columns, int messageColumn, QObject *parent)
     : QAbstractTableModel(parent), m_columns(columns), m_messageColumn(messageColumn)
@@ -130,7 +129,6 @@ QVariant TailModel::headerData(int section, Qt::Orientation orientation, int rol
     return {};
 }
 
-// --- TailPanel ---------------------------------------------------------------------------------------------------------
 
 class TailProxy : public QSortFilterProxyModel
 {
@@ -235,8 +233,8 @@ TailPanel::TailPanel(const QString &settingsName, const QStringList &columns, in
         showEmptyState();
     });
     connect(m_follow, &QToolButton::toggled, this, &TailPanel::followEnd);
-    connect(m_view->verticalScrollBar(), &QScrollBar::rangeChanged, this, &TailPanel::followEnd); // as when it is first shown
-    // Only what the user does lets go or takes hold; rows that come in move the bar's range, not its value.
+    connect(m_view->verticalScrollBar(), &QScrollBar::rangeChanged, this, &TailPanel::followEnd);
+    // Only user scrolling toggles following. New rows change the range, not the value.
     connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] {
         const QScrollBar *bar = m_view->verticalScrollBar();
         m_follow->setChecked(bar->sliderPosition() >= bar->maximum());
@@ -297,7 +295,6 @@ void TailPanel::followEnd()
         m_view->scrollToBottom();
 }
 
-// --- LogPanel ----------------------------------------------------------------------------------------------------------
 
 LogPanel::LogPanel(const ChannelList &channels, QWidget *parent)
     : TailPanel(QStringLiteral("log"),
@@ -331,7 +328,7 @@ std::vector<TailRow> LogPanel::newRows()
     std::vector<TailRow> rows;
     for (const LogEntry &entry : Log::after(m_last)) {
         m_last = entry.number;
-        // A room names the channel by what it knows of it, id or name; a link needs the id.
+        // A log entry may identify its channel by ID or by name. The link needs the ID.
         const QString channel = entry.field(u"channel");
         const QString name = m_channels.name(channel);
         TailRow row{entry.time, entry.level, {}, name.isEmpty() ? m_channels.idOf(channel) : channel, entry.field(u"message").toLongLong()};
@@ -358,7 +355,6 @@ void LogPanel::rowsAdded()
     Q_EMIT countsChanged(errors, warnings);
 }
 
-// --- ConnectionsPanel --------------------------------------------------------------------------------------------------
 
 ConnectionsPanel::ConnectionsPanel(const Engine &engine, QWidget *parent)
     : TailPanel(QStringLiteral("connections"), {tr("Time"), tr("State"), tr("Channel"), tr("Connector"), tr("Info")}, -1,

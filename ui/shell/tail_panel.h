@@ -23,17 +23,18 @@ class FilterEdit;
 class SegmentedSwitch;
 class TailProxy;
 
-// One line of the log or of the connection log.
+/// One entry of the server log or the connection log.
 struct TailRow
 {
     Timestamp time = 0;
     LogLevel level = LogLevel::Info;
-    QStringList cells; // behind the time, one a column
+    QStringList cells; ///< One for each column after the time.
     ChannelId channel;
     MessageId message = 0;
 };
 
-// Lines as they come, oldest first; the oldest fall out at the limit.
+/// A table model of log entries, oldest first. Beyond `limit` rows, the oldest are dropped. UI
+/// thread only.
 class TailModel : public QAbstractTableModel
 {
     Q_OBJECT
@@ -59,8 +60,9 @@ private:
     std::deque<TailRow> m_rows;
 };
 
-// A panel that shows such lines with a filter line, follows their end and lets go when one scrolls up. Asks for new lines
-// a few times a second.
+/// The base class of tool panes that show a growing, filterable log. It polls newRows() a few times
+/// a second and scrolls to the end until the user scrolls up. It has no error state. UI thread
+/// only.
 class TailPanel : public QWidget
 {
     Q_OBJECT
@@ -74,12 +76,14 @@ public:
     TailModel *model() const { return m_model; }
 
 Q_SIGNALS:
+    /// Asks to show the message that an entry refers to.
     void messageRequested(const QString &channelId, qlonglong messageId);
 
 protected:
-    // The lines since the last call.
+    /// Returns the entries added since the previous call.
     virtual std::vector<TailRow> newRows() = 0;
     virtual void rowsAdded() {}
+    /// Starts polling. Call this at the end of the subclass's constructor.
     void start();
     QHBoxLayout *header() const { return m_header; }
     TailProxy *proxy() const { return m_proxy; }
@@ -102,6 +106,7 @@ private:
     QTimer m_timer;
 };
 
+/// Shows the server log, with a filter for each level.
 class LogPanel : public TailPanel
 {
     Q_OBJECT
@@ -122,6 +127,7 @@ private:
     qint64 m_last = 0;
 };
 
+/// Shows the connection events of all connectors.
 class ConnectionsPanel : public TailPanel
 {
     Q_OBJECT

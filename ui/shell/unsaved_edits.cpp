@@ -47,14 +47,15 @@ void UnsavedEdits::whenAllIsSaved(const QString &doing, std::function<void()> th
                          m_notice->dismiss();
                          m_goesUnsaved = true;
                          then();
-                         // Where it could not be done, the window is still here, and so are the edits.
+                         // If the action failed, the window and its edits remain and need a new
+                         // confirmation.
                          QMetaObject::invokeMethod(this, [this] { m_goesUnsaved = false; }, Qt::QueuedConnection);
                      }},
                     {tr("Cancel"), [this] { m_notice->dismiss(); }}});
 }
 
-// Saving takes a moment; what could not be saved keeps the window open and says why. Then the next edit ends the plan: whoever
-// mends what was wrong and saves does not expect the window to go.
+// A failed save keeps the window open. The next edit cancels the pending action, because a user who
+// fixes the error and saves does not expect the window to close.
 void UnsavedEdits::saveAllThen(const std::function<void()> &then)
 {
     saveAll();

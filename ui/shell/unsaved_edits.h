@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What becomes of unsaved edits when the window is to go, or another takes its place: asks in the notice, saves and waits for it,
-// or lets them go. Window thread only.
-
 #include <QObject>
 #include <QPointer>
 
@@ -14,6 +11,10 @@ namespace millrace::ui {
 class MessageBar;
 class PageArea;
 
+/// Saves modified pages, and asks whether to save or discard them before the window is closed or
+/// recreated.
+///
+/// If a save fails, the page shows the error and the window stays open. UI thread only.
 class UnsavedEdits : public QObject
 {
     Q_OBJECT
@@ -21,13 +22,16 @@ class UnsavedEdits : public QObject
 public:
     UnsavedEdits(PageArea *pages, MessageBar *notice, QObject *parent);
 
-    void save();    // what is in front
-    void saveAll(); // both are saves of their own: what was to follow an earlier one was given up
-    // Runs it at once where nothing is unsaved, else once that was decided.
+    /// Saves the current page and cancels any pending whenAllIsSaved() action.
+    void save();
+    /// Saves all modified pages and cancels any pending whenAllIsSaved() action.
+    void saveAll();
+    /// Calls `then` immediately if nothing is modified, and otherwise once the user has saved or
+    /// chosen to discard. `doing` completes the link text "Save all and ...".
     void whenAllIsSaved(const QString &doing, std::function<void()> then);
-    // Whether what is asked for right now may go on.
+    /// Returns whether nothing is modified or the user has just chosen to discard.
     bool isDecided() const;
-    // The window goes; where it was decided so, the edits with it.
+    /// Discards the edits if the user chose that. Call this when the window closes.
     void leave();
 
 private:
@@ -35,8 +39,8 @@ private:
 
     PageArea *m_pages;
     MessageBar *m_notice;
-    QPointer<QObject> m_plan;   // what was asked for runs once all is saved, for as long as this is there
-    bool m_goesUnsaved = false; // decided for what is asked for right now: edits go with the window
+    QPointer<QObject> m_plan; ///< Deleting this connection context cancels the action.
+    bool m_goesUnsaved = false; ///< Set only while the confirmed action runs.
 };
 
 } // namespace millrace::ui

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Menu bar and toolbar of the main window: which command stands where. Made once all commands are in the registry; the menu
-// "Page" follows the page in front. Window thread only.
-
 #include <QObject>
 
 class QMainWindow;
@@ -14,19 +11,25 @@ namespace millrace::ui {
 
 class CommandRegistry;
 
+/// Builds the main window's menu bar and toolbar, and keeps the Page menu in step with the current
+/// page.
+///
+/// All commands must be registered before construction; a missing one is a programming error. UI
+/// thread only.
 class WindowMenus : public QObject
 {
     Q_OBJECT
 
 public:
-    // `newChannelMenu` is the choice of templates.
+    /// `newChannelMenu` lists the channel templates.
     WindowMenus(QMainWindow *window, const CommandRegistry &registry, QMenu *newChannelMenu);
 
-    // The toolbar's widgets behind its commands.
+    /// Appends `widget` to the toolbar, which takes ownership.
     void addToToolBar(QWidget *widget);
 
 private:
-    QMenu *addMenu(const QString &title, std::initializer_list<const char *> ids); // "-" is a line
+    /// The ID "-" adds a separator.
+    QMenu *addMenu(const QString &title, std::initializer_list<const char *> ids);
     void addAll(QMenu *menu, const QString &prefix) const;
     void makeToolBar();
     void addToToolBar(std::initializer_list<const char *> ids);

@@ -78,7 +78,7 @@ WorkspacePane::WorkspacePane(ChannelList &channels, ChannelCommands &commands, Q
     refreshEmptyState();
 }
 
-// A name that is being written is committed as the tree goes, which is after this is no pane any more.
+// Destroying the tree commits an open name editor, which must not call into a destroyed pane.
 WorkspacePane::~WorkspacePane()
 {
     m_model->disconnect(this);
@@ -149,7 +149,7 @@ void WorkspacePane::connectTree()
             openRow(index);
     });
     connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex &index) {
-        // A page has nothing to be selected for, unless to be one of several rows.
+        // A plain click opens a page's row. With a modifier it only changes the selection.
         if (workspaceRowKind(index) == WorkspaceModel::Kind::Place && QApplication::keyboardModifiers() == Qt::NoModifier)
             openRow(index);
     });
@@ -163,7 +163,7 @@ void WorkspacePane::connectTree()
     connect(m_model, &WorkspaceModel::groupRenamed, this, &WorkspacePane::renameGroup);
     connect(m_proxy, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &parent) {
         if (parent.isValid())
-            m_view->expand(parent); // what was put there is seen
+            m_view->expand(parent); // Reveal the inserted rows.
     });
 }
 
@@ -245,7 +245,7 @@ void WorkspacePane::newGroup(const std::vector<ChannelId> &channels)
     groups.push_back(group);
     moveToGroup(groups, channels, group.id);
     m_channels.saveGroups(groups);
-    // Its name is asked for where it stands.
+    // Edit the name inline.
     m_filter->clear();
     if (const QStandardItem *item = m_model->findGroup(group.id)) {
         const QModelIndex index = m_proxy->mapFromSource(item->index());
@@ -330,13 +330,13 @@ void WorkspacePane::selectPlace(const Place &place)
     select(m_model->findPlace(place.page));
 }
 
-// One that the filter hides, or that is not there, leaves no other row marked in its stead.
+// Clears the selection if the item is null or filtered out.
 void WorkspacePane::select(const QStandardItem *item)
 {
     const QModelIndex index = item ? m_proxy->mapFromSource(item->index()) : QModelIndex();
     const QItemSelectionModel *selection = m_view->selectionModel();
     if (index.isValid() && selection->currentIndex() == index && selection->selectedRows() == QModelIndexList{index})
-        return; // nor is it scrolled to again
+        return; // Avoid scrolling to it again.
     const QScopedValueRollback following(m_following, true);
     if (index.isValid())
         m_view->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect);
@@ -352,8 +352,9 @@ bool WorkspacePane::eventFilter(QObject *watched, QEvent *event)
             openRow(m_view->currentIndex());
             return true;
         }
-        if (key == Qt::Key_F2 && workspaceRowKind(m_view->currentIndex()) == WorkspaceModel::Kind::Channel) { // a group is edited in its place
-            m_commands.run(ChannelCommands::Command::Rename, idOf(m_view->currentIndex())); // one, however many are selected
+        // Groups are renamed inline.
+        if (key == Qt::Key_F2 && workspaceRowKind(m_view->currentIndex()) == WorkspaceModel::Kind::Channel) {
+            m_commands.run(ChannelCommands::Command::Rename, idOf(m_view->currentIndex()));
             return true;
         }
     }

@@ -18,8 +18,11 @@ class WorkspaceModel;
 class WorkspaceProxy;
 class WorkspaceTree;
 
-// The tree on the left: what the workspace holds. Selecting channels here makes them what the commands act on; they are put in
-// groups by dragging, or by the menu. Implements spec/gui.md section 5.1.
+/// The sidebar with the tree of groups, channels and workspace pages. Its selection determines what
+/// ChannelCommands acts on, and it lets the user group and tag channels.
+///
+/// Changes are saved immediately; errors are reported through ChannelList::failed(). UI thread
+/// only.
 class WorkspacePane : public QWidget
 {
     Q_OBJECT
@@ -28,13 +31,15 @@ public:
     WorkspacePane(ChannelList &channels, ChannelCommands &commands, QMenu *newChannelMenu, QWidget *parent = nullptr);
     ~WorkspacePane() override;
 
-    // Follows a selection made elsewhere; says nothing back.
+    /// Selects the channel's row without updating ChannelCommands. Clears the selection if the
+    /// channel is unknown or filtered out.
     void selectChannel(const ChannelId &id);
-    void selectPlace(const Place &place); // none, where the page has no row
+    /// Selects the row of the target's page, or clears the selection if it has none.
+    void selectPlace(const Place &place);
     QTreeView *view() const;
     QAction *newGroupAction() const { return m_newGroup; }
     QAction *editTagsAction() const { return m_editTags; }
-    // What one can do with the row: what the context menu shows.
+    /// Adds the context menu actions for the row at `index`.
     void fillMenu(QMenu *menu, const QModelIndex &index);
 
 Q_SIGNALS:
@@ -73,7 +78,7 @@ private:
     QWidget *m_empty;
     QAction *m_newGroup;
     QAction *m_editTags;
-    bool m_following = false; // while a selection made elsewhere is taken over
+    bool m_following = false; ///< True while applying a selection made elsewhere.
 };
 
 } // namespace millrace::ui

@@ -40,7 +40,8 @@ QStandardItem *newItem(WorkspaceModel::Kind kind, const QString &id, const QStri
     return item;
 }
 
-// Name with icon; at the right the state's glyph, a bare ≠ where saved is not deployed, or the number of children.
+// Paints the icon and name, and on the right the state, a ≠ for undeployed changes, or the child
+// count.
 class WorkspaceDelegate : public TextDelegate
 {
 public:
@@ -79,7 +80,7 @@ public:
         return {TextDelegate::sizeHint(option, index).width(), scaled(26, option.font)};
     }
 
-    // The name leaves room for what stands at the right.
+    // Reserves space for the indicators on the right.
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
     {
         TextDelegate::initStyleOption(option, index);
@@ -94,14 +95,14 @@ public:
         editor->setObjectName(QStringLiteral("groupName"));
         editor->setAccessibleName(WorkspaceModel::tr("Group name"));
         if (auto *line = qobject_cast<QLineEdit *>(editor))
-            line->setFrame(true); // the style paints no ground without one, and the name is under it
+            line->setFrame(true); // Without a frame the editor is transparent.
         return editor;
     }
 
-    // From the name to the edge: the icon stays in sight, what stands at the right gives way.
+    // The editor covers the name and the indicators, but not the icon.
     void updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option, const QModelIndex &) const override
     {
-        const int text = scaled(4 + 16 + 6, option.font); // where TextDelegate has it
+        const int text = scaled(4 + 16 + 6, option.font); // TextDelegate's text offset.
         editor->setGeometry(option.rect.adjusted(text - scaled(5, option.font), 0, -scaled(4, option.font), 0));
     }
 
@@ -112,7 +113,7 @@ private:
         return scaled(28, font) + mark;
     }
 
-    // With their names: a colour never stands alone. The tool tip has them all.
+    // Returns the tags that fit with their names. The tooltip lists all of them.
     static std::vector<ChannelTag> tagsThatFit(std::vector<ChannelTag> tags, const QRect &room, const QFont &font)
     {
         while (!tags.empty() && tagChipsWidth(tags, font) > room.width())
@@ -123,7 +124,6 @@ private:
 
 } // namespace
 
-// --- the model -----------------------------------------------------------------------------------------------------------
 
 WorkspaceModel::WorkspaceModel(const ChannelList &channels, QObject *parent) : QStandardItemModel(parent), m_channels(channels)
 {
@@ -138,7 +138,7 @@ WorkspaceModel::WorkspaceModel(const ChannelList &channels, QObject *parent) : Q
     });
 }
 
-// Those whose page there is.
+// Adds a row for each registered workspace page.
 void WorkspaceModel::addPlaces()
 {
     const struct
@@ -289,7 +289,6 @@ void WorkspaceModel::fill(QStandardItem *item, const ChannelSnapshot &channel) c
     item->setData(spoken.join(QStringLiteral(", ")), Qt::AccessibleTextRole);
 }
 
-// --- the proxy -----------------------------------------------------------------------------------------------------------
 
 WorkspaceProxy::WorkspaceProxy(QObject *parent) : QSortFilterProxyModel(parent)
 {
@@ -316,7 +315,6 @@ bool WorkspaceProxy::lessThan(const QModelIndex &left, const QModelIndex &right)
     return m_order.compare(left.data().toString(), right.data().toString()) < 0;
 }
 
-// --- the view ------------------------------------------------------------------------------------------------------------
 
 WorkspaceTree::WorkspaceTree(QWidget *parent) : QTreeView(parent)
 {
@@ -333,7 +331,7 @@ WorkspaceTree::WorkspaceTree(QWidget *parent) : QTreeView(parent)
     setEditTriggers(QAbstractItemView::EditKeyPressed); // F2
     setDragEnabled(true);
     setAcceptDrops(true);
-    setDropIndicatorShown(false); // the group that would take it is framed
+    setDropIndicatorShown(false); // The target group is outlined instead.
 }
 
 std::vector<ChannelId> WorkspaceTree::selectedChannels() const

@@ -13,25 +13,30 @@ class QMimeData;
 
 namespace millrace::ui {
 
-// What the workspace holds, as a tree: the dashboard, groups with their channels, channels in no group, then the workspace's own pages. Follows
-// the channel list row by row. Window thread only.
+/// The tree model of the sidebar: the dashboard, groups with their channels, ungrouped channels,
+/// and workspace pages. It follows ChannelList incrementally and saves nothing itself.
+///
+/// The find functions return null if there is no such row. UI thread only.
 class WorkspaceModel : public QStandardItemModel
 {
     Q_OBJECT
 
 public:
-    enum class Kind { Group, Channel, Place }; // in the order they stand
+    /// The kinds of rows, in display order.
+    enum class Kind { Group, Channel, Place };
     enum Role { KindRole = Qt::UserRole + 1, IdRole, CountRole, DifferentRole, FilterRole, TagsRole };
 
     explicit WorkspaceModel(const ChannelList &channels, QObject *parent = nullptr);
 
     QStandardItem *findGroup(const QString &id) const;
     QStandardItem *findChannel(const ChannelId &id) const;
-    QStandardItem *findPlace(const QString &page) const; // of the rows that lead to a page of the workspace
+    /// Returns the row that opens the page type `page`.
+    QStandardItem *findPlace(const QString &page) const;
     int channelCount() const { return int(m_channels.all().size()); }
 
 Q_SIGNALS:
-    void groupRenamed(const QString &id, const QString &name); // by a person, in the tree
+    /// Emitted when the user edits a group's name in the tree.
+    void groupRenamed(const QString &id, const QString &name);
 
 private:
     void reconcile();
@@ -42,9 +47,10 @@ private:
     void addPlaces();
 
     const ChannelList &m_channels;
-    bool m_filling = false; // changes that no person made
+    bool m_filling = false; ///< True during programmatic changes.
 };
 
+/// Filters a WorkspaceModel and sorts it by kind, then by name in natural order.
 class WorkspaceProxy : public QSortFilterProxyModel
 {
 public:
@@ -57,7 +63,8 @@ private:
     QCollator m_order;
 };
 
-// Channels can be dragged onto groups, and out of them.
+/// The view of a WorkspaceModel. It supports dragging channels into and out of groups, and ignores
+/// other drops.
 class WorkspaceTree : public QTreeView
 {
     Q_OBJECT
@@ -65,11 +72,14 @@ class WorkspaceTree : public QTreeView
 public:
     explicit WorkspaceTree(QWidget *parent = nullptr);
 
-    std::vector<ChannelId> selectedChannels() const; // of selected groups too
+    /// Returns the selected channels, including the members of selected groups.
+    std::vector<ChannelId> selectedChannels() const;
+    /// Returns drag data for `channels`. The caller takes ownership.
     static QMimeData *mimeOf(const std::vector<ChannelId> &channels);
 
 Q_SIGNALS:
-    void channelsDropped(const std::vector<QString> &channelIds, const QString &groupId); // empty: no group
+    /// Asks to move channels into a group, or out of their groups if `groupId` is empty.
+    void channelsDropped(const std::vector<QString> &channelIds, const QString &groupId);
 
 protected:
     void startDrag(Qt::DropActions actions) override;
@@ -80,10 +90,10 @@ protected:
     void drawRow(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
 
 private:
-    QModelIndex groupAt(const QPoint &position) const; // invalid: none
+    QModelIndex groupAt(const QPoint &position) const; ///< Invalid if there is none.
     void markTarget(const QModelIndex &group);
 
-    QPersistentModelIndex m_target; // the group that a drop would go to
+    QPersistentModelIndex m_target; ///< The group under the drag.
 };
 
 /// Returns the kind of the row at `index`, a valid index of WorkspaceModel or of a proxy for it.

@@ -7,8 +7,8 @@ class QVBoxLayout;
 
 namespace millrace::ui {
 
-// One line of the start page: a tile with an icon, what it does, one sentence about it, its key. A button as a whole;
-// ↑ and ↓ walk from one to the next.
+/// A large button on the start page with an icon, title, description and shortcut hint. Up and Down
+/// move the focus between these buttons. No operation can fail. UI thread only.
 class StartChoice : public QAbstractButton
 {
     Q_OBJECT
@@ -17,7 +17,7 @@ public:
     StartChoice(const QString &iconName, const QString &title, const QString &description, const QString &keys,
                 QWidget *parent = nullptr);
 
-    // Widgets below the sentence.
+    /// Returns the layout for additional widgets below the description.
     QVBoxLayout *extra() const { return m_extra; }
     QSize sizeHint() const override;
 

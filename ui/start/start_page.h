@@ -15,9 +15,12 @@ namespace millrace::ui {
 class ErrorLine;
 class StartChoice;
 
-// From nothing to a running channel in one click: the example, a new channel, an import, another workspace. Shown while the
-// workspace has no channels, later by Help › Start page. The page "start"; spots: {"template"} moves the focus to the template
-// buttons, {"template", number} asks for the name of such a channel. Implements spec/gui.md section 5.1, "Start page".
+/// The page "start", shown for an empty workspace. It offers the example, channel templates, import
+/// and switching workspaces, and emits a signal for the user's choice. An invalid channel name is
+/// reported below its field.
+///
+/// The subpath {"template"} focuses the template buttons, and {"template", index} opens that
+/// template's form. UI thread only.
 class StartPage : public Page
 {
     Q_OBJECT
@@ -27,7 +30,8 @@ public:
 
     Place place() const override;
     void goTo(const Place &place) override;
-    void closeForm(); // the channel is made
+    /// Hides the form after the channel has been created.
+    void closeForm();
     QString title() const override;
     QString iconName() const override;
 

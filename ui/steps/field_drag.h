@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What is dragged and copied in the editor of filters and transformers: steps, as the reference's XML, and fields of a sample,
-// as JavaScript. Both are text too, so they can be dropped into code and pasted anywhere. Window thread only.
+/// \file
+/// Clipboard and drag-and-drop data of the filter and transformer editor. Steps travel as OIE XML
+/// and message fields as JavaScript expressions; both are also offered as plain text. UI thread
+/// only.
 
 #include "ui/document/step_edits.h"
 
@@ -13,34 +15,38 @@ class QMimeData;
 namespace millrace::ui {
 
 QString stepsMimeType();
+/// Returns the steps at `paths` as XML, together with their origin.
 std::unique_ptr<QMimeData> stepsMimeData(const ChannelId &channel, const PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths);
-// Where they are, if they are of this very list.
+/// Returns the paths of the dragged steps, or an empty list unless they come from `list` in
+/// `channel`.
 std::vector<StepPath> draggedSteps(const QMimeData &data, const ChannelId &channel, const StepList &list);
 
-// A field of a sample.
+/// A field of a message template.
 struct FieldDrag
 {
     TemplateSide side = TemplateSide::Inbound;
-    QString path; // "msg['PID']['PID.5']['PID.5.1']"
-    bool isText = true; // else there is more below it
-    bool isXml = true;
-    QString label; // "Family Name"; empty: none is known
+    QString path; ///< For example "msg['PID']['PID.5']['PID.5.1']".
+    bool isText = true; ///< Whether the field is a leaf.
+    bool isXml = true; ///< False for JSON.
+    QString label; ///< For example "Family Name"; empty if unknown.
 
-    // As scripts read it, "….toString()", or write it.
+    /// Returns the expression that reads an inbound field or names an outbound one for assignment.
     QString expression() const;
 };
 
 QString fieldMimeType();
 std::unique_ptr<QMimeData> fieldMimeData(const FieldDrag &field);
+/// Returns the field stored by fieldMimeData(), or nullopt if `data` has none.
 std::optional<FieldDrag> draggedField(const QMimeData &data);
 
-// As it is written among the children of Iterators: their index variables stand behind the prefixes that they name.
+/// Returns the field's expression inside `iterators`, with each index variable inserted after the
+/// prefixes that its Iterator substitutes.
 QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTree *> &iterators);
 
-// The step that a dragged field makes: a Rule Builder in filters, else a Mapper of an inbound field, a Message Builder of an
-// outbound one.
+/// Returns the step that dropping `field` creates: a Rule Builder in a filter, otherwise a Mapper
+/// for an inbound field or a Message Builder for an outbound one.
 PropertyTree stepOfField(const FieldDrag &field, StepPart part, const std::vector<const PropertyTree *> &iterators);
-// "familyName" for "Family Name", "pid5_1" where there is no label.
+/// Suggests a variable name: "familyName" from the label, or "pid5_1" if there is none.
 QString variableName(const FieldDrag &field);
 
 } // namespace millrace::ui

@@ -74,11 +74,11 @@ private:
 
 namespace {
 
-constexpr int textDelay = 250;  // ms behind the last key
-constexpr int parseDelay = 200; // ms behind the last change
+constexpr int textDelay = 250; // Milliseconds after the last keystroke.
+constexpr int parseDelay = 200; // Milliseconds after the last change.
 constexpr int storedShown = 12;
 
-// How the content's lines end; what is written anew follows it.
+// Returns the content's line ending, which edits preserve.
 QByteArray lineEndOf(const QByteArray &content, const QString &dataType)
 {
     if (content.contains("\r\n"))
@@ -96,7 +96,7 @@ QString shownText(const QByteArray &content)
     return text;
 }
 
-// "PID-5.1", as steps are described, is "PID.5.1" here.
+// Converts the step list's notation "PID-5.1" to the tree's "PID.5.1".
 QString asInTheTree(QString filter)
 {
     static const QRegularExpression field(QStringLiteral("^([A-Za-z][A-Za-z0-9]{2})-(?=\\d)"));
@@ -115,7 +115,7 @@ SamplePane::SamplePane(Engine &engine, ChannelDocument &document, QWidget *paren
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_text->setTabChangesFocus(true);
-    m_text->setUndoRedoEnabled(false); // the channel's does it
+    m_text->setUndoRedoEnabled(false); // The document has the undo stack.
     m_text->installEventFilter(this);
     m_highlighter = new SampleHighlighter(*m_text);
     auto *textPart = new QWidget(this);
@@ -263,7 +263,7 @@ void SamplePane::setList(const StepList &list)
 {
     flush();
     m_list = list;
-    m_sides->setVisible(list.part != StepPart::Filter); // a filter reads only
+    m_sides->setVisible(list.part != StepPart::Filter); // Filters have no outbound template.
     if (list.part == StepPart::Filter && m_side == TemplateSide::Outbound)
         m_sides->setCurrent(int(TemplateSide::Inbound));
     refresh();
@@ -300,7 +300,7 @@ void SamplePane::refresh()
 {
     const TransformerConfig *config = transformer();
     if (m_isTextWaiting || !config)
-        return; // what is typed is shown already
+        return; // Do not overwrite pending typing.
     const QByteArray bytes = content();
     const QString text = shownText(bytes);
     const QString &type = (m_side == TemplateSide::Inbound ? config->inbound : config->outbound).name;
@@ -315,7 +315,7 @@ void SamplePane::refresh()
     const QString by = type + QLatin1Char('/') + QString::number(int(m_side)) + QString::fromUtf8(writeProperties((m_side == TemplateSide::Inbound ? config->inbound : config->outbound).properties));
     if (bytes == m_shownContent && by == m_shownType)
         return;
-    const bool isAnother = by != m_shownType; // no field of the one before may be dragged any more
+    const bool isAnother = by != m_shownType; // The old fields must not be dragged.
     m_shownContent = bytes;
     m_shownType = by;
     m_parseTimer.start();
@@ -326,7 +326,7 @@ void SamplePane::refresh()
     }
 }
 
-// Colouring tells of changes, too.
+// Highlighting also emits the change signal, so the text is compared.
 void SamplePane::textEdited()
 {
     if (m_isReading || (!m_isTextWaiting && m_text->toPlainText() == shownText(content())))
@@ -355,7 +355,7 @@ void SamplePane::take(const QByteArray &content, const QString &undoText, const 
     m_notice->dismiss();
     if (mergeKey.isEmpty())
         m_document.endMerging();
-    // A template is never what makes a channel unreadable.
+    // Changing a template cannot make the channel unreadable.
     [[maybe_unused]] const Result<void> done = m_document.edit(undoText, [&](PropertyTree &tree) { setMessageTemplate(tree, m_list, m_side, content); }, mergeKey);
     Q_ASSERT(done.ok());
 }
@@ -368,7 +368,7 @@ bool SamplePane::eventFilter(QObject *watched, QEvent *event)
     }
     if (watched == m_text && event->type() == QEvent::PaletteChange)
         m_highlighter->rehighlight();
-    // It has no undo of its own: the window's keys undo here too.
+    // Undo shortcuts apply to the document's undo stack.
     if (watched == m_text && leavesUndoToWindow(event)) {
         flush();
         return true;
@@ -530,7 +530,7 @@ void SamplePane::takeStored(MessageId messageId)
 {
     whenReady(this, m_engine.loadMessage(m_document.id(), messageId), [this, messageId, list = m_list, side = m_side](const Result<Message> &message) {
         if (list != m_list || side != m_side)
-            return; // one has gone on to another template
+            return; // The user has switched to another template.
         const QByteArray bytes = message ? contentFor(*message, m_list, m_side) : QByteArray();
         if (bytes.isEmpty())
             m_notice->show(MessageBar::Kind::Warning, tr("Message %1 could not be loaded.").arg(grouped(messageId)),

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The message templates of a transformer beside its steps: the sample's tree, from which fields are dragged into the code and
-// onto the list of steps, and its text, which the channel keeps. A filter has its transformer's. The tree is read beside the
-// window's thread. Window thread only. spec/gui.md section 5.4.
-
 #include "ui/document/channel_document.h"
 #include "ui/document/step_edits.h"
 #include "ui/steps/field_drag.h"
@@ -30,6 +26,13 @@ class MessageBar;
 class SampleHighlighter;
 class SegmentedSwitch;
 
+/// Edits a transformer's inbound and outbound message templates and shows them as a tree, from
+/// which fields can be dragged into scripts and the step list. A filter uses its transformer's
+/// inbound template.
+///
+/// Templates are parsed in the background, and a parse error replaces the tree. Errors in loading a
+/// file or stored message appear in a message bar. The constructor's references must outlive the
+/// pane. UI thread only.
 class SamplePane : public QWidget
 {
     Q_OBJECT
@@ -37,20 +40,27 @@ class SamplePane : public QWidget
 public:
     SamplePane(Engine &engine, ChannelDocument &document, QWidget *parent = nullptr);
 
+    /// Selects the filter or transformer whose templates are shown.
     void setList(const StepList &list);
     void setSide(TemplateSide side);
     TemplateSide side() const { return m_side; }
-    void flush(); // typed text reaches the document a moment after the last key; this doesn't wait
+    /// Writes pending typing to the document now instead of after the usual delay.
+    void flush();
     QTreeView *tree() const { return m_tree; }
-    QString fieldText() const; // of the selected one, for the status bar: "PID.5.1  Family Name · FN in XPN, optional"
+    /// Describes the selected field for the status bar.
+    QString fieldText() const;
 
-    // The content of a stored message that this template is a sample of. Empty: the message has none.
+    /// Returns the content of `message` that suits the given template, or an empty array if it has
+    /// none.
     static QByteArray contentFor(const Message &message, const StepList &list, TemplateSide side);
 
 Q_SIGNALS:
-    void insertRequested(const millrace::ui::FieldDrag &field); // into what is being written
-    void stepRequested(const millrace::ui::FieldDrag &field);   // make one of it
-    void fieldChanged();                                        // fieldText()
+    /// The user wants `field` inserted into the step being edited.
+    void insertRequested(const millrace::ui::FieldDrag &field);
+    /// The user wants a new step for `field`.
+    void stepRequested(const millrace::ui::FieldDrag &field);
+    /// fieldText() changed.
+    void fieldChanged();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -85,7 +95,7 @@ private:
     QTreeView *m_tree = nullptr;
     SampleTreeModel *m_model;
     QSortFilterProxyModel *m_proxy;
-    QWidget *m_state = nullptr; // in place of the tree
+    QWidget *m_state = nullptr; ///< Shown instead of the tree.
     QLabel *m_stateText = nullptr;
     LinkButton *m_stateLink = nullptr;
     QLabel *m_textTitle = nullptr;
@@ -98,9 +108,9 @@ private:
     bool m_isReading = false;
     bool m_isTextWaiting = false;
     QByteArray m_shownContent;
-    QString m_shownType; // what the tree was read by
-    int m_round = 0;     // of parse(): late results are dropped
-    QThreadPool m_pool;  // its work knows the engine: it ends before this does
+    QString m_shownType; ///< The data type and settings that produced the tree.
+    int m_round = 0; ///< Identifies stale results of parse().
+    QThreadPool m_pool; ///< Destroyed first, which waits for the running parse.
 };
 
 } // namespace millrace::ui

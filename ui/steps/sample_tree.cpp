@@ -25,7 +25,7 @@ QString quotedKey(QString name)
     return QStringLiteral("['%1']").arg(name);
 }
 
-// Under E4X's default namespace, which is none, names find only elements that are in none.
+// In E4X, a plain name matches only elements without a namespace.
 QString memberOf(QStringView name, bool isInNamespace, bool isAttribute)
 {
     static const QRegularExpression plain(QStringLiteral("^[A-Za-z_$][\\w$]*$"));
@@ -93,7 +93,7 @@ private:
     SampleTree m_tree;
 };
 
-// From members to whole paths; those of a name that there are several of get their place.
+// Turns each node's accessor into a full path, adding an index to repeated names.
 void completePaths(SampleTree &tree)
 {
     for (size_t at = 0; at < tree.nodes.size(); ++at) { // parents come before their children
@@ -107,7 +107,7 @@ void completePaths(SampleTree &tree)
             if (counts.value(node.name) > 1) {
                 const int place = seen[node.name]++;
                 index = QStringLiteral("[%1]").arg(place);
-                node.label = index; // told apart; HL7's names come behind it
+                node.label = index; // HL7 names are appended later.
             }
             tree.paths[size_t(child)] = tree.paths[at] + tree.paths[size_t(child)] + index;
         }
@@ -148,7 +148,7 @@ void nameHl7(SampleTree &tree, const QString &xml)
             valueType = node.children.empty() ? node.value : tree.nodes[size_t(node.children.front())].value;
         node.label = node.label.isEmpty() ? label : node.label + QLatin1Char(' ') + label;
     }
-    // From the leaves up: a component or field of one part is one row, one of several shows them as the message has them.
+    // From the leaves up, merge a lone part into its parent's row and join several as in ER7.
     for (size_t at = tree.nodes.size(); at-- > 1;) {
         ContentNode &node = tree.nodes[at];
         const int depth = int(node.name.count(QLatin1Char('.')));

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A sample message as the tree that scripts see, and what each node is called in them: what one drags into code and onto the
-// list of steps. Values and pure functions, any thread; the model: window thread only.
-
 #include "ui/messages/viewer/content_tree.h"
 #include "ui/steps/field_drag.h"
 
@@ -11,20 +8,26 @@
 
 namespace millrace::ui {
 
+/// A message template as scripts see it, with the expression that accesses each node.
 struct SampleTree
 {
-    std::vector<ContentNode> nodes = std::vector<ContentNode>(1); // the first is the root, msg or tmp itself
-    std::vector<QString> paths = std::vector<QString>(1);         // behind msg, one a node: "['PID']['PID.5']"
-    bool isXml = true;                                            // else JSON
-    bool isCut = false;                                           // there were more than are shown
+    /// The first node is the root, `msg` or `tmp` itself.
+    std::vector<ContentNode> nodes = std::vector<ContentNode>(1);
+    /// For each node, the accessor that follows `msg`, such as "['PID']['PID.5']".
+    std::vector<QString> paths = std::vector<QString>(1);
+    bool isXml = true; ///< False for JSON.
+    bool isCut = false; ///< Whether nodes were omitted because of a limit.
 };
 
+/// The size at which an XML tree is cut off.
 inline constexpr size_t mostSampleNodes = 20000;
 
-// Of XML or JSON, as Engine::serialized makes it. What is neither has no nodes. An element that there are several of has its place
-// behind it, [0]; one in a namespace is asked for in any, .*::name.
+/// Builds the tree of serialized XML or JSON; other text gives only a root. Repeated elements get
+/// an index, and names in a namespace use `.*::name`. Malformed input gives the recognizable nodes
+/// and sets `error`. Thread-safe.
 SampleTree sampleTree(const QByteArray &serialized);
 
+/// A model of a SampleTree whose rows can be dragged as FieldDrag data. UI thread only.
 class SampleTreeModel : public ContentTreeModel
 {
     Q_OBJECT
@@ -35,6 +38,7 @@ public:
     using ContentTreeModel::ContentTreeModel;
 
     void setTree(SampleTree tree, TemplateSide side);
+    /// Returns the field of a row, or the whole message for an invalid index.
     FieldDrag field(const QModelIndex &index) const;
 
     QVariant data(const QModelIndex &index, int role) const override;
@@ -49,7 +53,7 @@ private:
     TemplateSide m_side = TemplateSide::Inbound;
 };
 
-// A name in the editor's font, what it is called beside it.
+/// Paints a node's name in the editor font, followed by its label.
 class SampleDelegate : public QStyledItemDelegate
 {
     Q_OBJECT

@@ -26,7 +26,7 @@ QString joinText(RuleJoin join)
     return join == RuleJoin::Or ? StepDelegate::tr("or") : StepDelegate::tr("and");
 }
 
-// Of number, icon and text; from the tick on.
+// The positions of the number, icon and text, following the check box.
 struct Columns
 {
     explicit Columns(const QStyleOptionViewItem &option)

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A step as a row of two lines: tick, number, icon, name above what it does; at the right a rule's "and" or "or", which a click
-// turns round, and a mark where something is wrong. Window thread only.
-
 #include <QStyledItemDelegate>
 
 namespace millrace::ui {
 
+/// Paints a StepListModel row: check box, number, icon, name and summary, plus a rule's clickable
+/// AND/OR operator and a problem marker. Edits are passed to the model's setData(); the delegate
+/// itself cannot fail. UI thread only.
 class StepDelegate : public QStyledItemDelegate
 {
     Q_OBJECT
@@ -21,8 +21,9 @@ public:
     QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
     void updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
 
-    // Where a click means something.
+    /// Returns the clickable area of the Enabled check box.
     static QRect tickRect(const QStyleOptionViewItem &option);
+    /// Returns the clickable area of the AND/OR operator.
     static QRect joinRect(const QStyleOptionViewItem &option);
 };
 

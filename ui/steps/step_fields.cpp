@@ -105,7 +105,7 @@ std::vector<StepField> xsltFields()
             {"customFactory", Input::Line, StepFieldsTr::tr("Factory class"), {}, {}, "useCustomFactory", {"true"}}};
 }
 
-// What is wrong with JavaScript that must have a value.
+// Checks the syntax of a JavaScript expression.
 std::optional<StepProblem> expressionProblem(const QByteArray &expression)
 {
     if (expression.trimmed().isEmpty())
@@ -136,7 +136,7 @@ std::optional<StepProblem> listProblem(const PropertyTree *list)
     return std::nullopt;
 }
 
-// Words without what only JavaScript has: ADT^A01, Main Street, O'Brien.
+// Recognizes plain text without JavaScript syntax, such as ADT^A01, Main Street or O'Brien.
 bool looksLikeText(const QByteArray &value)
 {
     static const QRegularExpression text(QStringLiteral("^(?!')[^()\\[\\]{}$;=`\"]*\\p{L}[^()\\[\\]{}$;=`\"]*(?<!')$"), QRegularExpression::UseUnicodePropertiesOption);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What can be set of each kind of rule and step: one table, which forms are drawn from and checks are made by.
-// spec/channels.md, "Steps and rules". Pure functions: any thread.
+/// \file
+/// Describes the settings of each kind of rule and step. Both the forms and their validation are
+/// driven by this table. The functions are thread-safe.
 
 #include "engine/model/property_spec.h"
 #include "ui/document/step_kinds.h"
@@ -12,52 +13,57 @@
 
 namespace millrace::ui {
 
+/// One setting of a rule or step.
 struct StepField
 {
+    /// The kind of editor and value.
     enum class Input {
-        Line,           // a text
-        Expression,     // JavaScript that has a value
-        LongExpression, // the same, of many lines
-        Script,         // JavaScript, in an editor that fills the form
+        Line, ///< One line of plain text.
+        Expression, ///< A JavaScript expression.
+        LongExpression, ///< A multi-line JavaScript expression.
+        Script, ///< JavaScript, in an editor that fills the form.
         Choice,
         Flag,
         File,
-        Destinations, // <int> elements
-        Values,       // <string> elements, each an expression
-        Replacements, // pairs of expressions: a Java regular expression and what takes the place of what it finds
+        Destinations, ///< Metadata IDs in `<int>` elements.
+        Values, ///< Expressions in `<string>` elements.
+        Replacements, ///< Pairs of expressions: a Java regular expression and its replacement.
     };
 
-    QByteArray path; // in the step
+    QByteArray path; ///< Relative to the step's element.
     Input input = Input::Line;
-    QString label; // sentence case, no colon
-    QString help;  // one sentence
+    QString label; ///< Without a colon.
+    QString help; ///< One sentence.
     std::vector<PropertyChoice> choices = {};
-    // Shown while the element at `shownWhenPath` has one of these values; always when empty.
+    /// If set, the field is shown only while this element has one of `shownWhenValues`.
     QByteArray shownWhenPath = {};
     std::vector<QByteArray> shownWhenValues = {};
-    QString whenBlank = {}; // what is said where it may not be blank
+    QString whenBlank = {}; ///< The error for a blank value; empty if that is allowed.
 };
 
+/// Returns the settings of `kind`, in form order.
 std::vector<StepField> stepFields(StepKind kind, StepPart part);
+/// Returns whether `field` applies, given the other settings of `step`.
 bool isShown(const StepField &field, const PropertyTree &step);
 
-// What is wrong.
+/// A validation error.
 struct StepProblem
 {
     QString text;
-    int line = 0; // of a script, from 1; 0: none
+    int line = 0; ///< The script line, counted from 1, or 0.
     bool operator==(const StepProblem &) const = default;
 };
 
-// Of a field as the step has it.
+/// Validates one field of `step`. Returns nullopt if it is valid.
 std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTree &step);
-// Puts what looks like a text into quotes, in these entries of the field: rows of a list from 1, or 0 for its only value. False:
-// there is none.
+/// Turns those `entries` that look like plain text into string literals. Entries are list rows
+/// counted from 1, or 0 for a single value. Returns false if nothing changed.
 bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int> &entries);
-// Those that are no JavaScript.
+/// Returns the entries that are not valid JavaScript, numbered as for putInQuotes().
 std::set<int> faultyEntries(const StepField &field, const PropertyTree &step);
 
-// The first that is wrong with the step; what is in an Iterator does not count. Reads the file of an External Script.
+/// Returns the first problem of `step`, ignoring an Iterator's children, or nullopt. Blocks to read
+/// the file of an External Script.
 std::optional<StepProblem> stepProblem(const PropertyTree &step, StepPart part);
 
 } // namespace millrace::ui

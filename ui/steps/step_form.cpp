@@ -24,11 +24,11 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int scriptDelay = 250; // ms behind the last key
+constexpr int scriptDelay = 250; // Milliseconds after the last keystroke.
 constexpr double labelWidth = 120;
 constexpr int mostEntryText = 40;
 
-// A step without a name of its own is called by what it sets; it goes on being called so when that changes.
+// A step that is named after its target keeps following that target when it changes.
 void followName(const PropertyTree &before, PropertyTree &step)
 {
     const char *path = stepKind(step.name) == StepKind::Mapper ? "variable" : nullptr;
@@ -44,7 +44,7 @@ bool isIn(const ProblemPlace &place, const StepList &list)
     return place.connector == list.connector && place.part == part;
 }
 
-// What the entry says, short: a row of a list from 1, or the only value.
+// Returns an entry's abbreviated text. `entry` is a list row from 1, or 0 for a single value.
 QString entryText(const StepField &field, const PropertyTree &step, int entry)
 {
     const PropertyTree *value = step.find(field.path);
@@ -136,7 +136,7 @@ void StepForm::build(StepKind kind)
             addRow(field);
     }
     m_grid->setRowStretch(m_grid->rowCount(), 1);
-    m_area->setWidget(fields); // the old ones go
+    m_area->setWidget(fields); // Deletes the previous fields.
     if (isScript)
         m_stack->setCurrentWidget(m_script);
     else
@@ -164,7 +164,7 @@ void StepForm::addRow(const StepField &field)
     row.quotes->setObjectName(row.input->focusProxy()->objectName() + QStringLiteral(".quotes"));
     row.quotes->hide();
     auto *link = new QHBoxLayout;
-    link->setContentsMargins(scaled(22, this), 0, 0, 0); // under the sentence
+    link->setContentsMargins(scaled(22, this), 0, 0, 0); // Aligns with the error text.
     link->addWidget(row.quotes);
     link->addStretch();
     auto *below = new QVBoxLayout(row.below);
@@ -183,7 +183,7 @@ void StepForm::addRow(const StepField &field)
     connect(row.input, &StepInput::entered, this, [this, input = row.input] { m_entered = input; });
     connect(row.input, &StepInput::left, this, [this, place] {
         m_document.endMerging();
-        if (step() && place < m_rows.size()) // else the form is being built anew
+        if (step() && place < m_rows.size()) // Otherwise the form is being rebuilt.
             check(m_rows[place], *step());
     });
 }
@@ -191,14 +191,14 @@ void StepForm::addRow(const StepField &field)
 void StepForm::refresh()
 {
     if (m_isScriptWaiting && !m_isTaking)
-        flush(); // what is typed is never lost to another's change
+        flush(); // Pending typing must survive changes made elsewhere.
     const PropertyTree *shown = step();
     setEnabled(shown);
     if (!shown)
         return;
     if (stepKind(shown->name) != m_kind)
         build(stepKind(shown->name));
-    // Its fields, not its number and operator: those are of the list.
+    // Compare only the fields; the sequence number and operator belong to the list.
     const PropertyTree fresh = newStep(m_kind == StepKind::Unknown ? StepKind::JavaScript : m_kind, m_list.part);
     m_isUntouched = std::all_of(m_rows.begin(), m_rows.end(), [&](const Row &row) {
         const PropertyTree *now = shown->find(row.input->field().path);
@@ -244,7 +244,6 @@ void StepForm::showProblem(Row &row, const std::optional<StepProblem> &problem)
     row.input->setInvalid(problem.has_value());
 }
 
-// --- texts without quotes ----------------------------------------------------------------------------------------------------
 
 void StepForm::setProblems(std::vector<ChannelProblem> problems)
 {
@@ -310,7 +309,7 @@ void StepForm::edit(const QString &text, const QByteArray &path, const std::func
 {
     const QString key = QStringLiteral("steps/%1/%2/%3/%4").arg(m_list.connector).arg(int(m_list.part)).arg(stepPathText(m_path), QString::fromLatin1(path));
     m_isTaking = true;
-    // A step is never what makes a channel unreadable.
+    // Changing a step cannot make the channel unreadable.
     [[maybe_unused]] const Result<void> done = m_document.edit(text, [&](PropertyTree &tree) {
         if (PropertyTree *step = stepElement(tree, m_list, m_path))
             change(*step);
@@ -330,7 +329,7 @@ void StepForm::take(Row &row)
     });
 }
 
-// The first key shows at once that the channel is modified; the others wait for a pause.
+// The first keystroke marks the channel as modified at once. Later ones are debounced.
 void StepForm::scriptEdited()
 {
     const bool isFirst = !m_scriptTimer.isActive();
@@ -397,7 +396,7 @@ bool StepForm::insertExpression(const QString &expression)
         m_entered->setFocus();
         return true;
     }
-    // The first that waits for one.
+    // Fall back to the first input that needs an expression.
     for (const Row &row : m_rows) {
         const bool isBlank = step() && step()->value(row.input->field().path).trimmed().isEmpty();
         if (isBlank && row.input->insertExpression(expression)) {

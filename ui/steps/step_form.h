@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The settings of one rule or step, drawn from the table of its kind's fields; a script in an editor of its own. What a person
-// does becomes steps to undo in the channel's document, and what happens to the document shows here. Window thread only.
-// spec/gui.md section 5.4.
-
 #include "engine/model/channel_problem.h"
 #include "engine/model/code_template.h"
 #include "ui/code/channel_names.h"
@@ -31,6 +27,11 @@ class LinkButton;
 class ScriptEditor;
 class StepInput;
 
+/// Edits the settings of one rule or step, in a form built from stepFields() or in a script editor.
+///
+/// Edits become undoable changes of the document, which must outlive the form, and document changes
+/// update the form. Invalid values are stored too, with the error shown below the field. A step of
+/// unknown kind is shown as XML. UI thread only.
 class StepForm : public QWidget
 {
     Q_OBJECT
@@ -39,19 +40,22 @@ public:
     explicit StepForm(ChannelDocument &document, QWidget *parent = nullptr);
 
     void show(const StepList &list, const StepPath &path);
-    // A script's text reaches the document a moment after the last key; this doesn't wait for it.
+    /// Writes pending script edits to the document now instead of after the usual delay.
     void flush();
     void focusFirst();
-    void goToLine(int line); // of the script
-    // Where the caret is or was last, if that takes any. False: nothing here does.
+    /// Moves the script editor's caret to `line`, counted from 1.
+    void goToLine(int line);
+    /// Inserts `expression` at the current or most recent caret. Returns false if no input accepts
+    /// expressions.
     bool insertExpression(const QString &expression);
-    // Code templates, whose functions complete.
+    /// Sets the code templates whose functions are offered for completion.
     void setCodeTemplates(std::vector<CodeTemplate> templates);
-    // What the engine's check has found in the channel as it is now; the form shows what concerns its fields.
+    /// Sets the channel's validation results. The form shows those that concern its fields.
     void setProblems(std::vector<ChannelProblem> problems);
 
 Q_SIGNALS:
-    void lineChanged(int line); // where the caret is in the script
+    /// The script editor's caret moved to `line`.
+    void lineChanged(int line);
 
 protected:
     void hideEvent(QHideEvent *event) override;
@@ -61,10 +65,10 @@ private:
     {
         StepInput *input = nullptr;
         InkLabel *label = nullptr;
-        QWidget *below = nullptr; // the input: its help, or what is wrong
+        QWidget *below = nullptr; ///< Holds the help or error below the input.
         QLabel *help = nullptr;
         ErrorLine *problem = nullptr;
-        LinkButton *quotes = nullptr; // puts `unquoted` into quotes
+        LinkButton *quotes = nullptr; ///< Quotes the entries in `unquoted`.
         std::set<int> unquoted = {};
     };
 
@@ -78,8 +82,9 @@ private:
     void showWarning(Row &row, const PropertyTree &step);
     void offerQuotes(Row &row, const PropertyTree &step, std::set<int> entries);
     void putInQuotes(Row &row);
-    std::set<int> entriesWithWords(const StepField &field) const; // that stand for nothing
-    void forgetProblems(const StepField &field); // they were of what it said before
+    std::set<int> entriesWithWords(const StepField &field) const;
+    /// Discards the problems found in the field's previous value.
+    void forgetProblems(const StepField &field);
     void scriptEdited();
     void edit(const QString &text, const QByteArray &path, const std::function<void(PropertyTree &step)> &change);
     void updateScriptContext();
@@ -89,18 +94,18 @@ private:
     StepPath m_path;
     StepKind m_kind = StepKind::Unknown;
     std::vector<Row> m_rows;
-    StepInput *m_entered = nullptr; // where the focus is or was last
+    StepInput *m_entered = nullptr; ///< The input that last had the focus.
     QStackedLayout *m_stack;
     QScrollArea *m_area;
-    QGridLayout *m_grid = nullptr; // of the fields
+    QGridLayout *m_grid = nullptr;
     ScriptEditor *m_script;
     QPlainTextEdit *m_unknown;
     std::vector<ChannelProblem> m_problems;
-    bool m_isUntouched = false; // as it was made: nothing is wrong with it yet
+    bool m_isUntouched = false; ///< A new step shows no errors until it is edited.
     std::vector<CodeTemplate> m_templates;
-    std::optional<CodeContext> m_functionsFor; // where the functions that are offered are for
-    KeyTexts m_keyTexts;                       // whose variables are offered
-    int m_variablesRound = 0;                  // those of older texts are dropped
+    std::optional<CodeContext> m_functionsFor; ///< The context of the completed functions.
+    KeyTexts m_keyTexts; ///< The source of the completed variables.
+    int m_variablesRound = 0; ///< Identifies stale background results.
     QTimer m_scriptTimer;
     bool m_isScriptWaiting = false;
     bool m_isTaking = false;

@@ -30,7 +30,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr double fieldWidth = 264; // of names and choices
-constexpr int mostRows = 10;       // shown at once
+constexpr int mostRows = 10;
 
 QHBoxLayout *rowOf(QWidget *widget)
 {
@@ -94,7 +94,6 @@ StepInput *makeStepInput(const StepField &field, QWidget *parent)
     return new LineInput(field, parent);
 }
 
-// --- one line --------------------------------------------------------------------------------------------------------------
 
 LineInput::LineInput(StepField stepField, QWidget *parent) : StepInput(std::move(stepField), parent), m_line(new QLineEdit(this))
 {
@@ -142,7 +141,6 @@ void LineInput::chooseFile()
     dialog->open();
 }
 
-// --- expressions -------------------------------------------------------------------------------------------------------------
 
 ExpressionEdit::ExpressionEdit(int fewestLines, int mostLines, QWidget *parent)
     : QPlainTextEdit(parent), m_fewestLines(fewestLines), m_mostLines(mostLines)
@@ -157,7 +155,7 @@ ExpressionEdit::ExpressionEdit(int fewestLines, int mostLines, QWidget *parent)
     fitHeight();
 }
 
-// Its size is told in lines, the wrapped ones too.
+// The document reports its height in lines, including wrapped ones.
 void ExpressionEdit::fitHeight()
 {
     const int needed = int(std::ceil(document()->size().height()));
@@ -242,7 +240,6 @@ bool ExpressionInput::insertExpression(const QString &expression)
     return true;
 }
 
-// --- choices -----------------------------------------------------------------------------------------------------------------
 
 ChoiceInput::ChoiceInput(StepField stepField, QWidget *parent) : StepInput(std::move(stepField), parent), m_box(new QComboBox(this))
 {
@@ -343,7 +340,6 @@ void DestinationsInput::write(PropertyTree &step) const
     }
 }
 
-// --- rows --------------------------------------------------------------------------------------------------------------------
 
 RowsInput::RowsInput(StepField stepField, QWidget *parent) : StepInput(std::move(stepField), parent), m_table(new QTableWidget(this))
 {
@@ -360,7 +356,7 @@ RowsInput::RowsInput(StepField stepField, QWidget *parent) : StepInput(std::move
     m_table->verticalHeader()->setDefaultSectionSize(scaled(26, this));
     m_table->horizontalHeader()->setFixedHeight(scaled(28, this));
     m_table->setFont(editorFont());
-    QFont headerFont = font(); // all of it is said, so that nothing comes from the table
+    QFont headerFont = font(); // Set every attribute so that none is inherited from the table.
     headerFont.setFamilies(headerFont.families());
     headerFont.setPointSizeF(headerFont.pointSizeF());
     m_table->horizontalHeader()->setFont(headerFont);
@@ -379,7 +375,7 @@ RowsInput::RowsInput(StepField stepField, QWidget *parent) : StepInput(std::move
             return;
         tidy();
         Q_EMIT edited();
-        Q_EMIT left(); // an entry is a step of its own
+        Q_EMIT left(); // Each entry is its own undo step.
     });
 }
 
@@ -418,7 +414,7 @@ void RowsInput::tidy()
     setRows(rows());
 }
 
-// To the next cell; behind the last row there always is a blank one.
+// There is always a next cell, because the last row is blank.
 void RowsInput::goOn()
 {
     const bool isRowDone = m_table->currentColumn() + 1 >= m_table->columnCount();
@@ -434,7 +430,6 @@ void RowsInput::fitHeight()
     m_table->setFixedHeight(header + m_table->verticalHeader()->defaultSectionSize() * std::clamp(rows, 1, mostRows) + 2 * m_table->frameWidth() + 1);
 }
 
-// In one of its cells.
 bool RowsInput::isTyping() const
 {
     const QWidget *focused = window()->focusWidget();

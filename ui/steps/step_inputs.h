@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The inputs of step forms, one class a kind of input: each shows what a step says, and writes what a person makes of it into the
-// step. They know nothing of documents or undo; the form that they stand in does. Window thread only.
-
 #include "engine/model/channel_config.h"
 #include "ui/steps/step_fields.h"
 
@@ -18,28 +15,38 @@ class QTableWidget;
 
 namespace millrace::ui {
 
+/// The editor of one StepField. It copies a value between a step's XML tree and a widget.
+///
+/// Inputs accept any value and cannot fail; StepForm handles validation, the document and undo. UI
+/// thread only.
 class StepInput : public QWidget
 {
     Q_OBJECT
 
 public:
     const StepField &field() const { return m_field; }
-    // Shows what the step says. What is on the screen already stays untouched, and with it the caret.
+    /// Shows the value in `step`. An unchanged value leaves the widget and its caret alone.
     virtual void read(const PropertyTree &step, const ChannelConfig &channel) = 0;
+    /// Stores the displayed value in `step`.
     virtual void write(PropertyTree &step) const = 0;
-    void setInvalid(bool isInvalid); // a red border
-    virtual bool isTyping() const;   // an entry is not done yet
-    // Puts JavaScript where the caret is. False: it takes none.
+    /// Shows or removes the error border.
+    void setInvalid(bool isInvalid);
+    /// Returns whether the user is in the middle of an entry.
+    virtual bool isTyping() const;
+    /// Inserts JavaScript at the caret. Returns false if this input does not accept expressions.
     virtual bool insertExpression(const QString &) { return false; }
 
 Q_SIGNALS:
-    void edited();  // by the person, each key
-    void entered(); // the focus came
-    void left();    // and went
+    /// The user changed the value. Emitted for each keystroke.
+    void edited();
+    /// The input gained the focus.
+    void entered();
+    /// The input lost the focus, or an entry was completed.
+    void left();
 
 protected:
     StepInput(StepField field, QWidget *parent);
-    // What gets the focus, by the field's name for tests and screen readers.
+    /// Makes `editor` the focus widget and names it after the field, for tests and screen readers.
     void adopt(QWidget *editor);
     bool eventFilter(QObject *watched, QEvent *event) override;
 
@@ -48,8 +55,10 @@ private:
     QWidget *m_editor = nullptr;
 };
 
+/// Creates the input for `field`, owned by `parent`.
 StepInput *makeStepInput(const StepField &field, QWidget *parent);
 
+/// Edits one line of text or a file name.
 class LineInput : public StepInput
 {
     Q_OBJECT
@@ -65,7 +74,7 @@ private:
     QLineEdit *m_line;
 };
 
-// A pane for an expression: as high as its text, with the border of a field.
+/// A text box that grows with its text, between a minimum and a maximum number of lines.
 class ExpressionEdit : public QPlainTextEdit
 {
     Q_OBJECT
@@ -87,6 +96,7 @@ private:
     const int m_mostLines;
 };
 
+/// Edits a JavaScript expression.
 class ExpressionInput : public StepInput
 {
     Q_OBJECT
@@ -102,7 +112,8 @@ private:
     bool m_isReading = false;
 };
 
-// A value that is none of the choices, from another version's file, is shown as it is until another is chosen.
+/// Selects one of the field's choices. An unknown value is kept and shown until the user picks
+/// another.
 class ChoiceInput : public StepInput
 {
     Q_OBJECT
@@ -116,6 +127,7 @@ private:
     QComboBox *m_box;
 };
 
+/// Edits a Boolean with a check box.
 class FlagInput : public StepInput
 {
     Q_OBJECT
@@ -129,6 +141,7 @@ private:
     QCheckBox *m_box;
 };
 
+/// Selects destinations of the channel from a checklist.
 class DestinationsInput : public StepInput
 {
     Q_OBJECT
@@ -143,7 +156,8 @@ private:
     bool m_isReading = false;
 };
 
-// Values, or pairs of them. The last row is blank and waits for one more; rows that become blank go.
+/// Edits a table of values or pairs. A blank last row accepts a new entry, and other blank rows are
+/// removed.
 class RowsInput : public StepInput
 {
     Q_OBJECT
@@ -159,7 +173,7 @@ protected:
 
 private:
     using Rows = std::vector<std::vector<QByteArray>>;
-    Rows rows() const; // without blank ones
+    Rows rows() const; ///< Omits blank rows.
     void setRows(const Rows &rows);
     void tidy();
     void goOn();

@@ -77,7 +77,7 @@ void StepListModel::show(const ChannelConfig &channel, const StepList &list)
     m_channel = &channel;
     m_list = list;
     m_rows = std::move(rows);
-    m_problems.clear(); // they were of other rows
+    m_problems.clear(); // They refer to the old rows.
     endResetModel();
 }
 

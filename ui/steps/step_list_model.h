@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The rules or steps of one list as rows, those in an Iterator below it. Shows a document and never changes it: what a person
-// does with a row comes out as a signal. Window thread only.
-
 #include "engine/model/channel_config.h"
 #include "ui/document/step_edits.h"
 #include "ui/steps/step_fields.h"
@@ -15,14 +12,18 @@
 
 namespace millrace::ui {
 
-// Beside the common ones (CellRole).
+/// The roles of StepListModel, in addition to CellRole.
 enum StepRole {
     SummaryRole = Qt::UserRole + 200,
-    NumberRole,  // "4.1"
-    JoinRole,    // int(RuleJoin), of rules that are joined to another
-    ProblemRole, // QString: what is wrong
+    NumberRole, ///< QString, such as "4.1".
+    JoinRole, ///< int(RuleJoin), for rules joined to a previous one.
+    ProblemRole, ///< QString: the validation error.
 };
 
+/// A tree model of a filter's rules or a transformer's steps, with Iterators as parents.
+///
+/// It never changes the channel, so edits cannot fail here: setData() and drops emit signals, and
+/// the owner applies them and calls show() again. UI thread only.
 class StepListModel : public QAbstractItemModel
 {
     Q_OBJECT
@@ -30,11 +31,14 @@ class StepListModel : public QAbstractItemModel
 public:
     using QAbstractItemModel::QAbstractItemModel;
 
-    // Rows of the same shape stay; else all are new (a reset). The channel stays where it is as long as it is shown.
+    /// Shows `list`, resetting the model only if the tree's shape changed. `channel` must stay
+    /// valid while it is shown.
     void show(const ChannelConfig &channel, const StepList &list);
     void setProblems(std::map<StepPath, StepProblem> problems);
 
-    StepPath pathOf(const QModelIndex &index) const; // of what is no row: empty
+    /// Returns the path of a row, or an empty path for an invalid index.
+    StepPath pathOf(const QModelIndex &index) const;
+    /// Returns the row at `path`, or an invalid index if there is none.
     QModelIndex indexOf(const StepPath &path) const;
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
@@ -55,9 +59,10 @@ Q_SIGNALS:
     void renamed(const millrace::ui::StepPath &path, const QString &name);
     void enabledChanged(const millrace::ui::StepPath &path, bool enabled);
     void joinChanged(const millrace::ui::StepPath &path, millrace::ui::RuleJoin join);
-    // Rows of this list were dragged before that place.
+    /// Rows of this list were dropped before `to`.
     void moveRequested(const std::vector<millrace::ui::StepPath> &paths, const millrace::ui::StepPath &to);
-    // Something else was dropped there: a field of the sample, steps as XML.
+    /// A template field or step XML was dropped before `to`. `data` is valid only during the
+    /// signal.
     void dropped(const QMimeData *data, const millrace::ui::StepPath &to);
 
 private:
@@ -66,7 +71,7 @@ private:
         StepPath path;
         int parent = -1;
         std::vector<int> children;
-        QString name; // as the file has it
+        QString name; ///< As stored in the channel.
         QString title;
         QString summary;
         QString icon;
@@ -81,7 +86,7 @@ private:
     QString accessibleText(const Row &row) const;
     const StepProblem *problemOf(const Row &row) const;
 
-    std::vector<Row> m_rows = std::vector<Row>(1); // the first is the root, not shown
+    std::vector<Row> m_rows = std::vector<Row>(1); ///< Starts with the invisible root.
     const ChannelConfig *m_channel = nullptr;
     StepList m_list;
     std::map<StepPath, StepProblem> m_problems;

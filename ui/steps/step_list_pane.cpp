@@ -31,7 +31,7 @@ namespace millrace::ui {
 
 namespace {
 
-// Iterators are always open, and there is nothing to fold.
+// A tree view whose Iterators are always expanded.
 class StepView : public QTreeView
 {
 public:
@@ -41,7 +41,7 @@ protected:
     void drawBranches(QPainter *, const QRect &, const QModelIndex &) const override {}
 };
 
-// Where `path` was, or as near as the list still has.
+// Returns `path`, or the nearest path that still exists.
 StepPath nearest(const PropertyTree &document, const StepList &list, StepPath path)
 {
     while (!path.empty() && !stepElement(document, list, path)) {
@@ -313,7 +313,7 @@ void StepListPane::edit(const QString &text, const ChannelDocument::Change &chan
     m_document.endMerging();
     if (const Result<void> done = m_document.edit(text, change); !done)
         m_notice->show(MessageBar::Kind::Error, tr("Nothing was changed."), done.error().message);
-    m_next.clear(); // used, or of no use
+    m_next.clear();
     m_nextCount = 1;
 }
 
@@ -436,7 +436,8 @@ void StepListPane::exportFile(const QString &fileName)
 {
     const PropertyTree *holder = stepHolder(m_document.tree(), m_list);
     PropertyTree element = holder ? *holder : PropertyTree();
-    element.name = m_list.part == StepPart::Filter ? "filter" : "transformer"; // a response transformer is one too
+    // Also for response transformers.
+    element.name = m_list.part == StepPart::Filter ? "filter" : "transformer";
     QSaveFile file(fileName);
     if (!file.open(QIODevice::WriteOnly) || file.write(writeProperties(element)) < 0 || !file.commit())
         m_notice->show(MessageBar::Kind::Error, tr("Not exported."), file.errorString());

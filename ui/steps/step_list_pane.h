@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The list of a filter's rules or a transformer's steps, and all that one does with them: add, order, switch off, join, rename,
-// copy, paste, import, export, drag. Each is one step to undo in the channel's document. Window thread only. spec/gui.md 5.4.
-
 #include "ui/document/channel_document.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/step_list_model.h"
@@ -20,6 +17,11 @@ namespace millrace::ui {
 class LinkButton;
 class MessageBar;
 
+/// Lists a filter's rules or a transformer's steps, with commands to add, reorder, disable, rename,
+/// copy, paste, import and export them.
+///
+/// Each change is one undo step in the document, which must outlive the pane. A failed edit, paste,
+/// import or export changes nothing and is reported in a message bar. UI thread only.
 class StepListPane : public QWidget
 {
     Q_OBJECT
@@ -29,22 +31,26 @@ public:
 
     void setList(const StepList &list);
     const StepList &list() const { return m_list; }
-    StepPath current() const; // empty: none
-    // As near as can be.
+    /// Returns the current step, or an empty path if there is none.
+    StepPath current() const;
+    /// Selects the step at `path`, or the nearest one that exists.
     void setCurrent(const StepPath &path);
     void setProblems(std::map<StepPath, StepProblem> problems) { m_model->setProblems(std::move(problems)); }
     QTreeView *view() const { return m_view; }
-    // All that one can do here; each has its id as objectName.
+    /// Returns the pane's actions. The objectName() of each is its command ID.
     const QList<QAction *> &commands() const { return m_commands; }
 
-    void add(StepKind kind); // behind the current one
+    /// Adds a step after the current one.
+    void add(StepKind kind);
+    /// Adds the step that stepForField() creates.
     void addOfField(const FieldDrag &field);
     void importFile(const QString &fileName);
     void exportFile(const QString &fileName);
 
 Q_SIGNALS:
     void currentChanged();
-    void editRequested(); // the current one is new and waits to be filled in, or Enter was pressed on it
+    /// The form should take the focus, because a step was added or the user pressed Enter.
+    void editRequested();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -93,9 +99,9 @@ private:
     QAction *m_moveDown = nullptr;
     QAction *m_join = nullptr;
     QAction *m_paste = nullptr;
-    std::vector<QAction *> m_ofSelection; // need one
-    StepPath m_next; // where to be after the next change of the document …
-    int m_nextCount = 1; // … with as many selected
+    std::vector<QAction *> m_ofSelection; ///< Actions that need a selection.
+    StepPath m_next; ///< The step to select after the next document change.
+    int m_nextCount = 1; ///< The number of steps to select from m_next.
     bool m_isRefreshing = false;
 };
 

@@ -25,7 +25,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int generateDelay = 200; // ms behind the last change
+constexpr int generateDelay = 200; // Milliseconds after the last change.
 
 ScriptElement scriptElement(const PropertyTree &step)
 {
@@ -87,7 +87,7 @@ QWidget *StepPane::makeHeader()
     m_kind = new QComboBox(m_header);
     m_kind->setObjectName(QStringLiteral("stepKind"));
     m_kind->setAccessibleName(tr("Type"));
-    m_kind->setMinimumWidth(scaled(120, this)); // gives way to the name
+    m_kind->setMinimumWidth(scaled(120, this)); // Shrinks before the name does.
     m_view = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, m_header);
     m_view->setObjectName(QStringLiteral("stepView"));
     m_view->addSegment(tr("Step"));
@@ -184,7 +184,7 @@ void StepPane::changeKind()
     if (!step() || stepKind(step()->name) == kind)
         return;
     flush();
-    // As a script it goes on doing what it did.
+    // Converting to JavaScript keeps the behavior by using the generated script.
     Result<QByteArray> script = QByteArray();
     if (kind == StepKind::JavaScript && stepKind(step()->name) != StepKind::ExternalScript)
         script = Engine::generatedScript(scriptElement(*step()));
@@ -206,7 +206,7 @@ void StepPane::showView()
         generate();
 }
 
-// An Iterator runs as one, with all that is in it.
+// An Iterator and its children are generated as one script.
 void StepPane::generate()
 {
     const PropertyTree *whole = m_path.empty() ? nullptr : stepElement(m_document.tree(), m_list, {m_path.front()});

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The rule or step that is selected: its number, name and kind above its form, or the script that it runs as. Window thread only.
-// spec/gui.md section 5.4.
-
 #include "ui/document/channel_document.h"
 #include "ui/document/step_edits.h"
 
@@ -22,6 +19,11 @@ class ScriptEditor;
 class SegmentedSwitch;
 class StepForm;
 
+/// Shows the selected rule or step: its number, name and type above either its StepForm or its
+/// generated script.
+///
+/// The script is generated in the background; if that fails, the view shows the reason. The
+/// document must outlive the pane. UI thread only.
 class StepPane : public QWidget
 {
     Q_OBJECT
@@ -29,7 +31,9 @@ class StepPane : public QWidget
 public:
     explicit StepPane(ChannelDocument &document, QWidget *parent = nullptr);
 
-    void show(const StepList &list, const StepPath &path); // an empty path: none is selected
+    /// Shows the step at `path`, or a placeholder if `path` is empty.
+    void show(const StepList &list, const StepPath &path);
+    /// Writes pending edits to the document.
     void flush();
     void focusForm();
     StepForm *form() const { return m_form; }

@@ -33,9 +33,9 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int checkDelay = 300; // ms behind the last change
+constexpr int checkDelay = 300; // Milliseconds after the last change.
 constexpr double mostNameWidth = 200;
-constexpr double roomForDataTypes = 1080; // a narrower page leaves them out; their link stays
+constexpr double roomForDataTypes = 1080; // A narrower page shows only the link.
 const QString columnsKey = QStringLiteral("steps/columns1");
 
 QString partText(StepPart part)
@@ -62,7 +62,7 @@ int countIn(const PropertyTree &document, const StepList &list)
     return elements ? int(elements->children.size()) : 0;
 }
 
-// All that runs: with what is in Iterators, without what is disabled.
+// Returns all enabled steps, including those inside Iterators.
 std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &document, const StepList &list, StepPath around = {})
 {
     std::vector<std::pair<StepPath, PropertyTree>> steps;
@@ -135,7 +135,8 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine, 
     setList(m_list);
 }
 
-// The panes know the document, which may go with this page; what is being typed is in it before.
+// The panes refer to the document, which may be destroyed with this page, so pending edits are
+// written first.
 StepsPage::~StepsPage()
 {
     if (QWidget *focused = focusWidget())
@@ -155,7 +156,7 @@ QWidget *StepsPage::makeHeader()
     m_connector->setObjectName(QStringLiteral("stepsConnector"));
     m_connector->setAccessibleName(tr("Connector"));
     m_connector->setMaximumWidth(scaled(240, this));
-    m_connector->setMinimumWidth(scaled(110, this)); // gives way to what stands beside it
+    m_connector->setMinimumWidth(scaled(110, this)); // Shrinks before its neighbors do.
     m_part = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, header);
     m_part->setObjectName(QStringLiteral("stepsPart"));
     m_part->addSegment(tr("Filter"), QStringLiteral("filter"), tr("Rules that decide which messages are accepted"));
@@ -236,7 +237,7 @@ void StepsPage::connectPanes()
     connect(m_columns, &QSplitter::splitterMoved, this, [this] { QSettings().setValue(columnsKey, m_columns->saveState()); });
 }
 
-// Those of an older text are not shown: they may be mended.
+// Problems found in an older revision are not shown, because they may be fixed.
 void StepsPage::showProblems()
 {
     showWhetherDeployable();
@@ -260,7 +261,7 @@ void StepsPage::setList(const StepList &list)
     if (!connector)
         m_list.connector = sourceMetaDataId;
     if (m_list.connector == sourceMetaDataId && m_list.part == StepPart::ResponseTransformer)
-        m_list.part = StepPart::Transformer; // a source has none
+        m_list.part = StepPart::Transformer; // A source has no response transformer.
     refreshHeader();
     m_isMoving = true;
     m_steps->setList(m_list);

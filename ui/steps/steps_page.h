@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The editor of a channel's filters, transformers and response transformers: the list at the left, the step that is selected in
-// the middle, the message template at the right. One page a channel; its spots are {metaDataId, "filter" | "transformer" |
-// "response", sequence number, line}, each but the first may be missing. Window thread only. spec/gui.md section 5.4.
-
 #include "ui/document/channel_document.h"
 #include "ui/core/page.h"
 #include "ui/steps/step_list_pane.h"
@@ -30,6 +26,12 @@ class SegmentedSwitch;
 class StepPane;
 class ProblemList;
 
+/// The page that edits a channel's filters, transformers and response transformers. It shows a
+/// StepListPane, a StepPane and a SamplePane side by side.
+///
+/// Steps are validated in the background and marked in the list. Save errors and conflicting
+/// changes appear in a message bar. The constructor's references must outlive the page. UI thread
+/// only.
 class StepsPage : public Page
 {
     Q_OBJECT
@@ -39,6 +41,9 @@ public:
               ProblemList &problems, QWidget *parent = nullptr);
     ~StepsPage() override;
 
+    /// Returns the target that opens `list`, optionally at a step and script line. Its path is
+    /// {metadata ID, "filter" | "transformer" | "response", sequence number, line}; only the first
+    /// item is required.
     static Place placeOf(const ChannelId &channel, const StepList &list, const QString &sequenceNumber = {}, int line = 0);
 
     Place place() const override;

@@ -33,7 +33,7 @@ QString firstInstalled(std::initializer_list<QString> families)
     return {};
 }
 
-// Without a desktop's settings Qt answers with the names of font classes, not of a font someone chose.
+// Without desktop settings, Qt reports a generic family rather than a chosen font.
 bool isGeneric(const QString &family)
 {
     static const QStringList generic{QStringLiteral("Sans Serif"), QStringLiteral("Sans"),
@@ -58,7 +58,7 @@ QFont uiFont()
 
 QFont editorFont()
 {
-    // The system takes milliseconds to say which fonts there are, and a list of completions asks at each key.
+    // Cached because querying the font database takes milliseconds and this runs on each key press.
     static const QFont installed = [] {
         QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
         const QString family = firstInstalled({QStringLiteral("JetBrains Mono NL"), QStringLiteral("JetBrains Mono")});
@@ -69,7 +69,7 @@ QFont editorFont()
     QFont font = installed;
     font.setPointSizeF(secondaryFont(QGuiApplication::font()).pointSizeF());
     font.setStyleHint(QFont::Monospace);
-    // Without shaping there are no ligatures; ready from here on also for QScintilla, which asks for none itself.
+    // Disabling shaping disables ligatures.
     font.setStyleStrategy(QFont::StyleStrategy(QFont::PreferNoShaping | QFont::PreferAntialias));
     return font;
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Fonts and lengths. A length in the design is given in pixels at the base font of 13 px; scaled() turns it into pixels of
-// the font in use, so that everything grows with the user's font. GUI thread only (they ask the font database).
+/// \file
+/// The application's fonts and font-relative lengths. Sizes are specified for a 13 px base font and
+/// grow with the user's font. A missing font falls back to another; nothing fails. GUI thread only.
 
 #include <QFont>
 
@@ -10,19 +11,18 @@ class QWidget;
 
 namespace millrace::ui {
 
-// The system's font where the desktop names one, else Inter, else DejaVu Sans.
+/// Returns the desktop's font if one is configured, otherwise Inter or DejaVu Sans.
 QFont uiFont();
-// JetBrains Mono, else the system's fixed font; ligatures off: 0x must stay 0x.
+/// Returns JetBrains Mono or the system's fixed-width font, with ligatures disabled.
 QFont editorFont();
 
-// The roles of text, made from a widget's font.
-QFont secondaryFont(const QFont &base); // 12 px in the design
-QFont counterFont(const QFont &base);   // 11 px
+QFont secondaryFont(const QFont &base); ///< 12 px.
+QFont counterFont(const QFont &base); ///< 11 px.
 QFont semibold(const QFont &base);
-QFont titleFont(const QFont &base);      // 15 px, semibold
-QFont startTitleFont(const QFont &base); // 22 px, semibold
+QFont titleFont(const QFont &base); ///< 15 px, semibold.
+QFont startTitleFont(const QFont &base); ///< 22 px, semibold.
 
-// A length of the design in the pixels of this font.
+/// Converts a length at the 13 px base font to pixels at `font`.
 int scaled(double designPixels, const QFont &font);
 int scaled(double designPixels, const QWidget *widget);
 

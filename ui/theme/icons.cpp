@@ -7,7 +7,7 @@
 #include <QPixmapCache>
 #include <QSvgRenderer>
 
-// Resources of a static library have to be asked for, and from outside of any namespace.
+// A static library must initialize its resources explicitly, outside any namespace.
 static void initResources()
 {
     Q_INIT_RESOURCE(millrace);

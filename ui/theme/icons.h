@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The icons: SVG files of resources/icons, drawn in one colour, tinted when painted with the palette of the application.
-// So they follow the theme by themselves. GUI thread only.
+/// \file
+/// Monochrome SVG icons from resources/icons, tinted at paint time so that they follow the theme.
+/// An unknown name asserts in debug builds and paints nothing otherwise. GUI thread only.
 
 #include "ui/theme/tokens.h"
 
@@ -12,12 +13,13 @@ class QPainter;
 
 namespace millrace::ui {
 
-// Makes ":/…" of resources/ readable; whoever opens such a file calls it first. Cheap to call again.
+/// Registers the embedded resources. Call before opening a ":/" path; repeated calls are cheap.
 void useResources();
 
-// `name` is the file's name without its ending: "deploy", "chevron-down". Ink: the colour while enabled.
+/// Returns the icon with the base file name `name`, such as "deploy". `ink` is its color when
+/// enabled.
 QIcon icon(const QString &name, Token ink = Token::Text);
-// Paints it into `rect` (logical pixels; kept square and centred) in the given colour.
+/// Paints the icon as a square centered in `rect`, which is in logical pixels.
 void paintIcon(QPainter *painter, const QRect &rect, const QString &name, const QColor &color);
 
 } // namespace millrace::ui

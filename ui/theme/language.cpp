@@ -7,7 +7,7 @@
 #include <QLocale>
 #include <QSettings>
 
-// Q_INIT_RESOURCE must stand outside of namespaces.
+// Q_INIT_RESOURCE cannot be used inside a namespace.
 static void initTranslations()
 {
     Q_INIT_RESOURCE(translations);
@@ -27,16 +27,16 @@ const QString filePrefix = QStringLiteral("millrace_");
 Language::Language(QCoreApplication &application, QObject *parent)
     : QObject(parent), m_application(application), m_choice(QSettings().value(languageKey).toString())
 {
-    // The desktop's locale is more than a language: an Austrian's German has the dates of Austria.
+    // Keep the desktop's region, which determines date and number formats.
     const QLocale chosen(m_choice);
     const QLocale locale = m_choice.isEmpty() || chosen.language() == QLocale::system().language() ? QLocale::system() : chosen;
     QLocale::setDefault(locale); // numbers and names of days
     const QString wanted = QLocale::languageToCode(locale.language());
     const QString code = available().contains(wanted) ? wanted : english;
-    // English too: it has the forms of plurals, which the source has not.
+    // English needs a translation too, for plural forms.
     if (m_texts.load(QStringLiteral("%1/%2%3").arg(folder, filePrefix, code)))
         m_application.installTranslator(&m_texts);
-    // Buttons of standard dialogs, menus of text fields, names of keys; English is what they are without.
+    // Qt's translations cover standard dialogs, context menus and key names.
     if (code != english && m_qtTexts.load(QStringLiteral("qtbase_") + code, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
         m_application.installTranslator(&m_qtTexts);
 }

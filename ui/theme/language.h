@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The language of the window's texts: English, as they stand in the source, or a translation of translations/. Remembers the
-// choice in QSettings ("language"). Made before the window whose texts it is for; another choice needs a new window. GUI thread
-// only. spec/gui.md section 5.8.
-
 #include <QObject>
 #include <QTranslator>
 
@@ -12,24 +8,30 @@ class QCoreApplication;
 
 namespace millrace::ui {
 
+/// Installs the UI translation and default locale, and stores the user's choice in the QSettings
+/// key "language". Falls back to English if there is no translation. Create it before any widgets.
+/// GUI thread only.
 class Language : public QObject
 {
     Q_OBJECT
 
 public:
-    // Reads the remembered choice and installs it.
+    /// Installs the stored language in `application`, which must outlive this object.
     explicit Language(QCoreApplication &application, QObject *parent = nullptr);
     ~Language() override;
 
-    static QStringList available(); // codes, "en" first
-    QString choice() const { return m_choice; } // a code, or empty: as the desktop has it
-    void setChoice(const QString &code); // from the next Language on
+    /// Returns the codes of the available languages, "en" first.
+    static QStringList available();
+    /// Returns the chosen language code, or an empty string for the desktop's language.
+    QString choice() const { return m_choice; }
+    /// Stores the choice. It takes effect when the next Language object is created.
+    void setChoice(const QString &code);
 
 private:
     QCoreApplication &m_application;
     QString m_choice;
     QTranslator m_texts;
-    QTranslator m_qtTexts; // Qt's own, where the desktop has them
+    QTranslator m_qtTexts; ///< Qt's own translations, if installed.
 };
 
 } // namespace millrace::ui

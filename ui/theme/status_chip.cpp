@@ -76,7 +76,7 @@ void drawChip(QPainter *painter, MessageStatus status, const QFont &font, const 
     } else if (status == MessageStatus::Received) {
         shift = -1.2;
     }
-    // The letter as a path: centred by its own outline, not by the font's line.
+    // Use a path to center the letter by its outline rather than by the font metrics.
     QFont letterFont = font;
     letterFont.setPixelSize(100);
     letterFont.setWeight(QFont::Bold);
@@ -277,7 +277,7 @@ void paintChannelStateGlyph(QPainter *painter, const QRect &rect, ChannelState s
         painter->setPen(QPen(color, 1.3));
         painter->drawEllipse(QPointF(0, 0), 3.5, 3.5);
         break;
-    default: // on the way from one state to another
+    default: // A transitional state.
         for (int dot = -1; dot <= 1; ++dot)
             painter->drawEllipse(QPointF(dot * 3.6, 0), 1.2, 1.2);
         break;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Painters for what is seen all over the window: status chips (letter, shape and colour; filled = finished, outlined = may
-// still move), the brackets around the chips of a chain, channel states as a glyph and a word, and small tags.
-// Style: "Status chips" in the design. GUI thread only.
+/// \file
+/// Labels and painters for message statuses, channel states and tags. A status chip encodes a
+/// status by letter, shape and color; it is filled if the status is final and outlined otherwise.
+/// None of the functions can fail. GUI thread only.
 
 #include "engine/model/channel_state.h"
 #include "engine/model/message_status.h"
@@ -19,33 +20,34 @@ class QPainter;
 
 namespace millrace::ui {
 
-// "Sent", "Queued" …: the status as a word for people.
+/// Returns the translated name of `status`, such as "Sent".
 QString statusWord(MessageStatus status);
 
-QSize statusChipSize(const QFont &font); // 20×16 at the base font
+QSize statusChipSize(const QFont &font); ///< 20 by 16 pixels at the base font.
 void paintStatusChip(QPainter *painter, const QPoint &topLeft, MessageStatus status, const QFont &font,
                      const Tokens &tokens);
 
-// The chips of one message, chain by chain: [S E] [S] [F].
+/// The statuses of one message, grouped by destination chain: [S E] [S] [F].
 using ChainChips = std::vector<std::vector<MessageStatus>>;
 int chainChipsWidth(const ChainChips &chains, const QFont &font);
-// Left-aligned and vertically centred in `rect`.
+/// Paints the chips with a bracket around each chain, left-aligned and vertically centered in
+/// `rect`.
 void paintChainChips(QPainter *painter, const QRect &rect, const ChainChips &chains, const QFont &font,
                      const Tokens &tokens);
-// Which chip of paintChainChips is at `position`: (chain, place), or (-1, -1).
+/// Returns the chain and the index within it of the chip at `position`, or (-1, -1).
 std::pair<int, int> chainChipAt(const QPoint &position, const QRect &rect, const ChainChips &chains,
                                 const QFont &font);
 
-// "Started", "Not deployed" …
+/// Returns the translated name of `state`, such as "Started".
 QString channelStateWord(ChannelState state);
 Token channelStateToken(ChannelState state);
-// "Idle", "Waiting for reply" …
+/// Returns the translated name of `state`, such as "Idle".
 QString connectionStateWord(ConnectionState state);
-// ▶ ❚❚ ■ ○, about 10 px, centred in `rect`.
+/// Paints the symbol for `state`, such as play or pause, centered in `rect`.
 void paintChannelStateGlyph(QPainter *painter, const QRect &rect, ChannelState state, const QFont &font,
                             const Tokens &tokens);
 
-// An outlined accent tag, "r14 ≠ r12".
+/// Returns the size of a tag: a short text outlined in the accent color.
 QSize tagSize(const QString &text, const QFont &font);
 void paintTag(QPainter *painter, const QRect &rect, const QString &text, const QFont &font,
               const Tokens &tokens);

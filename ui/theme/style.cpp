@@ -28,8 +28,8 @@ namespace {
 constexpr double toolButtonPadding = 8;
 constexpr double toolButtonGap = 6; // from icon to text
 
-// Fusion draws the column of check marks and icons as wide as the row is high, yet reckons with a narrow one when it measures a
-// row; and its margins are those of 100 %. What is missing would be taken from the text.
+// Fusion draws a menu's icon column wider than it measures it and does not scale its margins.
+// Returns the extra width needed to avoid clipping the text.
 int menuColumnShortfall(const QStyleOptionMenuItem &item, int rowHeight, const QWidget *widget)
 {
     constexpr int measuredColumn = 12; // QFusionStyle::sizeFromContents, where no icon is wider
@@ -59,7 +59,7 @@ void Style::polish(QWidget *widget)
     QProxyStyle::polish(widget);
     if (qobject_cast<QTabBar *>(widget))
         widget->setAttribute(Qt::WA_Hover);
-    // An editor in a cell has no name of its own: it is the view's.
+    // A cell editor takes its accessible name from its view.
     const QWidget *viewport = widget->parentWidget();
     const auto *view = qobject_cast<const QAbstractItemView *>(viewport ? viewport->parentWidget() : nullptr);
     if (view && view->viewport() == viewport && qobject_cast<QLineEdit *>(widget) && widget->accessibleName().isEmpty())
@@ -124,7 +124,7 @@ int Style::pixelMetric(PixelMetric metric, const QStyleOption *option, const QWi
 
 QIcon Style::standardIcon(StandardPixmap standard, const QStyleOption *option, const QWidget *widget) const
 {
-    if (standard == SP_ToolBarHorizontalExtensionButton) // Fusion's is a small picture in black
+    if (standard == SP_ToolBarHorizontalExtensionButton) // Fusion's icon is always black.
         return icon(QStringLiteral("more"), Token::Text2);
     return QProxyStyle::standardIcon(standard, option, widget);
 }
@@ -138,7 +138,7 @@ int Style::styleHint(StyleHint hint, const QStyleOption *option, const QWidget *
     case SH_DitherDisabledText: return 0;
     case SH_TabBar_Alignment: return Qt::AlignLeft;
     case SH_UnderlineShortcut:
-        // Only while they are of use: in an open menu, or with Alt held.
+        // Underline mnemonics only in an open menu or while Alt is held.
         return qobject_cast<const QMenu *>(widget) || QGuiApplication::queryKeyboardModifiers().testFlag(Qt::AltModifier);
     case SH_ToolTip_WakeUpDelay: return 500;
     case SH_Widget_Animation_Duration: return qApp->property("reduceMotion").toBool() ? 0 : QProxyStyle::styleHint(hint, option, widget, returnData);
@@ -326,7 +326,7 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     }
     case PE_Frame: {
         painter->save();
-        // What one can type into has the border of a control.
+        // Editable text gets the border of a control.
         const bool isEditor = qobject_cast<const QPlainTextEdit *>(widget) && !isSet(widget, "readOnly");
         painter->setPen(tokens[isEditor ? Token::Control : Token::Line]);
         painter->drawRect(option->rect.adjusted(0, 0, -1, -1));
@@ -334,7 +334,7 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
         return;
     }
     case PE_FrameMenu: return;
-    case PE_PanelMenu: // Fusion's edge is darker than the ground, which in the dark theme nobody sees
+    case PE_PanelMenu: // Fusion's border is invisible in the dark theme.
     case PE_PanelTipLabel: paintBox(painter, option->rect, tokens[Token::Base], tokens[Token::Control], 0); return;
     default: QProxyStyle::drawPrimitive(element, option, painter, widget);
     }
@@ -441,7 +441,7 @@ void Style::drawControl(ControlElement element, const QStyleOption *option, QPai
     }
 }
 
-// A menu behind the button is shown by a chevron, without a box or line of its own.
+// Indicates a button's menu with a plain chevron.
 void Style::drawToolButton(const QStyleOptionToolButton *button, QPainter *painter, const QWidget *widget) const
 {
     const Tokens &tokens = Tokens::of(button->palette);

@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A thin layer over Fusion: flat controls with 1-px borders, one focus ring, and lengths that follow the font. All colours
-// come from the option's palette through Tokens. Dynamic properties of widgets that are read:
-//   "primary" (bool) on a push button: filled with the accent; one per view.
-//   "invalid" (bool) on a line edit or combo box: a red 2-px border.
-//   "tabEdge" (Qt::TopEdge, the default, or Qt::BottomEdge) on a tab bar: where the current tab's accent line is.
-//   "quiet" (bool) on a tab bar: another one is in use, its accent line is grey.
-//   "folded" (bool) on a tab bar: its pages are closed, no tab is marked as current.
-// GUI thread only.
-
 #include <QProxyStyle>
 
 class QStyleOptionToolButton;
 
 namespace millrace::ui {
 
+/// The application's widget style: Fusion with flat controls, one focus ring and font-relative
+/// metrics. Colors come from Tokens. Elements that it does not handle fall back to Fusion. GUI
+/// thread only.
+///
+/// Widgets can set these dynamic properties:
+/// - "primary" (bool) fills a push button with the accent color. Use it once per view.
+/// - "invalid" (bool) gives a line edit or combo box a red border.
+/// - "tabEdge" (Qt::TopEdge by default, or Qt::BottomEdge) positions a tab bar's accent line.
+/// - "quiet" (bool) grays the accent line of an inactive tab bar.
+/// - "folded" (bool) marks no tab as current, for a collapsed tab bar.
 class Style : public QProxyStyle
 {
     Q_OBJECT
@@ -47,7 +48,7 @@ private:
     void drawToolButton(const QStyleOptionToolButton *button, QPainter *painter, const QWidget *widget) const;
 };
 
-// The focus ring: 2 px inside `rect`. For widgets and delegates that paint themselves.
+/// Paints the 2 px focus ring inside `rect`, for custom widgets and delegates.
 void paintFocusRing(QPainter *painter, const QRect &rect, const QColor &color, double radius);
 
 } // namespace millrace::ui

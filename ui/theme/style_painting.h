@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How each control of ../shared/look/style.md is painted: boxes, fields, marks and bars in the tokens' colours. Called by Style,
-// which says when, on the window's thread.
+/// \file
+/// The painting routines of Style, one per control, using the colors of Tokens. `painter` and the
+/// style option must not be null. None of the functions can fail. GUI thread only.
 
 #include <QStyle>
 
@@ -21,16 +22,16 @@ inline constexpr double controlRadius = 4;
 inline constexpr double markRadius = 3;
 
 bool isIn(const QStyleOption *option, QStyle::StateFlag state);
-// Of a widget that asks for it by a property: "invalid", say.
+/// Returns whether `widget` has the boolean dynamic property set, such as "invalid".
 bool isSet(const QWidget *widget, const char *property);
 
-// A rounded box with a sharp 1-px border.
+/// Paints a rounded box with a crisp 1 px border.
 void paintBox(QPainter *painter, const QRect &rect, const QColor &fill, const QColor &border, double radius = controlRadius);
 void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidget *widget);
 void paintToolButton(QPainter *painter, const QStyleOption *option);
-// The frame of what takes text or a choice.
+/// Paints the frame of a line edit or combo box.
 void paintField(QPainter *painter, const QStyleOption *option, const QWidget *widget);
-// A field with its two arrows, whose places are `up` and `down`.
+/// Paints a field with arrows in the rectangles `up` and `down`.
 void paintSpinBox(QPainter *painter, const QStyleOptionSpinBox *box, const QRect &up, const QRect &down, const QWidget *widget);
 void paintCheckBox(QPainter *painter, const QStyleOption *option);
 void paintRadioButton(QPainter *painter, const QStyleOption *option);

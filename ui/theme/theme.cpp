@@ -35,8 +35,8 @@ ThemeChoice choiceOf(const QString &name)
     return ThemeChoice::System;
 }
 
-// Qt 6.4 can't ask the desktop for its colour scheme, but takes its palette over at start; once our own palette is set that
-// is gone, so the first answer is kept on the application for a second window.
+// Qt 6.4 exposes the desktop's color scheme only through the initial palette. That palette is about
+// to be replaced, so cache the result on the application.
 Tokens::Kind systemKind(QApplication &application)
 {
     QVariant isDark = application.property(systemKindProperty);
@@ -90,7 +90,7 @@ void Theme::applyMotion()
 {
     for (const Qt::UIEffect effect : {Qt::UI_AnimateMenu, Qt::UI_FadeMenu, Qt::UI_AnimateCombo, Qt::UI_AnimateTooltip, Qt::UI_FadeTooltip, Qt::UI_AnimateToolBox})
         QApplication::setEffectEnabled(effect, !m_reducesMotion);
-    // The style asks where it would animate by itself.
+    // Style reads this property to disable its own animations.
     m_application.setProperty("reduceMotion", m_reducesMotion);
 }
 

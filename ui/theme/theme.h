@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Dresses the application: style, fonts and one of two palettes; remembers the choices in QSettings ("theme", "scale",
-// "reduceMotion"). One object, owned by whoever owns the window. GUI thread only.
-
 #include "ui/theme/tokens.h"
 
 #include <QList>
@@ -13,30 +10,36 @@ class QApplication;
 
 namespace millrace::ui {
 
+/// The user's color scheme. System follows the desktop's palette at startup.
 enum class ThemeChoice { System, Light, Dark };
 
+/// Applies the style, font and palette to the application, and stores the user's choices in the
+/// QSettings keys "theme", "scale" and "reduceMotion". Missing settings use the defaults; nothing
+/// reports errors. Create one before the main window. GUI thread only.
 class Theme : public QObject
 {
     Q_OBJECT
 
 public:
-    // Reads the remembered choice and applies it.
+    /// Applies the stored settings to `application`, which must outlive this object.
     explicit Theme(QApplication &application, QObject *parent = nullptr);
 
     ThemeChoice choice() const { return m_choice; }
     void setChoice(ThemeChoice choice);
     const Tokens &tokens() const;
 
-    // All sizes follow the font (fonts.h), so the scale is the font's. Widgets take it when they are made: another scale is for
-    // the next window.
-    static QList<int> scales(); // percent
+    /// Returns the supported font scales in percent.
+    static QList<int> scales();
     int scale() const { return m_scale; }
+    /// Stores the scale. Widgets compute their sizes on construction, so it applies to the next
+    /// main window.
     void setScale(int percent);
-    // Nothing slides or fades.
+    /// Returns whether animations are disabled.
     bool reducesMotion() const { return m_reducesMotion; }
     void setReducesMotion(bool reduces);
 
 Q_SIGNALS:
+    /// Emitted after the color scheme changes.
     void changed();
 
 private:
@@ -44,7 +47,7 @@ private:
     void applyMotion();
 
     QApplication &m_application;
-    Tokens::Kind m_systemKind; // as the desktop's palette was before ours
+    Tokens::Kind m_systemKind; ///< The desktop's scheme, read before the palette was replaced.
     ThemeChoice m_choice = ThemeChoice::System;
     int m_scale = 100;
     bool m_reducesMotion = false;

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The colours of the workbench by role: the only place where a colour is written down. Two tables, light and dark; which one
-// is in use is told by the palette of a widget (Tokens::of), so painting code needs no other state and follows a theme change
-// by Qt's own PaletteChange event. Plain values: any thread.
-
 #include "engine/model/message_status.h"
 
 #include <QColor>
@@ -14,6 +10,7 @@
 
 namespace millrace::ui {
 
+/// A color role.
 enum class Token {
     // Backgrounds.
     Window,
@@ -28,9 +25,9 @@ enum class Token {
     GoodFill,
     CurrentLine,
     // Lines.
-    Line,    // separators
-    Control, // borders of things one can click
-    // Inks; each is readable (4.5:1) on each background above.
+    Line, ///< Separators.
+    Control, ///< Borders of interactive controls.
+    // Foregrounds. Each has a contrast of at least 4.5:1 on every background above.
     Text,
     Text2,
     Accent,
@@ -43,19 +40,22 @@ enum class Token {
     CodeNumber,
     CodeTag,
     CodeAttribute,
-    // Special pairs.
+    // Foregrounds for disabled controls and for the accent background.
     Disabled,
     OnAccent,
 };
 inline constexpr int tokenCount = int(Token::OnAccent) + 1;
 
-// How a status chip is coloured: an outlined one has its ink as outline, a filled one is all fill.
+/// The colors of a status chip. An outlined chip also uses the text color `ink` for its border.
 struct ChipColors
 {
     QColor ink;
     QColor fill;
 };
 
+/// The light or dark color table; all UI colors are defined here. Painting code calls of() with its
+/// widget's palette and thereby follows theme changes. Immutable and thread-safe. Every role has a
+/// color, so lookups cannot fail.
 class Tokens
 {
 public:
@@ -63,14 +63,14 @@ public:
 
     static const Tokens &light();
     static const Tokens &dark();
-    // The table that goes with a palette: told by how light its window colour is.
+    /// Returns the table that matches the lightness of the palette's window color.
     static const Tokens &of(const QPalette &palette);
 
     Kind kind() const { return m_kind; }
     QColor color(Token token) const { return m_colors[size_t(token)]; }
     QColor operator[](Token token) const { return color(token); }
     ChipColors chip(MessageStatus status) const;
-    // The tokens as a palette for the whole application.
+    /// Returns the application palette for this table.
     QPalette palette() const;
 
 private:
@@ -80,7 +80,7 @@ private:
     std::array<QColor, tokenCount> m_colors;
 };
 
-// WCAG 2 contrast of two opaque colours, 1 to 21.
+/// Returns the WCAG 2 contrast ratio of two opaque colors, from 1 to 21.
 double contrast(const QColor &first, const QColor &second);
 
 } // namespace millrace::ui

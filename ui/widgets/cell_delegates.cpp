@@ -44,7 +44,7 @@ bool isHidden(const QModelIndex &index, const QStyleOptionViewItem &option)
     return option.state.testFlag(QStyle::State_Open) && index.data(HideWhenOpenRole).toBool();
 }
 
-// Inter's figures differ in width and Qt 6.4 can't ask for its tabular ones: each figure gets the room of the widest.
+// Qt 6.4 cannot select Inter's tabular digits, so give each digit the width of the widest.
 void drawFigures(QPainter *painter, const QRect &rect, const QString &text)
 {
     const QFontMetrics metrics = painter->fontMetrics();

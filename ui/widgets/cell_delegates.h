@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Delegates for table cells that are more than text. They paint only; what they show is also in DisplayRole or
-// AccessibleTextRole, so that copying and screen readers get it.
+/// \file
+/// Read-only delegates for decorated table cells. A decoration is omitted if the model lacks its
+/// role. Models should also provide the information as DisplayRole or AccessibleTextRole, for
+/// copying and screen readers. UI thread only.
 
 #include "ui/theme/tokens.h"
 
@@ -10,21 +12,21 @@
 
 namespace millrace::ui {
 
-// Roles the delegates read.
+/// The model roles that the delegates read.
 enum CellRole {
-    InkRole = Qt::UserRole + 100, // int(Token): colour of the text
-    BoldRole,                     // bool
-    LinkRole,                     // bool: a click or Enter on the cell means something
-    ChannelStateRole,             // int(ChannelState)
-    ConnectionStateRole,          // int(ConnectionState)
-    SeriesRole,                   // QList<int>: a sparkline, oldest first
-    TagRole,                      // QString: an outlined tag behind the text
-    IconRole,                     // QString: an icon's name before the text
-    IconInkRole,                  // int(Token): its colour, where it is not Text2
-    HideWhenOpenRole,             // bool: nothing is shown while the row is unfolded
+    InkRole = Qt::UserRole + 100, ///< A Token as int.
+    BoldRole, ///< A bool.
+    LinkRole, ///< A bool: whether the cell can be activated.
+    ChannelStateRole, ///< A ChannelState as int.
+    ConnectionStateRole, ///< A ConnectionState as int.
+    SeriesRole, ///< A QList<int> of sparkline values, oldest first.
+    TagRole, ///< A QString shown as an outlined tag after the text.
+    IconRole, ///< The name of an icon shown before the text.
+    IconInkRole, ///< A Token as int. The default is Text2.
+    HideWhenOpenRole, ///< A bool: whether the cell is blank while its row is expanded.
 };
 
-// Text with an ink, perhaps an icon before and a tag behind.
+/// Paints colored text with an optional icon and tag.
 class TextDelegate : public QStyledItemDelegate
 {
     Q_OBJECT
@@ -35,8 +37,8 @@ public:
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override;
 };
 
-// A number to the right in figures of equal width; a link where LinkRole says so: underlined under the pointer, and
-// activated() when clicked.
+/// Paints a right-aligned number with fixed-width digits. If LinkRole is set, the cell is
+/// underlined on hover and emits activated() when clicked.
 class CountDelegate : public TextDelegate
 {
     Q_OBJECT
@@ -51,7 +53,7 @@ Q_SIGNALS:
     void activated(const QModelIndex &index);
 };
 
-// A channel's or a connection's state: glyph and word.
+/// Paints a channel or connection state as a symbol and a label.
 class StateDelegate : public TextDelegate
 {
     Q_OBJECT
@@ -61,7 +63,7 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
 };
 
-// A line over time with a tint below; dotted when nothing moved.
+/// Paints SeriesRole as a sparkline, or as a dotted line if all values are zero.
 class SparklineDelegate : public TextDelegate
 {
     Q_OBJECT

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How wide a column of a table is at first: as designed, and never so narrow that its title is cut in another language. For a
-// view that has its model. GUI thread only.
-
 #include "ui/theme/fonts.h"
 
 #include <QAbstractItemModel>
@@ -13,6 +10,8 @@
 
 namespace millrace::ui {
 
+/// Returns a column's initial width in pixels: `designPixels` at the current scale, or more if its
+/// translated title needs it. `header` must have a model. UI thread only.
 inline int titledColumnWidth(double designPixels, const QHeaderView *header, int section)
 {
     const QString title = header->model()->headerData(section, Qt::Horizontal).toString();

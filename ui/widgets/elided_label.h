@@ -5,8 +5,8 @@
 
 namespace millrace::ui {
 
-// One line of plain text that takes the room there is and ends in "…" where that is too little; then its tooltip is all of it,
-// unless it has one of its own.
+/// A single-line plain text label that ends in an ellipsis if it is too narrow. It then shows the
+/// full text as its tooltip, unless one is set. No operation can fail. UI thread only.
 class ElidedLabel : public QLabel
 {
     Q_OBJECT
@@ -16,6 +16,7 @@ public:
 
     QSize minimumSizeHint() const override { return {0, QLabel::minimumSizeHint().height()}; }
 
+    /// Returns whether the text is elided at the current width.
     bool isCut() const;
 
 protected:

@@ -7,7 +7,8 @@ namespace millrace::ui {
 
 class InkLabel;
 
-// One sentence with its sign, under a field or beside a title: what is wrong, then what is allowed. Red, or amber for a warning.
+/// An inline validation message with an icon: red for an error, amber for a warning. It only
+/// displays the text; its owner does the validation. UI thread only.
 class ErrorLine : public QWidget
 {
     Q_OBJECT
@@ -16,7 +17,8 @@ public:
     explicit ErrorLine(QWidget *parent = nullptr);
 
     QString text() const;
-    void setText(const QString &text); // wraps where it has to
+    /// Sets the message, which wraps by default.
+    void setText(const QString &text);
     void setWordWrap(bool wraps);
     enum class Kind { Error, Warning };
     void setKind(Kind kind);

@@ -5,13 +5,14 @@
 
 namespace millrace::ui {
 
-// A line that filters what stands below it: an icon in front, a cross to clear; Esc clears too.
+/// A line edit for filter text, with a leading icon and a clear button. Esc also clears it. It
+/// accepts any text; connect to textChanged() to apply the filter. UI thread only.
 class FilterEdit : public QLineEdit
 {
     Q_OBJECT
 
 public:
-    // `iconName`: "filter" or "search".
+    /// `iconName` is "filter" or "search".
     FilterEdit(const QString &iconName, const QString &placeholder, QWidget *parent = nullptr);
 
 protected:

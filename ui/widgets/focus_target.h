@@ -5,7 +5,8 @@ class QWidget;
 
 namespace millrace::ui {
 
-// Where the focus goes when one comes to a pane: where it was there last, else its first control. Null: it has none.
+/// Returns the widget to focus when the user enters `pane`: the one that last had the focus, or
+/// else the first control. Returns null if there is none. UI thread only.
 QWidget *focusTarget(QWidget *pane);
 
 } // namespace millrace::ui

@@ -10,7 +10,7 @@ namespace millrace::ui {
 
 namespace {
 
-// Of the widths it has now: the font may be another one by the time they are saved, when the scale was changed.
+// Records the scale of the current widths, because the font may change before they are saved.
 constexpr const char *scaleProperty = "scaleOfWidths";
 
 QString scaleKey(const QString &key)
@@ -38,7 +38,8 @@ void restoreHeader(QHeaderView *header, const QString &key)
     const int now = scaled(1000, header);
     header->setProperty(scaleProperty, now);
     const QSettings settings;
-    const int least = header->minimumSectionSize(); // the state has one, too, of its own scale
+    // restoreState() overwrites this with the old scale's.
+    const int least = header->minimumSectionSize();
     if (settings.value(countKey(key), header->count()).toInt() != header->count() || !header->restoreState(settings.value(key).toByteArray()))
         return;
     const int before = settings.value(scaleKey(key)).toInt();
@@ -47,7 +48,7 @@ void restoreHeader(QHeaderView *header, const QString &key)
     header->setMinimumSectionSize(least);
     for (int section = 0; section < header->count(); ++section) {
         const bool isHidden = header->isSectionHidden(section);
-        header->setSectionHidden(section, false); // the width of a hidden one is not told
+        header->setSectionHidden(section, false); // A hidden section reports a width of 0.
         header->resizeSection(section, int(qint64(header->sectionSize(section)) * now / before));
         header->setSectionHidden(section, isHidden);
     }

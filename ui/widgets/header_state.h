@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Which columns of a table are shown, in which order, how wide and sorted by what, kept in the settings under a key. Widths are
-// pixels of the scale at which they were saved; at another scale they are restored in proportion. GUI thread only.
+/// \file
+/// Persists a table's column visibility, order, widths and sorting in QSettings. Widths are
+/// adjusted if the UI scale has changed. UI thread only.
 
 #include <QString>
 
@@ -10,10 +11,10 @@ class QHeaderView;
 
 namespace millrace::ui {
 
-// For a header that has its model and the widths of its first time; where nothing was saved, or for another number of columns,
-// it keeps them.
+/// Restores the state saved under `key`. `header` must have its model and default widths, which it
+/// keeps if the state is missing, invalid or for a different number of columns.
 void restoreHeader(QHeaderView *header, const QString &key);
-// For one that restoreHeader was called for.
+/// Saves the state under `key`. restoreHeader() must have been called for `header`.
 void saveHeader(const QHeaderView *header, const QString &key);
 
 } // namespace millrace::ui

@@ -33,7 +33,7 @@ void InkLabel::apply()
 {
     if (m_isApplying)
         return;
-    m_isApplying = true; // setPalette() comes back as a change
+    m_isApplying = true; // setPalette() triggers changeEvent().
     QPalette own; // only this role is set: all others follow the application
     own.setColor(foregroundRole(), Tokens::of(palette())[m_ink]);
     setPalette(own);

@@ -7,7 +7,8 @@
 
 namespace millrace::ui {
 
-// A text in a colour of the theme that no palette role has, such as red; follows a change of the theme.
+/// A label whose text color is a theme Token, for colors that have no palette role. It follows
+/// theme changes. No operation can fail. UI thread only.
 class InkLabel : public QLabel
 {
     Q_OBJECT

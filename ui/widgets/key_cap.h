@@ -5,7 +5,8 @@
 
 namespace millrace::ui {
 
-// A key or shortcut as a small outlined label: "Ctrl+I".
+/// Displays a shortcut such as "Ctrl+I" as a small outlined label. The text is neither parsed nor
+/// registered as a shortcut. UI thread only.
 class KeyCap : public QLabel
 {
     Q_OBJECT
@@ -17,7 +18,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 };
 
-// A count beside a tab or title, "3" in a rounded box; takes no room at zero.
+/// Displays a warning or error count in a rounded box, and takes no space at zero. UI thread only.
 class CountBadge : public QLabel
 {
     Q_OBJECT

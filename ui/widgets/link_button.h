@@ -5,7 +5,8 @@
 
 namespace millrace::ui {
 
-// An action written as a link: accent ink, underlined under the pointer; Tab reaches it, Enter and Space press it.
+/// A button that looks like a hyperlink. It accepts Tab focus, and emits clicked() for a click,
+/// Enter or Space. No operation can fail. UI thread only.
 class LinkButton : public QAbstractButton
 {
     Q_OBJECT

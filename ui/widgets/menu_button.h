@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A push button that opens a menu, with the arrow that says so.
-
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -12,6 +10,8 @@
 
 namespace millrace::ui {
 
+/// A push button that paints the theme's drop-down arrow. The caller attaches the menu. It has no
+/// failure modes. UI thread only.
 class MenuButton : public QPushButton
 {
 public:

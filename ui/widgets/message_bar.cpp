@@ -100,7 +100,7 @@ void MessageBar::show(Kind kind, const QString &lead, const QString &text, std::
         m_links->addWidget(button);
     }
     restyle();
-    update(); // the whole frame has the kind's colour
+    update(); // The frame's color depends on the kind.
     QFrame::show();
     QAccessibleEvent event(m_text, QAccessible::Alert);
     QAccessible::updateAccessibility(&event);
@@ -149,7 +149,7 @@ void MessageBar::changeEvent(QEvent *event)
         restyle();
 }
 
-// The lead has the colour of the kind, the rest the text's; both change with the theme.
+// Applies the theme's colors to the headline and the text.
 void MessageBar::restyle()
 {
     const Tokens &tokens = Tokens::of(palette());

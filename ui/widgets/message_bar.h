@@ -12,14 +12,16 @@ class QToolButton;
 
 namespace millrace::ui {
 
-// A bar in place: what happened, and what to do about it as links. Used instead of message boxes. Hidden while it has
-// nothing to say.
+/// An inline, nonmodal replacement for a message box, with actions as links. It shows one message
+/// at a time and is hidden when it has none. No operation can fail. UI thread only.
 class MessageBar : public QFrame
 {
     Q_OBJECT
 
 public:
+    /// Determines the color and icon.
     enum class Kind { Info, Good, Warning, Error };
+    /// A link and the function that it calls when clicked.
     struct Link
     {
         QString text;
@@ -28,18 +30,24 @@ public:
 
     explicit MessageBar(QWidget *parent = nullptr);
 
-    // `lead` is set semibold before the text; both are plain text. Further lines of `text` go below.
+    /// Shows a message, replacing the previous one. `lead` is a bold headline before `text`. Both
+    /// are plain text, and `text` may have several lines.
     void show(Kind kind, const QString &lead, const QString &text = {}, std::vector<Link> links = {});
-    void setLead(const QString &lead); // the rest stays, as for progress; a screen reader is not told again
+    /// Updates only the headline, as for progress, without notifying screen readers.
+    void setLead(const QString &lead);
+    /// Hides the bar without emitting dismissed().
     void dismiss();
-    QString text() const; // all of it, as a screen reader says it
+    /// Returns the headline and the text together.
+    QString text() const;
     Kind kind() const { return m_kind; }
-    bool asks() const { return isVisible() && m_hasLinks && m_kind == Kind::Warning; } // waits for one of its links
-    // Whether a cross lets one close it (the default).
+    /// Returns whether the bar shows a question, that is, a warning with links.
+    bool asks() const { return isVisible() && m_hasLinks && m_kind == Kind::Warning; }
+    /// Sets whether the bar has a close button. It has one by default.
     void setDismissable(bool dismissable);
 
 Q_SIGNALS:
-    void dismissed(); // by its cross
+    /// Emitted when the user clicks the close button.
+    void dismissed();
 
 protected:
     void paintEvent(QPaintEvent *event) override;

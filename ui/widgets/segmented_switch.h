@@ -11,30 +11,36 @@ class QHBoxLayout;
 
 namespace millrace::ui {
 
-// Buttons side by side in one frame: one of several (Exclusive), or each on its own (Independent). Arrow keys walk an
-// exclusive one, Tab passes by.
+/// A row of toggle buttons in one frame.
+///
+/// Indexes must come from addSegment(). For any other index, segment() returns null and the other
+/// functions have undefined behavior. UI thread only.
 class SegmentedSwitch : public QWidget
 {
     Q_OBJECT
 
 public:
+    /// Whether the segments act like radio buttons (Exclusive) or check boxes (Independent).
     enum class Mode { Exclusive, Independent };
 
     explicit SegmentedSwitch(Mode mode, QWidget *parent = nullptr);
 
-    // Returns its index. `iconName` may be empty.
+    /// Appends a segment and returns its index. In Exclusive mode the first one starts selected.
     int addSegment(const QString &text, const QString &iconName = {}, const QString &toolTip = {});
     void setText(int index, const QString &text);
     void setIconInk(int index, Token ink);
     QAbstractButton *segment(int index) const;
-    int current() const; // Exclusive
+    /// Returns the selected index in Exclusive mode, or -1 if there are no segments.
+    int current() const;
     void setCurrent(int index);
     bool isOn(int index) const;
     void setOn(int index, bool on);
 
 Q_SIGNALS:
-    void currentChanged(int index);         // Exclusive, by the user or setCurrent
-    void toggled(int index, bool on);       // Independent
+    /// Emitted in Exclusive mode when the user or setCurrent() changes the selection.
+    void currentChanged(int index);
+    /// Emitted in Independent mode when a segment changes state.
+    void toggled(int index, bool on);
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Rows of field trees, maps and facts: 24 high.
-
 #include "ui/theme/fonts.h"
 
 #include <QStyledItemDelegate>
 
 namespace millrace::ui {
 
+/// An item delegate for compact rows, 24 pixels high at the default font size. It has no failure
+/// modes. UI thread only.
 class SmallRowDelegate : public QStyledItemDelegate
 {
 public:

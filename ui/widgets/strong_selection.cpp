@@ -30,7 +30,7 @@ protected:
 private:
     void apply()
     {
-        m_isApplying = true; // setPalette() comes back as a change
+        m_isApplying = true; // setPalette() triggers another change event.
         QPalette own;        // only this brush is set: all others follow the application
         own.setBrush(QPalette::Inactive, QPalette::Highlight, QApplication::palette(m_view).brush(QPalette::Active, QPalette::Highlight));
         m_view->setPalette(own);

@@ -5,8 +5,9 @@ class QAbstractItemView;
 
 namespace millrace::ui {
 
-// For a list whose selection drives what is beside it: the selected rows look the same without the focus. Follows a change of
-// the theme. Window thread only.
+/// Keeps the active highlight color on the selected rows when `view` loses focus, for lists that
+/// control a detail view. The effect lasts for the lifetime of `view`, which must not be null, and
+/// follows theme changes. UI thread only.
 void keepSelectionStrong(QAbstractItemView *view);
 
 } // namespace millrace::ui

@@ -18,7 +18,7 @@ struct TagColoursTr
     Q_DECLARE_TR_FUNCTIONS(TagColours)
 };
 
-enum class ChipForm { Whole, Dot }; // Dot: where there is no room for names
+enum class ChipForm { Whole, Dot }; // Dot is used when the names do not fit.
 
 QSize chipSize(const ChannelTag &tag, ChipForm form, const QFont &font)
 {
@@ -31,7 +31,7 @@ ChipForm formFor(const QRect &rect, const std::vector<ChannelTag> &tags, const Q
     return tagChipsWidth(tags, font) > rect.width() ? ChipForm::Dot : ChipForm::Whole;
 }
 
-// Calls `visit` with each chip and its place while it fits, until that returns true.
+// Calls `visit` with each chip that fits and its rectangle, until it returns true.
 template<typename Visit>
 void forEachChip(const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font, Visit visit)
 {
@@ -63,7 +63,7 @@ TagColour nextTagColour(size_t tagCount)
     return all[tagCount % all.size()].colour;
 }
 
-// Framed, so that it is seen on any ground.
+// The outline keeps the dot visible on any background.
 void paintTagDot(QPainter *painter, const QRectF &rect, const TagColour &colour, const Tokens &tokens)
 {
     painter->setPen(QPen(tokens[Token::Control], 1));

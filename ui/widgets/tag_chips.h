@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Channel tags as small outlined chips: a dot in the tag's colour and its name, so that the colour never stands alone. Painters;
-// GUI thread only.
+/// \file
+/// Paints channel tags as outlined chips with a colored dot and a name. No operation can fail. UI
+/// thread only.
 
 #include "engine/model/workspace.h"
 #include "ui/theme/tokens.h"
@@ -15,21 +16,25 @@ class QPainter;
 
 namespace millrace::ui {
 
-// What one chooses from, told apart on light and dark ground.
+/// A predefined tag color with its translated name.
 struct NamedTagColour
 {
     QString name;
     TagColour colour;
 };
+/// Returns the predefined colors, which are distinguishable in light and dark themes.
 std::vector<NamedTagColour> tagColours();
-TagColour nextTagColour(size_t tagCount); // for one more tag
+/// Returns the color to suggest for a new tag when `tagCount` tags exist.
+TagColour nextTagColour(size_t tagCount);
 
 QColor tagColor(const ChannelTag &tag);
 void paintTagDot(QPainter *painter, const QRectF &rect, const TagColour &colour, const Tokens &tokens);
-// From the left; dots alone where there is no room for the names.
+/// Paints the chips from the left, as dots only if the names do not fit. Chips that still do not
+/// fit are omitted.
 void paintTagChips(QPainter *painter, const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font, const Tokens &tokens);
+/// Returns the width in pixels that the chips need with their names.
 int tagChipsWidth(const std::vector<ChannelTag> &tags, const QFont &font);
-// Which one of them is at `position`; null: none.
+/// Returns the element of `tags` painted at `position`, or null.
 const ChannelTag *tagChipAt(const QPoint &position, const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font);
 
 } // namespace millrace::ui

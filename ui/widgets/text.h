@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How numbers and times are written in the window. Pure functions but for `now`; any thread.
+/// \file
+/// Formats numbers and times for display. No operation can fail. Thread-safe.
 
 #include "engine/base/ids.h"
 
@@ -9,11 +10,17 @@
 
 namespace millrace::ui {
 
-QString grouped(qint64 number);                    // "12 040", with narrow no-break spaces
-QString byteSize(qint64 bytes);                    // "4.1 KB"
-QString age(Timestamp time, Timestamp now);        // "2 s", "4 min", "7 h", "3 d"; "–" for 0
-QString clockTime(Timestamp time);                 // local, "10:15:02.418"
-QString dateAndTime(Timestamp time);               // local with UTC behind it, for tooltips
-QString withKey(const QString &text, const QString &key); // "Deploy (F9)"
+/// Groups the digits with narrow no-break spaces: "12 040".
+QString grouped(qint64 number);
+/// Formats a size in units of 1024: "4.1 KB".
+QString byteSize(qint64 bytes);
+/// Formats the time elapsed, such as "2 s" or "3 d". Returns a dash if `time` is 0.
+QString age(Timestamp time, Timestamp now);
+/// Formats the local time of day: "10:15:02.418".
+QString clockTime(Timestamp time);
+/// Formats the local date and time, followed by the UTC time.
+QString dateAndTime(Timestamp time);
+/// Appends a shortcut unless it is empty: "Deploy (F9)".
+QString withKey(const QString &text, const QString &key);
 
 } // namespace millrace::ui

@@ -5,8 +5,9 @@
 
 namespace millrace::ui {
 
-// For the event filter of a text field whose text belongs to something that has an undo stack: the keys of undo and redo go on to
-// the window, which undoes there, in place of the field's own memory of what was typed. True: that is what the event was.
+/// Lets the Undo and Redo shortcuts bypass a text field's own history and reach the window's undo
+/// stack. Call this from the field's event filter. Returns true if the filter should consume
+/// `event`; other events are left untouched.
 inline bool leavesUndoToWindow(QEvent *event)
 {
     if (event->type() != QEvent::ShortcutOverride)

@@ -59,7 +59,7 @@ private:
     const TemplateText m_type;
 };
 
-// Literal texts that take each other's place, one after the other.
+// Literal search and replacement strings, applied in order.
 using Replacements = std::vector<std::pair<QByteArray, QByteArray>>;
 
 QByteArray replaced(QByteArray content, const Replacements &replacements)
@@ -69,7 +69,7 @@ QByteArray replaced(QByteArray content, const Replacements &replacements)
     return content;
 }
 
-// As Java writes a text in source code: \r, \\, \u00e9, \101. A backslash before anything else is dropped.
+// Decodes Java string escapes such as \r, \\, \u00e9 and \101. Any other backslash is dropped.
 QString unescapedJava(const QString &text)
 {
     QString result;
@@ -108,7 +108,7 @@ QString unescapedJava(const QString &text)
     return result;
 }
 
-// Settings that exist once, and more of them with a number behind their name: what stands behind the name, in order.
+// Returns the sorted suffixes of the properties `name`, `name0`, `name1` and so on.
 QStringList numberedSuffixes(const QMap<QString, QString> &properties, const QString &name)
 {
     QStringList suffixes;
@@ -119,7 +119,8 @@ QStringList numberedSuffixes(const QMap<QString, QString> &properties, const QSt
         if (suffix.isEmpty() || isNumber)
             suffixes << suffix;
     }
-    std::sort(suffixes.begin(), suffixes.end(), [](const QString &a, const QString &b) { // an empty one is 0 and shorter
+    // The empty suffix parses as 0 and sorts first because it is shorter.
+    std::sort(suffixes.begin(), suffixes.end(), [](const QString &a, const QString &b) {
         return std::pair(a.toUInt(), a.size()) < std::pair(b.toUInt(), b.size());
     });
     return suffixes;
@@ -137,8 +138,8 @@ Replacements replacementsFrom(const QMap<QString, QString> &properties, const QS
     return replacements;
 }
 
-// A content while patterns look for their matches. Where it is not UTF-8, a character is a byte: what no pattern takes out
-// stays as it came.
+// Content prepared for matching. Invalid UTF-8 is read one byte per character, so that unmatched
+// bytes are preserved.
 class MatchedText
 {
 public:
@@ -200,7 +201,7 @@ private:
         TemplateText type;
     };
 
-    // The last group of each match goes, the whole match where the pattern has none.
+    // Extracts the last group of each match, or the whole match if the pattern has no group.
     Result<void> apply(const Rule &rule, const QString &type, MatchedText &content, std::vector<Attachment> &attachments) const
     {
         const QString &text = content.text();
@@ -218,7 +219,8 @@ private:
             rest += QString::fromLatin1(localAttachmentToken(attachments.back().id));
             done = match.capturedEnd(group);
         }
-        if (!matches.isValid()) // else what it did not reach would be stored as part of the message
+        // Otherwise the unscanned attachments would be stored as part of the message.
+        if (!matches.isValid())
             return Error{ErrorCode::Invalid, QStringLiteral("Attachment handler Regex: matching %1 takes too long on this message").arg(rule.name)};
         if (done > 0) {
             rest += QStringView(text).mid(done);
@@ -253,7 +255,7 @@ private:
     ScriptPool &m_scripts;
 };
 
-// Leaves no token: sending puts the pixel data back where ${DICOMMESSAGE} stands.
+// Leaves no token; ${DICOMMESSAGE} restores the pixel data when sending.
 class DicomHandler final : public AttachmentHandler
 {
 public:
@@ -268,7 +270,8 @@ public:
         Extracted extracted{parts->header.toBase64(), {}};
         const QString id = Attachment::newId();
         const qsizetype width = QString::number(parts->pieces.size()).size();
-        for (size_t i = 0; i < parts->pieces.size(); ++i) { // so that their ids sort as they come
+        // Pad the numbers so that the IDs sort in order.
+        for (size_t i = 0; i < parts->pieces.size(); ++i) {
             const QString number = QString::number(i).rightJustified(width, QLatin1Char('0'));
             extracted.attachments.push_back({parts->isFragmented ? QStringLiteral("F%1-%2").arg(number, id) : id, QStringLiteral("DICOM"), std::move(parts->pieces[i])});
         }

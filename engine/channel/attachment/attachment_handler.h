@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Takes attachments out of a message before anything else sees it. What stays is the message's Raw, with a token where an
-// attachment was (attachment_tokens.h). The kinds, None among them, are in attachment_handler.cpp.
-// spec/engine.md sections 18 and 25, "Attachments"; seed 000, "Attachments".
-// Made at deploy, const from then on: any thread.
-
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
@@ -16,23 +11,30 @@
 
 namespace millrace {
 
+/// Extracts attachments from an incoming message before any script sees it. The remainder becomes
+/// the Raw content, with a token in place of each attachment (see attachment_tokens.h).
+///
+/// Immutable after create(), so it can be used from any thread.
 class AttachmentHandler
 {
 public:
-    // Error: Invalid, naming the setting that is wrong, or the handler that this version does not have.
+    /// Creates the handler that `config` selects, compiling its script, if any, into `scripts`.
+    /// Fails with Invalid, naming the bad setting or the unsupported handler.
     static Result<std::unique_ptr<AttachmentHandler>> create(const AttachmentHandlerConfig &config, ScriptPool &scripts);
     virtual ~AttachmentHandler() = default;
 
+    /// A message and the attachments taken out of it.
     struct Extracted
     {
-        QByteArray content; // text: base64 where a binary message stays whole
+        QByteArray content; ///< Base64 if a binary message is left whole.
         std::vector<Attachment> attachments;
     };
-    // `source`: the message so far, its source map filled; `context`: what a script sees of it. Error: Script, Invalid;
-    // nothing of the message is to be stored then.
+    /// Splits `raw` into content and attachments. `source` supplies the source map and `context`
+    /// the scope of a handler script. Fails with Script or Invalid, in which case the message must
+    /// not be stored.
     virtual Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &source, ScriptContext &context) const = 0;
 
-    // An attachment's content as it goes back into an outgoing message.
+    /// Converts stored attachment content to the form inserted into an outgoing message.
     virtual QByteArray outbound(QByteArray content) const { return content; }
 };
 

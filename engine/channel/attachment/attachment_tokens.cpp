@@ -14,9 +14,9 @@ namespace {
 
 constexpr QByteArrayView tokenStart("${ATTACH:");
 constexpr QByteArrayView dicomToken("${DICOMMESSAGE}");
-constexpr qsizetype longestToken = 600; // of a reference: both ids are at most 255 characters long
+constexpr qsizetype longestToken = 600; // Each of the two IDs has at most 255 characters.
 
-// What stands between ${ATTACH: and }.
+// Parses the text between "${ATTACH:" and "}".
 bool readToken(const QByteArray &inside, AttachmentToken &token)
 {
     const QList<QByteArray> parts = inside.split(':');
@@ -76,7 +76,7 @@ Result<QByteArray> Reattacher::replaceTokens(const QByteArray &text, Reattach wh
     return replaced;
 }
 
-// The header as the connector made it, else as it came; the pixel data back in it, where the attachment handler took it out.
+// Merges the extracted pixel data into the encoded header, or the raw one if there is none.
 Result<QByteArray> Reattacher::wholeDicom()
 {
     const QString dicom = QStringLiteral("DICOM");
@@ -140,7 +140,7 @@ Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattac
     const MessageId messageId = token.isLocal() ? m_messageId : token.messageId;
     if (what == Reattach::AbsoluteTokens || (what == Reattach::LocalContents && !token.isLocal()))
         return absoluteAttachmentToken(channelId, messageId, token.id);
-    // In Disabled mode every message has the number 1, which may be another's that is stored.
+    // In Disabled mode every message has ID 1, which may belong to an older, stored message.
     if (token.isLocal() && !m_parts.storage.enabled)
         return QByteArray();
     Result<Attachment> attachment = reader().attachment(channelId, messageId, token.id);

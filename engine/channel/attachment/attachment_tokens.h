@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The tokens that stand in a message for its attachments, and what takes their place when it is sent.
-// spec/engine.md sections 18 and 25. The functions: any thread; a Reattacher: the thread that made it.
-
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 #include "engine/model/message.h"
@@ -19,35 +16,42 @@ namespace millrace {
 
 struct ChannelParts;
 
+/// A parsed placeholder for an attachment. A local token, `${ATTACH:id}`, refers to the message
+/// that contains it; an absolute token also names a channel and a message.
 struct AttachmentToken
 {
-    qsizetype start = 0; // in the text it was found in
+    qsizetype start = 0; ///< Byte offset in the searched text.
     qsizetype size = 0;
-    ChannelId channelId; // empty in a local token: ${ATTACH:id}, of the message it stands in
+    ChannelId channelId; ///< Empty in a local token.
     MessageId messageId = 0;
     QString id;
 
     bool isLocal() const { return channelId.isEmpty(); }
 };
 
+/// Returns the token for attachment `id` of the current message.
 QByteArray localAttachmentToken(const QString &id);
+/// Returns a token that remains valid in other messages and channels.
 QByteArray absoluteAttachmentToken(const ChannelId &channelId, MessageId messageId, const QString &id);
-// The first token at or behind `from`.
+/// Returns the first well-formed token at or after byte offset `from`, if any.
 std::optional<AttachmentToken> findAttachmentToken(const QByteArray &text, qsizetype from = 0);
 
-// Whether something in a text is to be replaced: a token, or ${DICOMMESSAGE}.
+/// Returns whether `text` contains an attachment token or `${DICOMMESSAGE}`.
 bool hasAttachmentTokens(const QByteArray &text);
 
-// Replaces the tokens in what one message sends. Reads the attachments from the database over a connection of its own, opened
-// when the first is wanted.
+/// Replaces attachment tokens in the outgoing content of one message. Opens its own database
+/// connection on first use, so it must stay on the thread that created it. The constructor's
+/// arguments must outlive it.
 class Reattacher
 {
 public:
     Reattacher(const ChannelParts &parts, MessageId messageId) : m_parts(parts), m_messageId(messageId) {}
-    // Replaces ${DICOMMESSAGE} too: by the DICOM file, as Base64, of this connector message and its attachments.
+    /// Also replaces `${DICOMMESSAGE}` with the Base64 DICOM file assembled from `message` and its
+    /// attachments.
     Reattacher(const ChannelParts &parts, const ConnectorMessage &message) : m_parts(parts), m_messageId(message.messageId), m_message(&message) {}
 
-    // A token of an attachment that is not there becomes nothing. Error: Io, Corrupt; Invalid, of DICOM.
+    /// Returns `text` with its tokens replaced. The token of a missing attachment is removed. Fails
+    /// with Io or Corrupt if the store cannot be read, or Invalid for malformed DICOM data.
     Result<QByteArray> replaceTokens(const QByteArray &text, Reattach what);
 
 private:
@@ -62,8 +66,9 @@ private:
     std::unique_ptr<MessageReader> m_reader;
 };
 
-// For a stored message that is run anew (spec section 16): puts back into `raw`, its text, what local tokens stand for, so that
-// the attachment handler takes it out again. Returns the attachments that no token names: they stay beside the message.
+/// Prepares a stored message for reprocessing by expanding the local tokens in `raw`, so that the
+/// attachment handler can extract them again. Returns the attachments that no token refers to, or
+/// the store's error.
 Result<std::vector<Attachment>> restoreAttachments(const ChannelParts &parts, MessageId messageId, QByteArray &raw);
 
 } // namespace millrace

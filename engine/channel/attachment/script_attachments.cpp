@@ -5,7 +5,7 @@
 
 namespace millrace {
 
-// In Disabled mode every message has the number 1, which may be another's that is stored.
+// In Disabled mode every message has ID 1, which may belong to an older, stored message.
 bool ChannelAttachments::keepsNothingOf(const ChannelId &channelId) const
 {
     return channelId == m_parts.config.id && !m_parts.storage.enabled;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The attachments that the scripts of a channel read and write, over the store: each call a transaction of its own, so that
-// what one call stored the next one finds. spec/engine.md section 18. Used by the thread that runs the script.
-
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/flight.h"
 #include "engine/script/script_context.h"
@@ -12,10 +9,14 @@ namespace millrace {
 
 struct ChannelParts;
 
+/// Gives a channel's scripts access to stored attachments. Each write is committed at once, so the
+/// next call sees it. Methods fail with the store's error. Used only by the thread that runs the
+/// script.
 class ChannelAttachments final : public ScriptAttachments
 {
 public:
-    // `pending`: the commits of the message at hand, which may still be on their way; null in scripts without a message.
+    /// `pending` holds the current message's commits, which are awaited before reading. It is null
+    /// for scripts without a message.
     ChannelAttachments(const ChannelParts &parts, PendingCommits *pending) : m_parts(parts), m_pending(pending) {}
 
     Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId, MessageId messageId) override;
@@ -25,7 +26,7 @@ public:
 
 private:
     bool keepsNothingOf(const ChannelId &channelId) const;
-    Result<void> settle(); // what was submitted before can be read then
+    Result<void> settle();
     MessageReader &reader();
 
     const ChannelParts &m_parts;

@@ -12,7 +12,7 @@ namespace millrace {
 
 namespace {
 
-// Who adds a message wakes a thread that waits for one, so nothing is polled for.
+// add() wakes waiting threads, so there is no need to poll.
 constexpr auto idleTime = std::chrono::hours(1);
 constexpr auto readErrorPause = std::chrono::seconds(1);
 
@@ -76,8 +76,8 @@ void DestinationQueue::stop()
 void DestinationQueue::add(ConnectorMessage message, Origin origin)
 {
     {
-        // The first one is tried again at once, as the reference does (case resp_d2, message 10): there it has been read back
-        // from the database, where nothing says that it was tried.
+        // As in OIE, the first message is retried immediately: OIE reloads it from the database,
+        // which does not record the attempt (golden case resp_d2, message 10).
         const std::lock_guard lock(m_mutex);
         if (!std::exchange(m_isFresh, false) && origin == Origin::Tried)
             m_tried.insert(message.messageId);
@@ -91,7 +91,7 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
     const auto reader = store.openReader();
     const auto read = QueueBuffer::pagesOf(*reader);
     const int bucket = m_assignment.threads() > 1 ? number : 0;
-    std::optional<QueueBuffer::Taken> taken; // kept from attempt to attempt where the queue does not rotate
+    std::optional<QueueBuffer::Taken> taken; // Held across attempts unless the queue rotates.
     Last last;
     while (!stop.stop_requested()) {
         if (!taken)
@@ -117,7 +117,7 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             else if (!stop.stop_requested())
                 taken.reset();
             if (!taken)
-                m_buffer.finish(id); // others have ended it
+                m_buffer.finish(id); // It was finished or deleted elsewhere.
         } else if (!hasToKeep(outcome, message)) {
             taken.reset();
         }
@@ -145,9 +145,9 @@ bool DestinationQueue::mustWait(const QueueBuffer::Taken &taken, const Last &las
     return m_tried.erase(id) > 0 || id == last.messageId || lapIsOver;
 }
 
-// After a failure only the database knows how the message stands: QUEUED as before, or PENDING, which is sent and must not be sent
-// again. The thread keeps it, so that nothing passes it; a disk that is full may be so for long. Nothing: it is neither, or the
-// queue is stopped.
+// Reloads a message after a failed commit. It may be QUEUED, or PENDING and so must not be sent
+// again. The thread holds it meanwhile to preserve order. Returns nothing if it has another status
+// or the queue is stopping.
 std::optional<ConnectorMessage> DestinationQueue::reread(MessageId messageId, MessageReader &reader, std::stop_token stop) const
 {
     ConnectorMessageQuery query;
@@ -171,7 +171,7 @@ std::optional<ConnectorMessage> DestinationQueue::reread(MessageId messageId, Me
     return std::nullopt;
 }
 
-// Tells the buffer what became of the message. Whether the thread keeps it, for its next attempt.
+// Reports the outcome to the buffer. Returns whether the thread keeps the message for a retry.
 bool DestinationQueue::hasToKeep(Outcome outcome, ConnectorMessage &message)
 {
     switch (outcome) {

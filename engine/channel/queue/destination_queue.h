@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The queue of one destination and the threads that send from it. spec/engine.md section 8; seed 001, "Destination queue
-// threads". What an attempt is, is the destination's (destination_path.h); here is which message is tried when, and by whom.
-//
-// load, start, stop: the channel's lifecycle thread. add: the store's writer, through WriteBatch::whenCommitted. The rest: any
-// thread.
-
 #include "engine/channel/queue/queue_buffer.h"
 #include "engine/channel/queue/thread_assignment.h"
 #include "engine/model/channel_config.h"
@@ -20,47 +14,58 @@
 
 namespace millrace {
 
+/// A destination's queue and the threads that drain it. Decides which message is attempted when and
+/// on which thread; the attempt itself is a callback. See docs/queues.md.
+///
+/// Call load(), start() and stop() from the channel's lifecycle thread. The other methods are
+/// thread-safe.
 class DestinationQueue
 {
 public:
+    /// Identifies and configures the queue.
     struct Options
     {
         ChannelId channelId;
         MetaDataId metaDataId = 0;
         DestinationSettings settings;
-        QString place;                        // "<channel> (<id>), <destination> (<metadata id>)"
-        ThreadAssignment::Lookup sharedValue; // in the maps that messages share
+        QString place; ///< "<channel> (<id>), <destination> (<metadata id>)", for thread names.
+        ThreadAssignment::Lookup sharedValue;
     };
     explicit DestinationQueue(Options options);
     ~DestinationQueue() { stop(); }
     DestinationQueue(const DestinationQueue &) = delete;
     DestinationQueue &operator=(const DestinationQueue &) = delete;
 
-    // Reads how the queue stands. Before the first message comes in.
+    /// Reads the queue's state from `store`, or fails with its error. Call before the first add().
     Result<void> load(MessageStore &store);
 
+    /// The result of one attempt.
     enum class Outcome {
-        Queued,  // still is: to be tried again, `message` is as it is in the database
-        Ended,   // has another status
-        Gone,    // was deleted meanwhile
-        Failed,  // what came of it could not be stored: the database is asked how it stands, and the thread goes on from there
+        Queued, ///< Still queued. The message matches its stored row.
+        Ended, ///< No longer QUEUED.
+        Gone, ///< Deleted in the meantime.
+        Failed, ///< The result could not be stored. The message is reloaded and retried.
         Halted,
     };
+    /// Attempts a message that is QUEUED, or PENDING after a failed commit. Called concurrently.
     using Attempt = std::function<Outcome(ConnectorMessage &message)>;
-    // Starts the threads; `attempt` is called by all of them, with a message that is QUEUED, or PENDING after a failure. `halted` ends them as stop() does. Error: Busy, no thread can be
-    // started.
+    /// Starts the queue threads, which run until stop() or `halted`. Fails with Busy if no thread
+    /// can be created.
     Result<void> start(MessageStore &store, Attempt attempt, std::stop_token halted);
-    // Lets the attempts under way end, wakes threads that wait, joins them. Messages stay in the database.
+    /// Waits for attempts in progress and joins the threads. Queued messages stay in the store.
     void stop();
 
-    enum class Origin { NotTried, Tried }; // whether the chain has tried to send it
+    /// Whether the chain already tried to send a message before queueing it.
+    enum class Origin { NotTried, Tried };
+    /// Adds a message whose QUEUED status is committed. Call from WriteBatch::whenCommitted() to
+    /// preserve commit order.
     void add(ConnectorMessage message, Origin origin);
     bool isEmpty() const { return m_buffer.isEmpty(); }
-    // For those who change rows behind the queue's back: deletion invalidates, overwriting withdraws.
+    /// Gives access to the buffer for code that deletes or overwrites queued rows.
     QueueBuffer &buffer() { return m_buffer; }
 
 private:
-    // What a thread tried last.
+    /// The message that a thread attempted last.
     struct Last
     {
         MessageId messageId = 0;
@@ -75,14 +80,14 @@ private:
     const Options m_options;
     ThreadAssignment m_assignment;
     QueueBuffer m_buffer;
-    Attempt m_attempt; // set while no thread runs
+    Attempt m_attempt; ///< Set only while no thread runs.
     std::stop_source m_stop;
     std::optional<std::stop_callback<std::function<void()>>> m_whenHalted;
     std::vector<std::jthread> m_threads;
 
-    std::mutex m_mutex;
-    bool m_isFresh = true;       // nothing was added since it was loaded; guarded by m_mutex
-    std::set<MessageId> m_tried; // failed when the chain tried them, and not taken since; guarded by m_mutex
+    std::mutex m_mutex; ///< Guards the members below.
+    bool m_isFresh = true; ///< Nothing has been added since load().
+    std::set<MessageId> m_tried; ///< Failed in the chain and not yet retried.
 };
 
 } // namespace millrace

@@ -14,7 +14,8 @@ int capacityOf(const QueueBuffer::Options &options)
     return options.capacity > 0 ? options.capacity : defaultCapacity;
 }
 
-// What several buckets hold together may be twice the capacity, so that a page finds room although values are spread unevenly.
+// The buckets together may hold twice the capacity, so that an unevenly distributed page still
+// fits.
 qint64 shareOf(qint64 whole, int buckets)
 {
     return std::max<qint64>(1, buckets > 1 ? 2 * whole / buckets : whole);
@@ -59,7 +60,7 @@ void QueueBuffer::add(ConnectorMessage message)
         m_highest = std::max(m_highest, id);
         endWithdrawal(id);
         if (isInMemory(id))
-            return; // a page that was read after the commit and before this call has it
+            return; // A page read after the commit already contained it.
         if (bucket.covers(id)) {
             put(bucket, std::move(message));
         } else {
@@ -201,7 +202,7 @@ int QueueBuffer::bucketOf(const ConnectorMessage &message) const
     return m_options.buckets > 1 ? m_options.bucketOf(message) : 0;
 }
 
-// In any bucket: the value that a message belongs to one by may have changed.
+// Searches all buckets, because the message's assignment value may have changed.
 bool QueueBuffer::isInMemory(MessageId id) const
 {
     return m_taken.contains(id)
@@ -211,7 +212,7 @@ bool QueueBuffer::isInMemory(MessageId id) const
 void QueueBuffer::endWithdrawal(MessageId id)
 {
     if (m_withdrawn.erase(id) > 0 && m_isReading)
-        m_gone.insert(id); // the page may still have what was overwritten
+        m_gone.insert(id); // The page being read may contain the old row.
 }
 
 std::map<MessageId, ConnectorMessage>::iterator QueueBuffer::next(Bucket &bucket) const
@@ -243,7 +244,7 @@ void QueueBuffer::startLap(Bucket &bucket)
     ++bucket.lap;
 }
 
-// The highest go where there is no room for all, so that what is here stays without a gap.
+// Evicts the highest IDs when full, so that the buffered range has no gaps.
 void QueueBuffer::put(Bucket &bucket, ConnectorMessage message)
 {
     const MessageId id = message.messageId;
@@ -266,7 +267,7 @@ void QueueBuffer::forgetFrom(Bucket &bucket, MessageId id)
     bucket.missingFrom = std::min(bucket.missingFrom, id);
 }
 
-// Makes room for the rest of a lap that is longer than the buffer.
+// Frees space for the rest of a lap that is longer than the buffer.
 void QueueBuffer::forgetTurned(Bucket &bucket)
 {
     for (auto row = bucket.waiting.begin(); row != bucket.waiting.end() && row->first <= bucket.position; ++m_elsewhere)

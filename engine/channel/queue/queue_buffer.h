@@ -1,20 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The part of a queue that is in memory. The queue itself is in the database: the rows of one connector that have one status,
-// RECEIVED for the source, QUEUED for a destination. Here are the lowest of them, whole and in the order of their ids, and
-// the number of the others. spec/engine.md sections 7 and 8.
-//
-// A message comes in through add(), called by the store's writer in commit order; acquire() takes the lowest; it leaves
-// through finish(), or comes back through giveBack(). Whoever finds nothing in memory reads the next page of rows, without the
-// lock, so that the writer never waits for a read; what comes and goes meanwhile is noted and brought in line afterwards.
-// A message is never lost, handed out twice, or overtaken by a later one of its bucket.
-//
-// Buckets: a queue whose threads share the messages by a value has one for each thread, any other queue has one in all. Each
-// is filled, emptied and rotated for itself, so that a bucket that stands still does not hold up the others.
-//
-// All functions: any thread. None calls out under the lock.
-
 #include "engine/base/result.h"
 #include "engine/model/message.h"
 #include "engine/store/message_store.h"
@@ -32,85 +18,100 @@
 
 namespace millrace {
 
+/// The in-memory part of a message queue. The queue itself is the set of stored rows of one
+/// connector with one status: RECEIVED for the source, QUEUED for a destination. The buffer holds
+/// those with the lowest IDs and counts the rest. See docs/queues.md.
+///
+/// A message is never lost, handed out twice at once, or overtaken within its bucket. A queue with
+/// thread assignment has one bucket per thread, so a blocked bucket does not delay the others.
+///
+/// Thread-safe. Pages are read without the lock, so the store's writer never waits for a read.
 class QueueBuffer
 {
 public:
-    // Strict: what is given back comes first again. Rotating: the others come first; a lap ends at the highest message that
-    // was queued when its first one was given back, then the next begins at the lowest.
+    /// Strict retries a requeued message first. Rotating tries the others first, in laps: a lap
+    /// ends at the highest ID that was queued at its first requeue.
     enum class Order { Strict, Rotating };
 
+    /// Selects the rows and limits the memory used.
     struct Options
     {
         ChannelId channelId;
         MetaDataId metaDataId = sourceMetaDataId;
         MessageStatus status = MessageStatus::Received;
-        int capacity = 0;              // in messages; 0 = the default of 1000
-        qint64 maxBytes = 32 << 20;    // of contents
+        int capacity = 0; ///< In messages; 0 selects the default of 1000.
+        qint64 maxBytes = 32 << 20; ///< Total content size.
         Order order = Order::Strict;
         int buckets = 1;
-        // Which bucket a message belongs to; quick, from any thread. Not asked for where there is only one.
+        /// Returns a message's bucket. Must be fast and thread-safe. Unused with a single bucket.
         std::function<int(const ConnectorMessage &)> bucketOf = {};
     };
-    // Reads a page, on the connection of the thread that asks.
+    /// Reads a page of rows on the calling thread's connection.
     using ReadPage = std::function<Result<std::vector<ConnectorMessage>>(const ConnectorMessageQuery &)>;
     static ReadPage pagesOf(MessageReader &reader)
     {
         return [&reader](const ConnectorMessageQuery &query) { return reader.connectorMessages(query); };
     }
 
-    // Knows nothing of the rows yet; without start(), the first acquire() reads them.
+    /// Creates an empty buffer. Rows are read by start() or the first acquire().
     explicit QueueBuffer(Options options);
 
-    // Reads the first page, so that the queue knows whether it is empty. Before its threads. Error: the read's.
+    /// Reads the first page so that isEmpty() is accurate, or fails with the error of `read`. Call
+    /// before starting consumers.
     Result<void> start(const QueueExtent &extent, const ReadPage &read);
 
-    // From WriteBatch::whenCommitted. Quick; does not throw.
+    /// Adds a committed message. Call from WriteBatch::whenCommitted() to preserve commit order.
     void add(ConnectorMessage message);
 
+    /// An acquired message.
     struct Taken
     {
         ConnectorMessage message;
-        int lap = 0; // of the rotation
+        int lap = 0; ///< Counts rotations.
     };
-    // The lowest message of the bucket, for this thread alone until it calls finish() or giveBack(). Nothing after `timeout`,
-    // or when `stop` is requested. Error: the rows can't be read.
+    /// Reserves the next message of `bucket` until finish() or requeue(). Returns nothing after
+    /// `timeout` or when `stop` is requested. Fails with the error of `read`.
     Result<std::optional<Taken>> acquire(int bucket, const ReadPage &read, std::stop_token stop, std::chrono::milliseconds timeout);
-    // The message is no longer queued, and that is committed.
+    /// Releases an acquired message whose new status has been committed.
     void finish(MessageId messageId);
-    // It still is; `message` is what is to be handed out again.
+    /// Returns an acquired message to the queue.
     void giveBack(ConnectorMessage message);
 
-    // Waits before the next attempt at a message that this thread has. False: `stop` was requested, or the message withdrawn.
+    /// Sleeps before retrying an acquired message. Returns false if `stop` is requested or the
+    /// message is withdrawn.
     bool waitHolding(MessageId messageId, std::stop_token stop, std::chrono::milliseconds duration);
 
-    // Forgets what it has in memory and reads anew: rows were changed by others. Messages that are taken stay taken.
+    /// Discards the buffered messages after an external change to the rows. Acquired messages stay
+    /// reserved.
     void invalidate();
 
-    // Before a message's rows are overwritten: it is not handed out any more. Returns when no thread has it (false: `stop` was
-    // requested first). The thread that has it learns of it from isWithdrawn().
+    /// Stops handing out a message that is about to be overwritten, and blocks until no thread
+    /// holds it. Returns false if `stop` is requested first.
     bool withdraw(MessageId messageId, std::stop_token stop);
+    /// Returns whether the holder of a message should release it for withdraw().
     bool isWithdrawn(MessageId messageId) const;
-    // After that, unless the message was queued again, which ends it too.
+    /// Ends a withdrawal. Adding the message again also ends it.
     void readmit(MessageId messageId);
 
-    // Messages in the queue, taken ones included. Exact while all are in memory; else rows that were committed while a page
-    // was read may count twice, until the queue has run dry once.
+    /// Returns the queue length, including acquired messages. If the queue exceeds the buffer, rows
+    /// committed during a page read may count twice until it has drained.
     qint64 size() const;
-    // Exact, but for rows that may have been deleted since: where some are not in memory, the queue is not empty.
+    /// Returns whether the queue is empty. Rows that are not in memory are assumed to still exist.
     bool isEmpty() const;
 
 private:
-    // Above any id: nothing is missing.
+    /// Greater than any ID; means that no row is missing.
     static constexpr MessageId nowhere = std::numeric_limits<MessageId>::max();
 
     struct Bucket
     {
         std::map<MessageId, ConnectorMessage> waiting;
         qint64 bytes = 0;
-        // Of the rows between the two all are here or taken; the others may be in the database only.
+        /// All rows strictly between these IDs are in `waiting` or acquired.
         MessageId missingUpTo = 0;
         MessageId missingFrom = 1;
-        // Rotation: ids up to `position` have had their turn in this lap, which goes up to `lapEnd` (0: not given back yet).
+        /// IDs up to `position` have had their turn in this lap, which ends at `lapEnd` (0 until
+        /// the first requeue).
         MessageId position = 0;
         MessageId lapEnd = 0;
         int lap = 0;
@@ -124,7 +125,7 @@ private:
     };
 
     int bucketOf(const ConnectorMessage &message) const;
-    // With the lock held:
+    // These require m_mutex.
     bool isInMemory(MessageId id) const;
     void endWithdrawal(MessageId id);
     std::map<MessageId, ConnectorMessage>::iterator next(Bucket &bucket) const;
@@ -142,22 +143,22 @@ private:
     bool hasAllRows() const;
 
     const Options m_options;
-    const size_t m_share; // messages a bucket may hold …
-    const qint64 m_shareBytes; // … and bytes
+    const size_t m_share; ///< Maximum messages per bucket.
+    const qint64 m_shareBytes; ///< Maximum bytes per bucket.
 
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
-    // All guarded by m_mutex:
+    // Guarded by m_mutex.
     std::vector<Bucket> m_buckets;
     std::set<MessageId> m_taken;
     std::set<MessageId> m_withdrawn;
-    qint64 m_elsewhere = 0;    // rows that are in the database only
-    MessageId m_highest = 0;   // ever seen here
-    // One page is read at a time:
+    qint64 m_elsewhere = 0; ///< Rows that are only in the database.
+    MessageId m_highest = 0; ///< The highest ID seen.
+    // The state of the page read; only one runs at a time.
     bool m_isReading = false;
-    int m_generation = 0;                           // a page that was begun before an invalidate() is dropped
-    std::set<MessageId> m_gone;                     // left the queue since the read began: what the page has of it is old
-    std::vector<std::pair<MessageId, int>> m_late;  // came since then and are not in memory; with their bucket
+    int m_generation = 0; ///< Detects an invalidate() during the read.
+    std::set<MessageId> m_gone; ///< Messages whose rows in the page are stale.
+    std::vector<std::pair<MessageId, int>> m_late; ///< ID and bucket of unbuffered additions.
 };
 
 } // namespace millrace

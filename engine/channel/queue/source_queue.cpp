@@ -56,7 +56,7 @@ void SourceQueue::stop()
     for (std::jthread &thread : m_threads)
         thread.request_stop();
     m_threads.clear(); // joins
-    m_buffer.invalidate(); // stopped, it needs to hold no contents
+    m_buffer.invalidate(); // Free the buffered content.
 }
 
 void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_token stop)
@@ -87,8 +87,8 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
     }
 }
 
-// After a failure only the store knows how far the message got. Its sender has been answered, so it is not left until the next
-// start: when the trouble is over, it goes on from there, and what comes after it waits.
+// Resumes a message from its stored state after a failed commit. It has been acknowledged, so it is
+// retried now, ahead of later messages, instead of at the next start.
 Result<void> SourceQueue::goOn(WorkerPool &chains, std::stop_token halted, MessageReader &reader, MessageId id)
 {
     auto message = reader.load(m_parts.config.id, id);
@@ -103,7 +103,7 @@ Result<void> SourceQueue::goOn(WorkerPool &chains, std::stop_token halted, Messa
     return source.status == MessageStatus::Received ? path.process(std::move(source)) : path.resume(*message);
 }
 
-// Stopped or halted before it came to its end: it is queued as long as its row is RECEIVED; what is behind T2 is recovered at the
+// Requeues an interrupted message if it is still RECEIVED. Otherwise recovery finishes it at the
 // next start.
 void SourceQueue::putBack(MessageId id, MessageReader &reader)
 {

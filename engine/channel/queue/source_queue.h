@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The queue between receiving a message and processing it, and the threads that drain it: as many as the channel has
-// processing threads. The queue is the RECEIVED rows of the source; a message's sender has been answered when it comes here.
-// With one thread, messages are processed in the order they were committed; with more they are only taken in that order.
-// spec/engine.md sections 5 and 7; seed 001, "Max Processing Threads".
-//
-// start, stop: the channel's lifecycle thread. add: the store's writer. The rest: any thread.
-
 #include "engine/base/worker_pool.h"
 #include "engine/channel/channel_parts.h"
 #include "engine/channel/queue/queue_buffer.h"
@@ -18,6 +11,12 @@
 
 namespace millrace {
 
+/// The queue of acknowledged but unprocessed (RECEIVED) messages, and the threads that drain it, as
+/// many as Max Processing Threads. One thread processes messages in commit order; several only
+/// start them in that order. A message that hits a store error is logged and retried. See
+/// docs/queues.md.
+///
+/// Call start() and stop() from the channel's lifecycle thread. The other methods are thread-safe.
 class SourceQueue
 {
 public:
@@ -26,18 +25,18 @@ public:
     SourceQueue(const SourceQueue &) = delete;
     SourceQueue &operator=(const SourceQueue &) = delete;
 
-    // From WriteBatch::whenCommitted of T1.
+    /// Adds a committed message. Call from WriteBatch::whenCommitted() to preserve commit order.
     void add(ConnectorMessage received) { m_buffer.add(std::move(received)); }
 
-    // Takes up what is stored, then starts the threads. After recovery, before the source. `chains` runs all chains of a
-    // message but the last. Error: the store can't be read.
+    /// Loads the stored queue and starts the threads, which run destination chains on `chains`.
+    /// Call after recovery. Fails if the store cannot be read or no thread can be created.
     Result<void> start(WorkerPool &chains, std::stop_token halted);
-    // Each thread ends the message it has in hand; the others stay RECEIVED. A halt cuts those in hand, and they stay too.
+    /// Waits for the messages in progress. The others stay RECEIVED.
     void stop();
 
-    // RECEIVED rows, those in hand included.
+    /// Returns the queue length, including messages in progress.
     qint64 size() const { return m_buffer.size(); }
-    // Rows were changed by others: forgets what it has in memory and reads anew.
+    /// Reloads the queue after an external change to its rows.
     void invalidate() { m_buffer.invalidate(); }
 
 private:

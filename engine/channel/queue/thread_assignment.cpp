@@ -41,7 +41,7 @@ int ThreadAssignment::threadOf(const ConnectorMessage &message) const
     return int(std::abs(qint64(qint32(murmur3(value.toUtf8(), m_seed)))) % m_threads);
 }
 
-// A message is sent as it was built when it was queued, so the variable is that of then, unless it is built anew.
+// Unless templates are regenerated, the variable name stored with the queued message applies.
 QString ThreadAssignment::variableOf(const ConnectorMessage &message) const
 {
     if (m_regenerates || !message.sent || message.sent->data.contains(m_storedVariable))

@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a connector uses outside its channel, as far as its settings say it without a message: for checks that compare channels
-// with each other and with the machine. Plain values: any thread.
-
 #include <QByteArray>
 #include <QString>
 
 namespace millrace {
 
+/// A port, folder or channel that a connector uses, as far as its settings determine it without a
+/// message. Validation uses it to find port conflicts and missing targets. A plain value; parts
+/// that depend on the message are empty or 0.
 struct OutsideUse
 {
     enum class Kind {
-        Listens,      // on host and port
-        Connects,     // to host and port
-        ReadsFolder,  // target
-        WritesFolder, // target; missing folders are made
-        SendsTo,      // target, a channel's id
+        Listens, ///< On `host` and `port`.
+        Connects, ///< To `host` and `port`.
+        ReadsFolder, ///< `target` is the path.
+        WritesFolder, ///< `target` is the path, which is created if missing.
+        SendsTo, ///< `target` is a channel ID.
     };
     Kind kind = Kind::Listens;
-    QByteArray key; // of the setting that says it
+    QByteArray key; ///< The property at which problems are reported.
     QString host = {};
     quint16 port = 0;
     QString target = {};

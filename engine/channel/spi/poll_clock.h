@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The clock that polling sources live by, so that a test can turn it. One thread, the polling thread, waits on it.
-
 #include "engine/base/ids.h"
 
 #include <chrono>
@@ -10,12 +8,15 @@
 
 namespace millrace {
 
+/// The time source of a PollingSource, replaceable in tests. Used by the polling thread only. Its
+/// methods cannot fail.
 class PollClock
 {
 public:
     virtual ~PollClock() = default;
+    /// Returns the wall-clock time in milliseconds since the epoch.
     virtual Timestamp now() const = 0;
-    // Returns after `longest`, or sooner; at once when `stop` is requested.
+    /// Sleeps for at most `longest`. May wake early, and does so when `stop` is requested.
     virtual void wait(const std::stop_token &stop, std::chrono::milliseconds longest) = 0;
 };
 

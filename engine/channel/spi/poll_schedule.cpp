@@ -79,7 +79,8 @@ Result<void> PollSchedule::readActiveTimes(const PropertyTree &properties)
     m_byWeek = properties.flag(advanced + "weekly", true);
     const PropertyTree *days = properties.find(advanced + "inactiveDays");
     for (size_t day = 0; days && day < m_activeDays.size() && day + 1 < days->children.size(); ++day)
-        m_activeDays[day] = days->children[day + 1].text.trimmed() != "true"; // the first of the eight is of no day
+        // Java numbers the days from 1, so element 0 is unused.
+        m_activeDays[day] = days->children[day + 1].text.trimmed() != "true";
     if (m_byWeek && std::none_of(m_activeDays.begin(), m_activeDays.end(), [](bool active) { return active; }))
         return invalid("inactiveDays", QStringLiteral("leaves no day of the week to poll on"));
     const Result<int> dayOfMonth = numberIn(properties, advanced + "dayOfMonth", 1, 1, 31);

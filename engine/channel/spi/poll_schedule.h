@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// When a polling source polls: <pollConnectorProperties> of a channel file. spec/channels.md, "Shared connector parts";
-// spec/engine.md section 24. Const after construction: any thread.
-//
-// Interval: so long after the last poll began, in the active hours of the active days; outside of them, when they begin.
-// Active hours from 22:00 to 06:00 belong to the day on which they begin. Time: once a day, on active days. Cron: see
-// base/cron_schedule.h; active days and hours say nothing there.
-
 #include "engine/base/cron_schedule.h"
 #include "engine/model/property_tree.h"
 
@@ -17,16 +10,23 @@
 
 namespace millrace {
 
+/// Computes polling times from `<pollConnectorProperties>`. Immutable, so it can be used from any
+/// thread.
+///
+/// An interval counts from the start of the previous poll and applies during the active hours of
+/// active days. Active hours that cross midnight belong to the day on which they begin. A time
+/// schedule polls once on each active day. Cron schedules ignore active days and hours.
 class PollSchedule
 {
 public:
-    // `properties` is the connector's <properties>. Error: Invalid, naming the property. `zone` is what the clock on the wall
-    // shows.
+    /// Reads the schedule from a connector's properties, with times of day in `zone`. Fails with
+    /// Invalid, naming the property.
     static Result<PollSchedule> from(const PropertyTree &properties, const QTimeZone &zone = QTimeZone::systemTimeZone());
 
-    // Whether there is a poll as soon as the channel starts, whatever the schedule.
+    /// Returns whether to poll once as soon as the channel starts.
     bool pollsOnStart() const { return m_pollsOnStart; }
-    // When to poll, given that the last poll (or the start) was at `last`. Nothing: never again.
+    /// Returns the time of the poll after `last` (the previous poll or the start), or nothing if
+    /// there is none.
     std::optional<Timestamp> next(Timestamp last) const;
 
 private:
@@ -41,13 +41,14 @@ private:
 
     QTimeZone m_zone;
     bool m_pollsOnStart = false;
-    qint64 m_interval = 0;             // milliseconds; 0: by m_times alone
-    std::vector<CronSchedule> m_times; // of polls; with an interval, when active hours begin
+    qint64 m_interval = 0; ///< In milliseconds; 0 if only m_times applies.
+    std::vector<CronSchedule> m_times; ///< Poll times, or the start of the active hours.
     bool m_byWeek = true;
-    std::array<bool, 7> m_activeDays = {true, true, true, true, true, true, true}; // from Sunday
+    /// Sunday first.
+    std::array<bool, 7> m_activeDays = {true, true, true, true, true, true, true};
     int m_dayOfMonth = 1;
     bool m_isAllDay = true;
-    int m_firstMinute = 0; // of the day
+    int m_firstMinute = 0; ///< Minutes since midnight.
     int m_lastMinute = 0;
 };
 

@@ -16,7 +16,7 @@ namespace millrace {
 namespace {
 
 constexpr char logger[] = "connector.poll";
-constexpr std::chrono::minutes longestWait{1}; // then the clock is read anew: it may have been set
+constexpr std::chrono::minutes longestWait{1}; // Wake up regularly to notice clock changes.
 
 class SystemClock : public PollClock
 {
@@ -95,7 +95,7 @@ void PollingSource::pollOnce(const std::stop_token &stop)
         return;
     }
     const QString &why = polled.error().message;
-    if (std::exchange(m_failure, why) != why) { // said once, not at every poll until it is mended
+    if (std::exchange(m_failure, why) != why) { // Report a repeated failure only once.
         Log::error(logger, m_transportName + QStringLiteral(" could not poll: ") + why, {{"channel", channelName()}});
         reportError(why);
     }

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A source connector that goes and looks: a thread of its own, "<connector type> Polling Thread on <channel> (<id>)", calls
-// poll() when the schedule says so. A poll ends before the next begins; what falls due meanwhile comes once, right after it.
-// spec/engine.md section 24.
-//
-// Derive, implement poll(), and call stop() in the destructor, while poll() can still be called.
-// start, stop: the channel's lifecycle thread. poll, dispatch: the polling thread.
-
 #include "engine/channel/spi/poll_clock.h"
 #include "engine/channel/spi/poll_schedule.h"
 #include "engine/channel/spi/source_connector.h"
@@ -17,24 +10,30 @@
 
 namespace millrace {
 
+/// Base class of source connectors that poll. A dedicated thread calls poll() on schedule. Polls
+/// never overlap; those missed during a long poll are merged into one that follows it.
+///
+/// A subclass must call stop() in its destructor, so that poll() is not running while it is
+/// destroyed.
 class PollingSource : public SourceConnector
 {
 public:
-    // Without a clock: the system's.
+    /// Uses the system clock if `clock` is null.
     PollingSource(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule, std::unique_ptr<PollClock> clock = {});
     ~PollingSource() override;
 
     Result<void> start() final;
-    // Waits for the running poll. A halt does the same: what the poll waits for (a script, its message) is cut by the channel.
+    /// Waits for the running poll. During a halt, the channel interrupts the poll's scripts and
+    /// messages.
     void stop() final;
     void halt() final { stop(); }
 
 protected:
-    // One poll. Error: it could not be done (no such folder, the script threw); the next one tries again. `stop` is requested
-    // when the channel stops: end as soon as nothing that was taken is lost.
+    /// Performs one poll. An error is logged and reported once until it changes, and polling
+    /// continues. When `stop` is requested, return as soon as that loses no message.
     virtual Result<void> poll(const std::stop_token &stop) = 0;
 
-    // For the connection column: while there is something to take in.
+    /// Reports the Receiving connection state. Call from poll() when it has found something.
     void receiving();
 
 private:
@@ -46,9 +45,9 @@ private:
     const QString m_transportName;
     const PollSchedule m_schedule;
     const std::unique_ptr<PollClock> m_clock;
-    ConnectionState m_state = ConnectionState::Disconnected; // what was reported last; the polling thread's while it runs
+    ConnectionState m_state = ConnectionState::Disconnected; ///< Last reported.
     QString m_text;
-    QString m_failure; // why the last poll failed; empty: it did not
+    QString m_failure; ///< The error of the last poll, if it failed.
     std::jthread m_thread;
 };
 

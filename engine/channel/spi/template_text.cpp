@@ -16,8 +16,8 @@ namespace millrace {
 
 namespace {
 
-// $maps.get('any key'). The maps are asked in the order in which they were filled, so the global channel map comes before
-// the response map: the reference's order, and not that of plain names.
+// Implements $maps.get('key'). As in OIE, the lookup order differs from that of plain names: the
+// global channel map precedes the response map.
 class MapsTool final : public TemplateObject
 {
 public:
@@ -48,7 +48,7 @@ private:
     const TemplateScope &m_scope;
 };
 
-// ${COUNT}: another number each time it is read, ascending within the process, as in the reference.
+// Implements ${COUNT}, a process-wide counter that increases on each read, as in OIE.
 class CountTool final : public TemplateObject
 {
 public:
@@ -68,7 +68,7 @@ public:
 
     std::optional<TemplateValue> find(const QByteArray &name) override
     {
-        if (name == "maps") // a map variable of this name does not hide the way to all others
+        if (name == "maps") // A map variable cannot shadow it.
             return TemplateValue(std::shared_ptr<TemplateObject>(std::make_shared<MapsTool>(m_scope)));
         const QString key = QString::fromLatin1(name);
         if (const ConnectorMessage *m = m_scope.message) {
@@ -121,7 +121,7 @@ private:
     const TemplateScope &m_scope;
 };
 
-// A message may be larger than what a template may make on its own.
+// The output limit grows with the message, so that large messages can be rendered.
 TemplateLimits limitsFor(const ConnectorMessage *message)
 {
     TemplateLimits limits;
@@ -166,7 +166,7 @@ QByteArrayList TemplateText::variables() const
 {
     if (!m_template)
         return {};
-    ConnectorMessage anyMessage; // what it has does not depend on what it is
+    ConnectorMessage anyMessage; // Only the set of names matters, not the values.
     anyMessage.encoded = Content();
     const TemplateScope scope{&anyMessage, {}};
     MessageContext context(scope);

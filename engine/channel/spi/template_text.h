@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A connector property that is a template: ${references} and directives, replaced for each message. Compiled once, at deploy.
-// The language is engine/template's; here is what names stand for: the maps, by later wins configuration, global, global
-// channel, source, channel, connector, response map; then message, maps, date, XmlUtil, JsonUtil, UUID, DATE, SYSTIME, COUNT,
-// HASH, channelId, channelName, originalFilename. A text that can't be read as a template, or whose rendering fails, stays as
-// it is, as a whole. docs/templates.md; spec/scripting.md, "Templates"; spec/engine.md section 21.
-// Const after construction: any thread.
-
 #include "engine/model/message.h"
 #include "engine/script/script_context.h"
 #include "engine/template/velocity_template.h"
@@ -18,25 +11,34 @@
 
 namespace millrace {
 
-// What references look into.
+/// The data that template references resolve against.
 struct TemplateScope
 {
-    const ConnectorMessage *message = nullptr; // its maps and contents
-    ScriptMaps maps;                           // for global channel, global and configuration map
+    const ConnectorMessage *message = nullptr; ///< Its maps and contents.
+    ScriptMaps maps; ///< The global channel, global and configuration maps.
 };
 
+/// A compiled connector property with `${references}` and Velocity directives. See
+/// docs/templates.md.
+///
+/// Names resolve in the response, connector, channel, source, global channel, global and
+/// configuration maps, in that order, and to built-ins such as `message`, `date` and `UUID`. As in
+/// OIE, a text that cannot be parsed or rendered is used unchanged.
+///
+/// Immutable, so it can be used from any thread.
 class TemplateText
 {
 public:
     TemplateText() = default;
     explicit TemplateText(const QByteArray &text);
 
-    // Without a '$' a text is no template, whatever else is in it.
+    /// Returns whether the text is a template: it contains '$' and could be parsed.
     bool hasReferences() const { return m_template.has_value(); }
-    // Why a text with a '$' is no template; empty where it is one, or needs to be none.
+    /// Returns the parse error, or an empty string.
     const QString &problem() const { return m_problem; }
+    /// Returns the rendered UTF-8 text, or the original text if rendering fails.
     QByteArray render(const TemplateScope &scope) const;
-    // The map variables that it needs: ${names} that do not always stand for something. VelocityTemplate::references().
+    /// Returns the referenced names that are not built in and so must come from a map.
     QByteArrayList variables() const;
 
 private:

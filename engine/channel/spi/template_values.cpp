@@ -8,7 +8,7 @@ namespace millrace {
 
 namespace {
 
-// An object of the engine's that has properties only.
+// A template object with properties but no other methods.
 class PropertiesObject : public TemplateObject
 {
 public:
@@ -56,7 +56,7 @@ protected:
             return TemplateValue(TemplateDate{m.receivedDate});
         if (name == "SendAttempts")
             return TemplateValue(qint32(m.sendAttempts));
-        if (name == "Status") // QUEUED while sending, as in the reference
+        if (name == "Status") // QUEUED while sending, as in OIE.
             return TemplateValue(statusName(m.status == MessageStatus::Received ? MessageStatus::Queued : m.status));
         return ofMetaData(name);
     }
@@ -64,7 +64,7 @@ protected:
 private:
     static TemplateValue content(const std::optional<Content> &content) { return content ? TemplateValue(content->data) : TemplateValue(); }
 
-    // What the data type found in the message: empty where it found nothing.
+    // Returns metadata extracted by the data type; missing values are empty.
     std::optional<TemplateValue> ofMetaData(const QByteArray &name) const
     {
         if (name != "Source" && name != "Type" && name != "Version")

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What messages and maps hold, as templates see it: lists, maps and dates as Java's, arrays and objects of scripts as List and
-// Map, XML as its text. spec/scripting.md, "Templates".
-// Pure functions. What they return is one rendering's; `message` must outlive it.
+/// \file
+/// Exposes messages and map values to templates. Results are valid for one rendering. The functions
+/// cannot fail and can be called from any thread.
 
 #include "engine/model/message.h"
 #include "engine/template/template_value.h"
 
 namespace millrace {
 
+/// Converts a map value. Arrays, objects and dates behave as Java's List, Map and Date; XML becomes
+/// text.
 TemplateValue toTemplateValue(const Value &value);
-// $message: getEncodedData(), getMessageId() …
+/// Returns the `$message` object. `message` must outlive it.
 TemplateValue messageTemplateValue(const ConnectorMessage &message);
 
 } // namespace millrace

@@ -72,7 +72,7 @@ public:
     }
 
 private:
-    // Only what would surely fail is an error: two channels may take turns.
+    // Only a certain conflict is an error, since two channels may use a port at different times.
     void clash(const ConnectorUse &use, const NeighbourChannel &neighbour)
     {
         const QString &name = neighbour.config->name;
@@ -97,7 +97,7 @@ bool isThere(const ChannelSurroundings &around, const ChannelConfig &config, con
     return id == config.id || std::any_of(around.neighbours.begin(), around.neighbours.end(), [&](const NeighbourChannel &neighbour) { return neighbour.config->id == id; });
 }
 
-// A folder that is missing is made when the first file is written, where that can be done.
+// A missing folder is acceptable if it can be created.
 std::optional<QString> whyNotWritable(const QString &folder)
 {
     QFileInfo place(folder);
@@ -120,7 +120,7 @@ std::optional<QString> whyNotReadable(const QString &folder)
     return std::nullopt;
 }
 
-// What may be right by the time a message comes.
+// These are warnings, because the resource may exist by the time a message arrives.
 void checkOutside(const ChannelConfig &config, const ConnectorRegistry &connectors, const ChannelSurroundings &around, ProblemReport &report)
 {
     for (const ChannelId &id : config.dependencyIds) {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// All that is wrong with a channel, for people who edit it: what keeps it from being built (channel_builder.h), what it would do
-// to the channels beside it, and what looks like a mistake. Deploying is refused for the errors of the first two; the third has
-// warnings only, and deploying does not ask it. Looks at folders and script files, else pure. Any thread; some milliseconds.
-// spec/gui.md section 5.4, "Problems", and wish 41.
+/// \file
+/// Channel validation. The functions report everything as ChannelProblem values and do not fail
+/// otherwise. They can be called from any thread and may access the file system.
 
 #include "engine/channel/channel_builder.h"
 
@@ -13,41 +12,48 @@
 
 namespace millrace {
 
-// Another channel of the workspace.
+/// Another channel in the same workspace.
 struct NeighbourChannel
 {
-    std::shared_ptr<const ChannelConfig> config; // as saved; of a running one what it runs with
-    bool isRunning = false;                      // its source takes messages
+    std::shared_ptr<const ChannelConfig> config; ///< As deployed if running, else as saved.
+    bool isRunning = false; ///< Whether its source accepts messages.
 };
 
-// What a channel is checked against.
+/// The workspace against which a channel is validated.
 struct ChannelSurroundings
 {
-    std::vector<NeighbourChannel> neighbours; // all but the channel itself
+    std::vector<NeighbourChannel> neighbours;
 };
 
-// First what deploying would say first.
+/// Returns all problems of a channel: build problems, conflicts with other channels and likely
+/// mistakes. Those that deployment would report come first.
 std::vector<ChannelProblem> checkChannel(const ChannelConfig &config, const ChannelServices &services, const ChannelSurroundings &around);
 
-// Names, dependencies and ports, which only one channel can have.
+/// Returns conflicts with other channels over names, dependencies and ports. An error here prevents
+/// deployment.
 std::vector<ChannelProblem> checkAmongChannels(const ChannelConfig &config, const ConnectorRegistry &connectors, const ChannelSurroundings &around);
 
-// Names that nothing defines: map variables, functions, destinations. name_check.cpp.
+/// Returns warnings about map variables, functions and destinations that are used but never
+/// defined.
 std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config, const ChannelServices &services, const ChannelSurroundings &around);
 
-// The connectors that run: the source and the enabled destinations.
+/// Returns pointers to the source and the enabled destinations in `config`.
 std::vector<const ConnectorConfig *> runningConnectors(const ChannelConfig &config);
 
-// What they use outside the channel, and where a person sets it. Points into config and connectors.
+/// An external resource and the connector that uses it. Points into the arguments of
+/// connectorResources().
 struct ConnectorUse
 {
     OutsideUse use;
     const ConnectorConfig *connector = nullptr;
     const ConnectorType *type = nullptr;
 
+    /// Returns the location of the setting that names the resource.
     ProblemPlace place() const;
-    QString where() const; // "Destination 1 "Lab" (TCP Sender), Remote address"
+    /// Describes that setting, for example `Destination 1 "Lab" (TCP Sender), Remote Address`.
+    QString where() const;
 };
+/// Returns the external resources of the source and the enabled destinations.
 std::vector<ConnectorUse> connectorUses(const ChannelConfig &config, const ConnectorRegistry &connectors);
 
 } // namespace millrace

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Names in scripts and templates that nothing in the channel defines. Warnings, and few: a name is only reported where it is
-// plain that nothing gives it a meaning, so computed keys, maps that are passed around and sources that bring values of their own
-// end the search.
+// Warns about names in scripts and templates that nothing defines. To avoid false positives, the
+// check gives up on computed keys, maps passed as values and sources with arbitrary source map
+// keys.
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/spi/template_text.h"
@@ -14,16 +14,16 @@ namespace {
 
 using In = NameUse::In;
 
-// A script or template of the channel, and where it stands.
+// A script or template and its location.
 struct Piece
 {
     ProblemPlace place;
     QString where;
     std::vector<NameUse> uses;
-    bool hasLines = true; // a person's own; not what a form stands for
+    bool hasLines = true; // False for generated code.
 };
 
-// Keys that the engine itself puts.
+// Map keys that the engine sets.
 const std::set<QString> &engineKeys()
 {
     static const std::set<QString> keys{
@@ -35,7 +35,7 @@ const std::set<QString> &engineKeys()
     return keys;
 }
 
-// What a person wrote into a form where JavaScript is expected.
+// A form field that holds a JavaScript expression.
 struct FormValue
 {
     ProblemPlace place;
@@ -43,7 +43,7 @@ struct FormValue
     QByteArray text;
 };
 
-// The settings of rules and steps that have values of the person's own.
+// Returns the expression fields of a rule or step.
 std::vector<FormValue> formValues(const ScriptElement &element, const ProblemPlace &place, const QString &where)
 {
     const PropertyTree &settings = element.properties;
@@ -79,7 +79,7 @@ std::vector<FormValue> formValues(const ScriptElement &element, const ProblemPla
     return values;
 }
 
-// Words that every script knows, beside those of isKnownFunction().
+// Identifiers available to every script, besides those of isKnownFunction().
 bool isKnownWord(const QString &word)
 {
     static const std::set<QString> known = [] {
@@ -132,13 +132,13 @@ public:
     }
 
 private:
-    // The names that a script brings or takes for granted.
+    // Collects the identifiers that a script declares or uses.
     void takeWords(const QByteArray &text)
     {
         const NameUses names = namesIn(text);
         m_words.insert(names.mentioned.begin(), names.mentioned.end());
         for (const char *importer : {"importPackage", "importClass", "JavaImporter"})
-            m_importsWords |= text.contains(importer); // which names come by these is not to be seen
+            m_importsWords |= text.contains(importer); // Imports define unknown names.
     }
 
     void script(ProblemPlace place, const QString &where, const QByteArray &text, bool hasLines = true)
@@ -202,11 +202,12 @@ private:
             if (text)
                 script({connector.metaDataId, part, element.sequenceNumber}, where + QLatin1String(", ") + elementName(list, i, element), *text, hasOwnScript(element));
             else
-                m_names.mayPutAnything = m_names.mayDefineAnything = true; // its script is not there to be looked at
+                // Its script is not available for analysis.
+                m_names.mayPutAnything = m_names.mayDefineAnything = true;
         }
     }
 
-    // What a form asks values for, and the names that the other elements bring; those in an Iterator too.
+    // Collects expression fields and identifiers, including those inside Iterators.
     void valuesAndWords(const ScriptElement &element, const ProblemPlace &place, const QString &where)
     {
         for (FormValue &value : formValues(element, place, where))
@@ -270,7 +271,7 @@ private:
 
     bool isPut(const QString &name) const { return m_names.mayPutAnything || m_names.put.contains(name) || m_known.contains(name); }
 
-    // From the configuration map, or from a channel that may put it into the global map or hand it over with a message.
+    // Returns whether the configuration map or another channel may supply the variable.
     bool comesFromElsewhere(const QString &name) const
     {
         if (m_services.configurationMap.current()->contains(name))
@@ -296,13 +297,13 @@ private:
         }
     }
 
-    // A text that lacks its quotes is JavaScript all the same where it is made of words: ADT^A01. It fails only when it runs.
+    // Unquoted text such as ADT^A01 is valid JavaScript and would fail only at run time.
     void words()
     {
         if (m_names.mayDefineAnything || m_importsWords)
             return;
         for (const FormValue &value : m_values) {
-            // There, words are not what they seem: keys, parameters, an element's own children.
+            // In these expressions an identifier may be a key, a parameter or an XML child name.
             const bool isInvolved = value.text.contains('{') || value.text.contains('=') || value.text.contains(".(") || value.text.contains("::");
             const std::set<QString> mentioned = isInvolved ? std::set<QString>() : namesIn(value.text).mentioned;
             const auto unknown = std::find_if(mentioned.begin(), mentioned.end(), [this](const QString &word) { return !isKnownWord(word) && !m_words.contains(word); });
@@ -343,13 +344,13 @@ private:
     const ChannelConfig &m_config;
     const ChannelServices &m_services;
     const ChannelSurroundings &m_around;
-    std::set<QString> m_known; // keys that need no putting
+    std::set<QString> m_known; // Predefined map keys.
     std::set<QString> m_destinations;
     bool m_sourceBringsAnything = false;
     NameUses m_names; // of all scripts
     std::vector<Piece> m_pieces;
     std::vector<FormValue> m_values;
-    std::set<QString> m_words; // that scripts bring or take for granted
+    std::set<QString> m_words; // Identifiers that occur in scripts.
     bool m_importsWords = false;
     ProblemReport m_report;
 };

@@ -35,16 +35,16 @@ bool isShown(const ConnectorType &type, const PropertySpec &spec, const Property
     return isOn && (!switchSpec || isShown(type, *switchSpec, properties));
 }
 
-constexpr QByteArrayView messageKey = "template"; // of what a File Writer or TCP Sender sends
+constexpr QByteArrayView messageKey = "template";
 
-// Numbers that are empty have their default; of texts, empty is a value like others.
+// An empty number means the default, whereas empty text is a value.
 bool hasDefaultWhenEmpty(const PropertySpec &spec)
 {
     using enum PropertyKind;
     return spec.kind != Text && spec.kind != MultiLine && spec.kind != HostName && spec.kind != Folder && spec.kind != Channel;
 }
 
-// Why a setting, or a part of one, is no template though it looks like one.
+// Returns the first template parse error in a property or its children.
 QString templateProblem(const PropertyTree &setting)
 {
     QString problem = TemplateText(setting.text).problem();
@@ -107,7 +107,7 @@ void ProblemReport::connector(const ConnectorConfig &config, const ConnectorType
         const QString key = QString::fromUtf8(spec.key);
         if (!failure.message.startsWith(key + QLatin1Char(' ')))
             continue;
-        // A person knows the setting by its label, not by its element in the file.
+        // Users know the property by its label, not its key.
         error(ProblemKind::Property, {config.metaDataId, ProblemPart::Properties, key}, QStringLiteral("%1, %2").arg(where, spec.label),
               QStringLiteral("it") + failure.message.mid(key.size()));
         return;
@@ -131,13 +131,13 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
         const ProblemPlace place{config.metaDataId, ProblemPart::Properties, key};
         if (const QString problem = setting && spec.use == PropertyUse::Template ? templateProblem(*setting) : QString(); !problem.isEmpty()) {
             warning(ProblemKind::Property, place, field,
-                    QStringLiteral("the template is invalid and is used as literal text: %1.").arg(problem)); // as in the reference
+                    QStringLiteral("the template is invalid and is used as literal text: %1.").arg(problem));
         }
         const QByteArray value = setting ? setting->text : spec.fallback;
         const bool isEmpty = value.trimmed().isEmpty();
-        if (isEmpty && spec.key == messageKey) // which the reference allows
+        if (isEmpty && spec.key == messageKey) // OIE allows this.
             warning(ProblemKind::Property, place, field, QStringLiteral("this setting is empty, so the destination will send empty content."));
-        // What differs by message can't be judged here.
+        // A value that varies by message cannot be validated here.
         const bool isTemplate = spec.use == PropertyUse::Template && value.contains('$');
         if (!spec.validate || (isEmpty && hasDefaultWhenEmpty(spec)) || isTemplate || reported.contains(key))
             continue;

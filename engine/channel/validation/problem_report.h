@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Collects what is wrong with a channel while it is built or checked, in the order it is found. Used by one thread.
-
 #include "engine/base/result.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/model/channel_problem.h"
@@ -12,6 +10,8 @@
 
 namespace millrace {
 
+/// Collects the problems found while a channel is built or validated, in order. In each method,
+/// `where` describes the location to the user. Adding a problem cannot fail. Not thread-safe.
 class ProblemReport
 {
 public:
@@ -20,17 +20,19 @@ public:
     void error(ProblemKind kind, Place place, const QString &where, const QString &text) { add(ProblemSeverity::Error, kind, std::move(place), where, text); }
     void warning(ProblemKind kind, Place place, const QString &where, const QString &text) { add(ProblemSeverity::Warning, kind, std::move(place), where, text); }
 
-    // Of a script that did not compile: at its own line, where the fault is its own, else as the compiler says it.
+    /// Adds the compile error of `script`, with a line number if the error is in the script itself.
     void script(Place place, const QString &where, const QString &script, const Error &error);
-    // Of the rules or steps that keep their stage from being compiled; false: the fault is in none of them.
+    /// Adds the errors of filter rules or transformer steps. Returns false if there are none.
     bool elements(const Place &place, const QString &where, const std::vector<ElementProblem> &problems);
-    // Of a whole sentence from below: "where: what".
+    /// Adds an error whose message already has the form "location: text".
     void sentence(ProblemKind kind, Place place, const Error &error);
-    // Of a connector that could not be made. The sentence begins with the key of the setting, where one is to blame.
+    /// Adds the error of a connector factory. A message that starts with a property key is
+    /// attributed to that property.
     void connector(const ConnectorConfig &config, const ConnectorType &type, const QString &where, const Error &error);
-    // What the settings' own rules say, of those that are shown.
+    /// Validates the connector's visible properties against their specs.
     void properties(const ConnectorConfig &config, const ConnectorType &type, const QString &where);
 
+    /// Moves the collected problems out.
     std::vector<ChannelProblem> take() { return std::move(m_problems); }
     bool hasError() const { return firstError(m_problems) != nullptr; }
 
@@ -38,7 +40,7 @@ private:
     void add(ProblemSeverity severity, ProblemKind kind, Place place, const QString &where, const QString &text);
 
     std::vector<ChannelProblem> m_problems;
-    std::set<QString> m_faultyTemplates; // of code templates: one is reported once, though many scripts have it
+    std::set<QString> m_faultyTemplates; ///< Code templates already reported.
 };
 
 } // namespace millrace

@@ -8,7 +8,7 @@ namespace millrace {
 
 namespace {
 
-// The history of a message that has passed channels before: what its own source map tells, plus this one.
+// Appends this hop to the routing history in the source map.
 Value history(const ValueMap &sourceMap, const QString &listKey, const QString &lastKey, const Value &own)
 {
     ValueList ids;
@@ -20,7 +20,6 @@ Value history(const ValueMap &sourceMap, const QString &listKey, const QString &
     return ids;
 }
 
-// In the order of spec/engine.md section 21.
 Value lookUp(const OutgoingMessage &outgoing, const QString &key)
 {
     const ConnectorMessage &message = *outgoing.message;

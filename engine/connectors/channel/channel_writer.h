@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The destination connector "Channel Writer": hands the message to another channel and waits for its end; "none" takes it
-// and does nothing. spec/engine.md sections 9 and 21. send: any thread.
-
 #include "engine/channel/spi/destination_connector.h"
 #include "engine/channel/spi/outside_use.h"
 #include "engine/model/property_spec.h"
@@ -12,11 +9,14 @@
 
 namespace millrace {
 
+/// The Channel Writer destination. Routes the message to another channel and waits for its
+/// response; the target "none" discards it. If the target is not deployed, is stopped or would
+/// deadlock, the send fails as QUEUED. send() is thread-safe.
 class ChannelWriter : public DestinationConnector
 {
 public:
     static std::vector<PropertySpec> propertySpecs();
-    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties); // connector_registry.h
+    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties);
     static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host);
 
     using DestinationConnector::DestinationConnector;

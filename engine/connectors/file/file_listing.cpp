@@ -38,7 +38,7 @@ struct Entry
     struct stat status = {};
 };
 
-// What is in a folder, links followed. What is gone again meanwhile is left out.
+// Lists a folder, following links. Entries that disappear meanwhile are skipped.
 Result<std::vector<Entry>> entriesOf(const QByteArray &folder, const std::stop_token &stop)
 {
     const std::unique_ptr<DIR, int (*)(DIR *)> directory(opendir(folder.constData()), closedir);
@@ -114,8 +114,8 @@ Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFil
                                          const std::stop_token &stop)
 {
     std::vector<FoundFile> all;
-    std::vector<QByteArray> waiting = {folder}; // the next one last
-    std::set<std::pair<dev_t, ino_t>> seen;     // a link may lead back
+    std::vector<QByteArray> waiting = {folder}; // A stack.
+    std::set<std::pair<dev_t, ino_t>> seen; // Guards against link cycles.
     struct stat root = {};
     if (::stat(folder.constData(), &root) == 0)
         seen.insert({root.st_dev, root.st_ino});
@@ -125,7 +125,7 @@ Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFil
         const auto entries = entriesOf(current, stop);
         if (!entries && (current == folder || entries.error().code == ErrorCode::Stopped))
             return entries.error();
-        if (!entries) { // gone again, or not for us: the others are read all the same
+        if (!entries) { // Deleted or inaccessible; continue with the other folders.
             Log::warning("connector.file", QStringLiteral("A folder was skipped: ") + entries.error().message);
             continue;
         }

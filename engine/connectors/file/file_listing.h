@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Which files a File Reader finds in its folder, and in what order. spec/channels.md, "File Reader". Any thread.
-
 #include "engine/connectors/file/local_file.h"
 
 #include <QRegularExpression>
@@ -13,21 +11,24 @@
 
 namespace millrace {
 
+/// A file found by listFiles().
 struct FoundFile
 {
-    QByteArray folder; // without '/' at its end
+    QByteArray folder; ///< Without a trailing slash, except for the root.
     QByteArray name;
     FileState state;
 
     QByteArray path() const { return folder == "/" ? folder + name : folder + '/' + name; }
 };
 
-// Tells by their names which files are meant.
+/// Matches file names against the File Reader's filter. Immutable.
 class NameFilter
 {
 public:
-    // Names with * and ?, separated by commas; or a regular expression that a whole name must match. Error: Invalid.
+    /// Creates a filter from comma-separated patterns with * and ?.
     static Result<NameFilter> wildcards(const QString &text);
+    /// Creates a filter from a regular expression that must match the whole name. Fails with
+    /// Invalid if it is malformed.
     static Result<NameFilter> expression(const QString &text);
 
     bool matches(const QByteArray &name) const;
@@ -37,20 +38,24 @@ private:
     QRegularExpression m_pattern;
 };
 
-// Tells by their size and age which files are ready to be read.
+/// The size (in bytes) and age that a file must have to be read.
 struct ReadyCheck
 {
     qint64 leastSize = 0;
     qint64 mostSize = std::numeric_limits<qint64>::max();
-    qint64 leastAge = 0; // milliseconds since the last change
+    qint64 leastAge = 0; ///< Milliseconds since the last modification.
 
     bool passes(const FileState &state, Timestamp now) const;
 };
 
+/// The ascending sort order within a folder.
 enum class FileOrder { ByDate, ByName, BySize };
+/// Whether subfolders are listed.
 enum class Recursion { Off, On };
+/// Whether files whose names start with a dot are listed.
 enum class DotFiles { Listed, Ignored };
 
+/// Selects and orders the files that listFiles() returns.
 struct ListingOptions
 {
     Recursion recursion = Recursion::Off;
@@ -59,8 +64,9 @@ struct ListingOptions
     ReadyCheck ready;
 };
 
-// A folder's files in order, then those of the folders in it by name. Error: Io, the folder cannot be read; Stopped. A folder
-// in it that cannot be read is left out.
+/// Lists the matching files of `folder`, followed by those of its subfolders in name order. Fails
+/// with Io if `folder` cannot be read, or Stopped. An unreadable subfolder is logged and skipped.
+/// Can be called from any thread.
 Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFilter &filter, const ListingOptions &options, Timestamp now,
                                          const std::stop_token &stop);
 

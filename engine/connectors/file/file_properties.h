@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The settings that File Reader and File Writer share: of the servers that files may be on. spec/channels.md.
+/// \file
+/// The properties that the File Reader and File Writer share. Remote schemes are described so that
+/// channel files keep their settings, but checkScheme() rejects them.
 
 #include "engine/base/result.h"
 #include "engine/model/property_spec.h"
@@ -9,13 +11,17 @@
 
 namespace millrace {
 
-std::vector<QByteArray> remoteSchemes(); // values of "scheme" that mean a server
+/// Returns the values of `scheme` that denote a remote server.
+std::vector<QByteArray> remoteSchemes();
 
+/// Returns the spec of `scheme`.
 PropertySpec schemeSpec(const QString &label);
-std::vector<PropertySpec> accountSpecs();  // anonymous … timeout
-std::vector<PropertySpec> protocolSpecs(); // secure … validateConnection
+/// Returns the specs of the credentials and the timeout.
+std::vector<PropertySpec> accountSpecs();
+/// Returns the specs of the FTP and WebDAV options.
+std::vector<PropertySpec> protocolSpecs();
 
-// Error: Invalid, naming the scheme, where the files are not on this machine.
+/// Fails with Invalid, naming the scheme, unless it is FILE.
 Result<void> checkScheme(const PropertyTree &properties);
 
 } // namespace millrace

@@ -378,7 +378,7 @@ Result<void> FileReader::poll(const std::stop_token &stop)
     return {};
 }
 
-// Error: the channel takes no messages now; the poll ends.
+// Fails if the channel cannot accept messages now, which ends the poll.
 Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMap)
 {
     if (const auto found = m_leftovers.find(file.path()); found != m_leftovers.end()) {
@@ -412,7 +412,7 @@ Result<const PutAway *> FileReader::takeWhole(const FoundFile &file, const Value
     if (!result->response)
         return &m_settings.afterProcessing;
     if (result->notDelivered)
-        result->notDelivered(); // nobody waits for the response; it is stored, and may decide what becomes of the file
+        result->notDelivered(); // Store the response; there is no peer to send it to.
     return result->response->status == MessageStatus::Error && m_settings.errorResponse ? &*m_settings.errorResponse : &m_settings.afterProcessing;
 }
 
@@ -453,7 +453,7 @@ Result<const PutAway *> FileReader::refused(const FoundFile &file, const Error &
     return &m_settings.errorReading;
 }
 
-// Error: NotFound, it is gone; Busy, somebody wrote to it meanwhile; else Io.
+// Fails with NotFound if the file is gone, Busy if it changed, Invalid if it is too large, or Io.
 Result<QByteArray> FileReader::read(const FoundFile &file) const
 {
     const QByteArray path = file.path();
@@ -462,7 +462,7 @@ Result<QByteArray> FileReader::read(const FoundFile &file) const
         return opened.error();
     if (file.state.size > largestMessage)
         return Error{ErrorCode::Invalid, QStringLiteral("%1 has %2 bytes, too many for one message").arg(QFile::decodeName(path)).arg(file.state.size)};
-    QByteArray content(file.state.size + 1, Qt::Uninitialized); // one more, to see its end
+    QByteArray content(file.state.size + 1, Qt::Uninitialized); // One extra byte detects growth.
     qsizetype length = 0;
     while (length < content.size()) {
         const qsizetype count = opened->read(content.data() + length, content.size() - length);

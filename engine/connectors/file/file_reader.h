@@ -1,14 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The source connector "File Reader": takes the files of a folder of this machine, one after the other, and then moves,
-// deletes or leaves them. With Process Batch a file is split while it is read, and never in memory whole.
-// spec/channels.md "File Reader" (scheme FILE); source map keys: spec/engine.md section 21.
-//
-// A file is put away only after its message is stored, so a crash between the two gives the message again and never loses it.
-// A message that the channel does not take now (it stops, the disk is full) leaves its file where it is. A file that changed
-// while it was read, or since, is not the one that was read: it is left for the next poll.
-
 #include "engine/channel/spi/outside_use.h"
 #include "engine/channel/spi/polling_source.h"
 #include "engine/text/charset.h"
@@ -19,9 +11,10 @@
 
 namespace millrace {
 
+/// The operation applied to a file after it has been read.
 enum class FileAction { None, Move, Delete };
 
-// What to do with a file, and where to move it: templates; an empty one keeps its folder or its name.
+/// An action and its target. An empty template keeps the file's folder or name.
 struct PutAway
 {
     FileAction action = FileAction::None;
@@ -29,6 +22,7 @@ struct PutAway
     TemplateText name;
 };
 
+/// The parsed properties of a File Reader.
 struct FileReaderSettings
 {
     TemplateText folder;
@@ -37,20 +31,25 @@ struct FileReaderSettings
     ListingOptions listing;
     PutAway afterProcessing;
     PutAway errorReading;
-    std::optional<PutAway> errorResponse; // none: as after processing
+    std::optional<PutAway> errorResponse; ///< Unset means `afterProcessing`.
     ContentForm form = ContentForm::Text;
 
-    // Error: Invalid, naming the property.
+    /// Parses `properties`. Fails with Invalid, naming the property.
     static Result<FileReaderSettings> from(const PropertyTree &properties);
 };
 
+/// The File Reader source. Polls a local folder, dispatches each file, and then moves, deletes or
+/// leaves it. With Process Batch, files are split while being read.
+///
+/// A file is moved or deleted only after its message is stored, so a crash can duplicate a message
+/// but not lose it. A file is left for the next poll if it changed during processing or the channel
+/// cannot accept it now. An unreadable file is reported and gets the Error Reading Action.
 class FileReader : public PollingSource
 {
 public:
     static std::vector<PropertySpec> propertySpecs();
-    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties); // connector_registry.h
+    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties);
     static QStringList sourceMapKeys();
-    // Error: Invalid, naming the property.
     static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel, ConnectorHost &host);
 
     FileReader(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule, FileReaderSettings settings, Charset charset);
@@ -62,7 +61,7 @@ protected:
     Result<void> poll(const std::stop_token &stop) override;
 
 private:
-    // A file that is done with but could not be put away: only that is tried again, it is not read twice.
+    /// A processed file that could not be moved or deleted. Only the action is retried.
     struct Leftover
     {
         FileState state;
@@ -71,7 +70,7 @@ private:
     };
 
     Result<void> process(const FoundFile &file, const ValueMap &sourceMap);
-    // Hand a file to the channel. What to do with it then; null: leave it for the next poll. Error: as process().
+    // These dispatch a file and return the action to apply, or null to leave it for the next poll.
     Result<const PutAway *> takeWhole(const FoundFile &file, const ValueMap &sourceMap);
     Result<const PutAway *> takeBatch(const FoundFile &file, const ValueMap &sourceMap);
     const PutAway *unreadable(const FoundFile &file, const Error &error);
@@ -84,7 +83,7 @@ private:
 
     const FileReaderSettings m_settings;
     const Charset m_charset;
-    std::map<QByteArray, Leftover> m_leftovers; // by path; the polling thread's
+    std::map<QByteArray, Leftover> m_leftovers; ///< By path. Polling thread only.
 };
 
 } // namespace millrace

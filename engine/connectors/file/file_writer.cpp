@@ -19,7 +19,7 @@
 
 namespace millrace {
 
-// A file that is open for appending. append: any thread.
+// A file that is open for appending. Thread-safe.
 class FileWriter::OpenFile
 {
 public:
@@ -52,7 +52,8 @@ public:
         if (written == content.size())
             return {};
         const Error error = fileError("cannot write to", m_path);
-        // The message will be tried again: half of it must not stay, unless somebody else has written behind it.
+        // The message will be retried, so remove the partial write unless another writer has
+        // appended since.
         const off_t end = lseek(m_file.fd(), 0, SEEK_CUR);
         struct stat status = {};
         if (written > 0 && fstat(m_file.fd(), &status) == 0 && status.st_size == end)
@@ -62,7 +63,7 @@ public:
 
 private:
     const QByteArray m_path;
-    std::mutex m_mutex; // a message goes in whole, also where the system takes it in pieces
+    std::mutex m_mutex; // Keeps partial writes of different messages from interleaving.
     const File m_file;
     const dev_t m_device;
     const ino_t m_inode;

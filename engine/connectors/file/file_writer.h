@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The destination connector "File Writer": writes a message to a file of this machine, or to its end. spec/channels.md
-// "File Writer" (scheme FILE).
-//
-// send: any thread. Appends never interleave, not with those of other destinations and programs either. A file that gets
-// one message after the other stays open between them; that it was removed or rotated is noticed.
-
 #include "engine/channel/spi/destination_connector.h"
 #include "engine/channel/spi/outside_use.h"
 #include "engine/text/charset.h"
@@ -17,12 +11,16 @@
 
 namespace millrace {
 
+/// The File Writer destination. Writes or appends each message to a local file, creating missing
+/// folders. An I/O error fails the send as QUEUED, and invalid Base64 in binary mode as ERROR.
+///
+/// send() is thread-safe, and appends do not interleave. The last file appended to stays open and
+/// is reopened if it is removed or rotated.
 class FileWriter : public DestinationConnector
 {
 public:
     static std::vector<PropertySpec> propertySpecs();
-    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties); // connector_registry.h
-    // Error: Invalid, naming the scheme where it is not FILE, or an unknown character set.
+    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties);
     static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host);
 
     FileWriter(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host, Charset charset);
@@ -41,8 +39,8 @@ private:
     const Charset m_charset;
 
     std::mutex m_mutex;
-    std::shared_ptr<OpenFile> m_last; // guarded by m_mutex: the file appended to last
-    std::mutex m_replaceMutex;        // one file is replaced at a time: two writers must not share a temporary name
+    std::shared_ptr<OpenFile> m_last; ///< The last file appended to. Guarded by m_mutex.
+    std::mutex m_replaceMutex; ///< Keeps two sends from sharing a temporary file.
 };
 
 } // namespace millrace

@@ -18,7 +18,7 @@ namespace millrace {
 
 namespace {
 
-constexpr mode_t newFileMode = 0666; // the user's umask takes its share
+constexpr mode_t newFileMode = 0666; // Reduced by the umask.
 
 QByteArray folderOf(const QByteArray &path)
 {
@@ -52,8 +52,8 @@ Result<void> copyContent(const File &from, const QByteArray &fromPath, const Fil
     }
 }
 
-// Onto another file system. The copy gets its name when it is whole and on disk, so a crash leaves the old file, the new
-// one, or both.
+// Moves across file systems. The copy is renamed only after it is synced, so a crash leaves the old
+// file, the new one, or both.
 Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
 {
     const QByteArray part = folderOf(to) + "/." + nameOf(to) + ".part";
@@ -70,7 +70,7 @@ Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
     if (const auto copied = copyContent(*source, from, *target, part); !copied)
         return failed(copied.error());
     struct stat status = {};
-    if (fstat(source->fd(), &status) == 0) { // as a rename would keep them, where the file system can
+    if (fstat(source->fd(), &status) == 0) { // Preserve times and permissions where possible.
         const struct timespec times[2] = {status.st_atim, status.st_mtim};
         futimens(target->fd(), times);
         [[maybe_unused]] const int mode = fchmod(target->fd(), status.st_mode & 07777);
@@ -113,7 +113,8 @@ Result<File> File::openForWriting(const QByteArray &path, int flags)
 
 Result<File> File::openForReading(const QByteArray &path)
 {
-    const int fd = ::open(path.constData(), O_RDONLY | O_CLOEXEC | O_NONBLOCK); // a pipe with nobody behind it must not hold us
+    // O_NONBLOCK keeps a FIFO without a writer from blocking.
+    const int fd = ::open(path.constData(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     if (fd < 0) {
         Error error = fileError("cannot open", path);
         if (errno == ENOENT)

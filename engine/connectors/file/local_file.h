@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Files of this machine, as File Writer and File Reader handle them. Paths are bytes, as the system has them. Any thread.
+/// \file
+/// POSIX file operations for the file connectors. Paths are in the file system's encoding. The
+/// functions can be called from any thread.
 
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
@@ -15,10 +17,10 @@
 
 namespace millrace {
 
-// Io: "cannot open /data/in/a.hl7: Permission denied", from errno.
+/// Builds an Io error from errno, such as "cannot open /data/in/a.hl7: Permission denied".
 Error fileError(const char *what, const QByteArray &path);
 
-// An open file.
+/// Owns an open file descriptor.
 class File
 {
 public:
@@ -28,40 +30,43 @@ public:
     ~File();
     int fd() const { return m_fd; }
 
-    // Opens for writing; makes the file, and missing folders on the way.
+    /// Opens or creates a file and any missing folders. `flags` are added to those for open(2).
+    /// Fails with Io.
     static Result<File> openForWriting(const QByteArray &path, int flags);
-    // Error: NotFound where it is gone, else Io.
+    /// Opens an existing file. Fails with NotFound or Io.
     static Result<File> openForReading(const QByteArray &path);
 
-    // How much of it was written; less than all with errno set.
+    /// Returns the number of bytes written. If that is not all of them, errno is set.
     qsizetype write(QByteArrayView content) const;
-    // How much was read; 0 at the end, -1 with errno set.
+    /// Returns the number of bytes read, 0 at the end, or -1 with errno set.
     qsizetype read(char *buffer, qsizetype size) const;
 
 private:
     int m_fd;
 };
 
-// Which file it is and what state it is in: two that are equal are the same file with the same content.
+/// The identity, size and modification time of a file, compared to detect changes.
 struct FileState
 {
     dev_t device = 0;
     ino_t inode = 0;
     qint64 size = 0;
-    qint64 modified = 0; // nanoseconds since 1970 UTC
+    qint64 modified = 0; ///< Nanoseconds since the epoch.
 
     Timestamp modifiedMillis() const { return modified / 1'000'000; }
     bool operator==(const FileState &) const = default;
 };
 
 FileState stateFrom(const struct stat &status);
-// Of a regular file, links followed; nothing where there is none.
+/// Returns the state of a regular file, following links, or nothing if there is none.
 std::optional<FileState> stateOf(const QByteArray &path);
 std::optional<FileState> stateOf(const File &file);
 
-// Gives a file another name, also on another file system; there it is copied and on disk before the old one goes. Makes
-// missing folders. A file that has the new name is replaced; the same name twice changes nothing.
+/// Moves a file, creating missing folders and replacing an existing target. Across file systems,
+/// the copy is synced before the original is deleted. Moving a file onto itself does nothing. Fails
+/// with Io or NotFound.
 Result<void> moveFile(const QByteArray &from, const QByteArray &to);
+/// Deletes a file. Fails with Io.
 Result<void> deleteFile(const QByteArray &path);
 
 } // namespace millrace

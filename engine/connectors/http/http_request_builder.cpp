@@ -20,7 +20,8 @@ bool isNamed(const std::pair<QByteArray, QByteArray> &header, QByteArrayView nam
     return name.compare(header.first, Qt::CaseInsensitive) == 0;
 }
 
-// <entry><string>name</string><list><string>value</string>…</list></entry>; before 3.2 the value stands alone.
+// Reads <entry><string>name</string><list><string>value</string>...</list></entry>. Files older
+// than 3.2 have no <list>.
 HttpHeaders pairsOf(const PropertyTree *map)
 {
     HttpHeaders pairs;
@@ -63,7 +64,7 @@ const ValueList *listOf(const Value &value)
     return array ? array->items().list() : value.list();
 }
 
-// A map of names to a value or a list of them; anything else has none, as in the reference.
+// Reads a map of names to values or lists of values. As in OIE, any other value counts as empty.
 HttpHeaders pairsOf(const Value &value)
 {
     HttpHeaders pairs;
@@ -109,7 +110,7 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message, const
     const bool isMultipart = request.method == "POST" && message.properties->flag("multipart", false);
     const bool isForm = !isMultipart && type.mimeType.startsWith("application/x-www-form-urlencoded");
     const QByteArray text = message.value("content");
-    if (isForm && !parameters.empty()) { // the parameters are the form; without any, what stands in the content is it
+    if (isForm && !parameters.empty()) { // Without parameters, the content is the form.
         request.body = encodedForm(parameters, textCharset);
     } else if (isBinary) {
         request.body = bytesFromBase64(text);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The request that an HTTP Sender's settings make of a message. spec/channels.md, "HTTP Sender". Pure functions.
+/// \file
+/// Turns the HTTP Sender's properties into requests. The functions can be called from any thread.
 
 #include "engine/channel/spi/destination_connector.h"
 #include "engine/net/http_client.h"
@@ -9,19 +10,22 @@
 
 namespace millrace {
 
-// Error: Invalid, naming the setting.
+/// Builds the request for `message`. Fails with Invalid for an empty URL, an unknown charset or
+/// invalid Base64.
 Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message);
 
-// The character set of text that does not say its own; none (the setting NONE): ISO-8859-1 for what is sent, UTF-8 for what
-// comes back. Error: Invalid.
+/// Returns the configured charset, or nothing for NONE, which means ISO-8859-1 for requests and
+/// UTF-8 for responses. Fails with Invalid for an unknown name.
 Result<std::optional<Charset>> httpCharset(const PropertyTree &properties);
 
-// What a request line names: path and query.
+/// Returns the path and query of `url`.
 QByteArray requestTarget(const QByteArray &url);
 
-// Where the client goes on by itself: the target of a redirect of GET, and of any "303 See Other". Empty: nowhere.
+/// Returns the location to follow for a redirected GET or any 303 response, otherwise an empty
+/// value.
 QByteArray redirectTarget(const HttpRequest &request, const HttpResponse &response);
-// The request that follows a redirect. True: it goes to another server, which gets no credentials.
+/// Rewrites `request` to follow a redirect. Returns true if the origin changed, in which case
+/// credentials must not be sent.
 bool followRedirect(HttpRequest &request, const HttpResponse &response, const QByteArray &target);
 
 } // namespace millrace

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The destination connector "HTTP Sender": makes a request of each message and takes the answer as the response.
-// spec/channels.md "HTTP Sender"; spec/engine.md section 9: a status below 400 is SENT, all else may be tried again.
-//
-// send: any thread. Each send has a client to itself, whose connections stay open for the next one.
-
 #include "engine/channel/spi/destination_connector.h"
 #include "engine/channel/spi/outside_use.h"
 #include "engine/net/http_authentication.h"
@@ -18,12 +13,16 @@
 
 namespace millrace {
 
+/// The HTTP Sender destination. Sends one request per message, following redirects and answering
+/// authentication challenges. A status below 400 is SENT. Other statuses, connection failures and
+/// oversized responses are QUEUED; a request that cannot be built is ERROR.
+///
+/// send() is thread-safe. Connections are reused between sends.
 class HttpSender : public DestinationConnector
 {
 public:
     static std::vector<PropertySpec> propertySpecs();
-    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties); // connector_registry.h
-    // A response over `maxResponseBytes` is a failed send. Error: Invalid, naming the property.
+    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties);
     static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
                                                                 qint64 maxResponseBytes);
 
@@ -34,12 +33,11 @@ public:
     QString endpoint() const override;
 
 private:
-    // How the server may ask who is there.
     struct Authentication
     {
         HttpCredentials credentials;
         bool isDigest = false;
-        bool isPreemptive = false; // Basic only: a digest needs the server's challenge
+        bool isPreemptive = false; ///< Basic only; Digest needs the server's challenge.
     };
 
     Result<HttpResponse> exchange(HttpRequest request, std::optional<Authentication> authentication, std::stop_token stop);

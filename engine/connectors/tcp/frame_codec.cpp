@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-// QByteArray::indexOf rolls a hash over every byte for short needles; memmem runs at memory speed, and 50 MB frames come.
+// memmem is much faster than QByteArray::indexOf for short needles, and frames can be 50 MB.
 qsizetype find(const QByteArray &in, const QByteArray &needle, qsizetype from)
 {
     const void *const found = memmem(in.constData() + from, size_t(in.size() - from), needle.constData(), size_t(needle.size()));
@@ -25,7 +25,7 @@ void FrameReader::feed(QByteArrayView bytes)
         m_buffer.append(bytes);
 }
 
-// Drops what stands before the next start bytes, and them; keeps a tail that may be their first part.
+// Drops everything through the next start bytes, but keeps a tail that may be their prefix.
 void FrameReader::beginFrame()
 {
     const qsizetype start = m_format.start.isEmpty() ? 0 : find(m_buffer, m_format.start, 0);
@@ -75,7 +75,7 @@ bool FrameReader::findFrame()
 FrameReader::Part FrameReader::takePart()
 {
     const qsizetype end = m_format.end.isEmpty() ? -1 : find(m_buffer, m_format.end, 0);
-    // Without an end, the last bytes may be the first part of one; any other must not wait for more to come.
+    // Hold back only a tail that may be a prefix of the end bytes.
     qsizetype kept = std::min(m_buffer.size(), std::max<qsizetype>(0, m_format.end.size() - 1));
     while (kept > 0 && !m_format.end.startsWith(QByteArrayView(m_buffer).last(kept)))
         --kept;

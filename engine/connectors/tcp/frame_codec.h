@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Cuts a stream of bytes into frames and puts frames around bytes: MLLP (0B … 1C 0D) and Basic (any bytes, or none, at
-// either end). Bytes in, frames out; no sockets, so the whole of it is tested in memory. One thread.
-
 #include <QByteArray>
 
 #include <optional>
 
 namespace millrace {
 
+/// The bytes that delimit a message in a TCP stream. The default is MLLP. Either may be empty.
 struct FrameFormat
 {
     QByteArray start = QByteArrayLiteral("\x0b");
@@ -18,37 +16,40 @@ struct FrameFormat
     QByteArray frame(const QByteArray &content) const { return start + content + end; }
 };
 
+/// Splits a byte stream into frames, without doing any I/O. Bytes outside a frame are dropped and
+/// counted. The only failure is an oversized frame; see isTooLong(). Not thread-safe.
 class FrameReader
 {
 public:
     FrameReader(FrameFormat format, qint64 maxContentBytes) : m_format(std::move(format)), m_maxContentBytes(maxContentBytes) {}
 
-    // What has come from the peer. Cheap: a byte is looked at once or twice, whatever the size of the frame. Nothing is
-    // kept beyond the size limit.
+    /// Appends received bytes. Does nothing once isTooLong() is true.
     void feed(QByteArrayView bytes);
-    // The next whole frame's content, without its start and end bytes.
+    /// Removes the next complete frame and returns its content, or nothing if there is none yet.
     std::optional<QByteArray> takeFrame();
-    // For who reads a frame piece by piece instead: whether one has begun. Drops what stands before it.
+    /// Skips to the start of a frame for takePart(). Returns whether one has begun.
     bool findFrame();
+    /// A piece of a frame's content.
     struct Part
     {
         QByteArray content;
-        bool isLast = false; // the frame ends behind it
+        bool isLast = false; ///< Whether the frame ends here.
     };
-    // What has come of the frame that has begun; it may be any size, the limit is the caller's.
+    /// Removes and returns the content received so far. The size limit does not apply.
     Part takePart();
-    // The stream has ended or fallen silent: what there is of a frame whose format has no end bytes.
+    /// Returns the pending content if the format has no end bytes. Call at the end of the stream or
+    /// on a timeout.
     std::optional<QByteArray> takeUnended();
 
-    // Whether frames have no end bytes.
+    /// Returns whether the format has no end bytes.
     bool endsWithConnection() const { return m_format.end.isEmpty(); }
-    // Whether a frame has begun and not ended.
+    /// Returns whether a frame has begun but not ended.
     bool isInFrame() const { return m_inFrame && (!m_format.start.isEmpty() || !m_buffer.isEmpty()); }
-    // The frame that has begun is over the limit. Nothing more can be read then: where the next one begins is not known.
+    /// Returns whether a frame exceeded the limit. The rest of the stream cannot be read then.
     bool isTooLong() const { return m_tooLong; }
-    // Content bytes of the unfinished frame so far.
+    /// Returns the size of the incomplete frame.
     qint64 pendingBytes() const { return m_inFrame ? m_buffer.size() : 0; }
-    // Bytes dropped since the beginning because they stood outside any frame.
+    /// Returns the total number of bytes dropped outside frames.
     qint64 ignoredBytes() const { return m_ignoredBytes; }
 
 private:
@@ -56,8 +57,8 @@ private:
 
     const FrameFormat m_format;
     const qint64 m_maxContentBytes;
-    QByteArray m_buffer;     // in a frame: its content so far; between frames: what may be the beginning of start bytes
-    qsizetype m_scanned = 0; // no end bytes begin before this place
+    QByteArray m_buffer; ///< Frame content, or possibly a prefix of the start bytes.
+    qsizetype m_scanned = 0; ///< The end bytes do not begin before this offset.
     bool m_inFrame = false;
     bool m_tooLong = false;
     qint64 m_ignoredBytes = 0;

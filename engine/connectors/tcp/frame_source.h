@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The content of one frame as it comes in, piece by piece: what a batch is split from while its sender still writes it.
-// spec/engine.md section 20. Used by the connection's receiving thread.
-
 #include "engine/base/byte_source.h"
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/net/socket.h"
@@ -12,14 +9,16 @@
 
 namespace millrace {
 
+/// Streams the content of one frame, so that a batch can be split while it is still arriving. If
+/// the connection ends or times out inside the frame, read() fails with Io, Timeout or Stopped,
+/// except that a close or timeout ends a frame whose format has no end bytes. Not thread-safe.
 class FrameSource final : public ByteSource
 {
 public:
-    // Waits for more bytes and feeds them to the reader.
+    /// Waits for more bytes and feeds them to the reader.
     using Receive = std::function<SocketOutcome()>;
 
-    // `reader` stands in a frame. Ends with it; a connection that ends or falls silent ends a frame whose format has no end
-    // bytes, and is an error (Io, Timeout, Stopped) for any other.
+    /// `reader` must be inside a frame and outlive this object.
     FrameSource(FrameReader &reader, Receive receive) : m_reader(reader), m_receive(std::move(receive)) {}
 
     Result<qsizetype> read(char *buffer, qsizetype size) override;

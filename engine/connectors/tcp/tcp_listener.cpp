@@ -15,7 +15,7 @@ namespace millrace {
 namespace {
 
 constexpr char logger[] = "connector.tcp";
-// A peer that does not read its reply must not hold a thread, or a stop, for ever.
+// A stalled peer must not block a thread, or stop(), forever.
 constexpr Socket::Timeout replyStall{30000};
 constexpr Socket::Timeout batchStall{30000};
 constexpr Socket::Timeout acceptPause{100};
@@ -229,7 +229,7 @@ Result<std::unique_ptr<SourceConnector>> TcpListener::create(const ChannelConfig
     return std::unique_ptr<SourceConnector>(std::make_unique<TcpListener>(channel, host, std::move(settings).value(), std::move(charset).value()));
 }
 
-// What a receiving thread knows of its connection.
+// The state of one connection, owned by its receiving thread.
 class TcpListener::Connection
 {
 public:
@@ -323,7 +323,8 @@ void TcpListener::acceptConnections()
             continue;
         }
         ++m_connections;
-        const auto socket = std::make_shared<Socket>(*std::move(accepted)); // std::function wants what can be copied
+        // Shared because std::function must be copyable.
+        const auto socket = std::make_shared<Socket>(*std::move(accepted));
         const auto started = m_pool->run([this, socket] {
             const ThreadName receiver(threadName("TCP Receiver"));
             serve(std::move(*socket));
@@ -451,7 +452,7 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
     message.content = message.form == ContentForm::Binary ? std::move(content) : m_charset.toUtf8(content);
     const Result<DispatchResult> result = dispatch(std::move(message));
     if (!result) {
-        // The peer must not believe that we have it: no reply, and an end it cannot overlook.
+        // Close without replying, so that the peer cannot assume that the message was accepted.
         failed(connection.peer.text(), QStringLiteral("the message was not taken (%1); connection closed").arg(result.error().message));
         return Next::Close;
     }
@@ -476,7 +477,7 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     return m_settings.keepConnectionOpen ? next : Next::Close;
 }
 
-// Sends the reply, if there is one, and says what became of it.
+// Sends the reply, if any, and records the delivery.
 TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchResult &result)
 {
     if (!result.response)
@@ -489,7 +490,7 @@ TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchRes
     return error.isEmpty() || m_settings.replyOn == TcpListenerSettings::ReplyOn::NewConnection ? Next::Read : Next::Close;
 }
 
-// Empty: the reply has left. Else why it did not.
+// Returns an error message, or an empty string on success.
 QString TcpListener::reply(Connection &connection, const QByteArray &message)
 {
     if (m_settings.replyOn == TcpListenerSettings::ReplyOn::NewConnection)
@@ -503,7 +504,7 @@ Delivery TcpListener::respondToRecovered(const Response &response, const Connect
         return {false, QStringLiteral("The reply could not be sent: the message was recovered when the channel started, and its sender's connection is "
                                       "gone. \"Respond on\" a new connection would send it.")};
     }
-    StopSignal cut; // m_cut is the running listener's
+    StopSignal cut; // m_abort is valid only while the listener runs.
     const std::stop_callback whenHalted(halted, [&cut] { cut.raise(); });
     const QString error = replyOnNewConnection(response.message, cut);
     if (!error.isEmpty())

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The source connector "TCP Listener": takes frames from connections and answers each on the connection it came by (or on
-// a new one). One receiving thread per connection; it reads, dispatches and replies, so a connection's messages keep their
-// order. A batch of a data type that can be split as it comes is read from the socket a message at a time. In client mode it makes the one connection itself and makes it again when it ends.
-// spec/channels.md "TCP Listener"; spec/engine.md sections 5, 12, 21; seed 001.
-//
-// start, stop: the lifecycle thread. respondToRecovered: while it waits to start. halt: any thread, also while stop() waits. endpoint, connectionCount: any thread.
-
 #include "engine/base/worker_pool.h"
 #include "engine/channel/spi/outside_use.h"
 #include "engine/channel/spi/source_connector.h"
@@ -23,19 +16,21 @@
 
 namespace millrace {
 
+/// The parsed properties of a TCP Listener.
 struct TcpListenerSettings
 {
     enum class Mode { Server, Client };
-    // NewConnectionIfRecovered: as SameConnection, but replies to recovered messages go on a new one.
+    /// Where replies are sent. NewConnectionIfRecovered opens a connection only for recovered
+    /// messages.
     enum class ReplyOn { SameConnection, NewConnection, NewConnectionIfRecovered };
 
     Mode mode = Mode::Server;
-    QString host; // where it listens; in client mode the local binding, empty for any
+    QString host; ///< The local address; empty means any.
     quint16 port = 0;
-    QString remoteHost; // client mode: whom it connects to
+    QString remoteHost; ///< Client mode only.
     quint16 remotePort = 0;
     Socket::Timeout reconnectInterval{5000};
-    Socket::Timeout receiveTimeout{0}; // 0: waits for ever
+    Socket::Timeout receiveTimeout{0}; ///< 0 means no timeout.
     qint64 bufferSize = 65536;
     int maxConnections = 10;
     bool keepConnectionOpen = true;
@@ -46,17 +41,23 @@ struct TcpListenerSettings
     FrameFormat frame;
     qint64 maxFrameBytes = 0;
 
-    // Error: Invalid, naming the property.
+    /// Parses `properties`. Fails with Invalid, naming the property.
     static Result<TcpListenerSettings> from(const PropertyTree &properties, qint64 maxFrameBytes);
 };
 
+/// The TCP Listener source. One thread per connection reads a frame, dispatches it and replies,
+/// which keeps the connection's messages in order. In client mode it opens a single connection and
+/// reconnects when that ends.
+///
+/// start() fails if the port cannot be opened. An oversized frame or a message that cannot be
+/// stored is reported and closes the connection without a reply. halt() may be called from any
+/// thread, even while stop() is waiting.
 class TcpListener : public SourceConnector
 {
 public:
     static std::vector<PropertySpec> propertySpecs();
-    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties); // connector_registry.h
+    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties);
     static QStringList sourceMapKeys();
-    // A frame over `maxFrameBytes` closes its connection. Error: Invalid, naming the property.
     static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel, ConnectorHost &host, qint64 maxFrameBytes);
 
     TcpListener(const ChannelConfig &channel, ConnectorHost &host, TcpListenerSettings settings, Charset charset);
@@ -95,13 +96,15 @@ private:
     const TcpListenerSettings m_settings;
     const Charset m_charset;
 
-    std::mutex m_lifecycle;              // held while starting and stopping
-    std::unique_ptr<Socket> m_listening; // guarded by m_lifecycle; used by the acceptor while it runs
-    std::thread m_acceptor;              // guarded by m_lifecycle
-    std::unique_ptr<WorkerPool> m_pool;  // the receiving threads; guarded by m_lifecycle, used by the acceptor
+    /// Held while starting and stopping. Guards the next three members, which the acceptor thread
+    /// also uses while it runs.
+    std::mutex m_lifecycle;
+    std::unique_ptr<Socket> m_listening;
+    std::thread m_acceptor;
+    std::unique_ptr<WorkerPool> m_pool; ///< The receiving threads.
 
-    StopSignal m_stop; // no further message
-    StopSignal m_cut;  // not even the reply
+    StopSignal m_stop; ///< Stops reading new messages.
+    StopSignal m_cut; ///< Also aborts replies and batches in progress.
     std::atomic<int> m_connections = 0;
 };
 

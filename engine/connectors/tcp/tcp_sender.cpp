@@ -21,7 +21,7 @@ QString transport()
     return QStringLiteral("TCP Sender");
 }
 
-// A point in time, in terms of Socket::Timeout: none where the timeout is zero.
+// Converts a timeout to a deadline. Zero means no deadline.
 class Deadline
 {
 public:
@@ -38,7 +38,7 @@ private:
     const std::chrono::steady_clock::time_point m_end;
 };
 
-// Where a message goes; its properties are templates, so they are only known now.
+// Reads the addresses, which are templates and so can differ per message.
 Result<ConnectionKey> readKey(const PropertyTree &properties)
 {
     ConnectionKey key;

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The destination connector "TCP Sender": puts a message into a frame, sends it and waits for the peer's frame.
-// spec/channels.md "TCP Sender"; spec/engine.md section 8 (last item) and section 9.
-//
-// send: any thread. Each send has a connection to itself; with keepConnectionOpen it is kept for the next send of the same
-// thread, or of any thread where only one sends at a time.
-
 #include "engine/channel/spi/destination_connector.h"
 #include "engine/channel/spi/outside_use.h"
 #include "engine/text/charset.h"
@@ -18,12 +12,13 @@
 
 namespace millrace {
 
+/// The parsed properties of a TCP Sender. A timeout of 0 means none.
 struct TcpSenderSettings
 {
     FrameFormat frame;
     qint64 bufferSize = 65536;
-    Socket::Timeout sendTimeout{5000};     // how long an idle connection stays open; 0: for ever
-    Socket::Timeout responseTimeout{5000}; // for connecting, for each wait on the peer; 0: for ever
+    Socket::Timeout sendTimeout{5000}; ///< How long an idle connection stays open.
+    Socket::Timeout responseTimeout{5000}; ///< For connecting, sending and receiving.
     bool keepConnectionOpen = false;
     bool ignoreResponse = false;
     bool queueOnResponseTimeout = true;
@@ -31,16 +26,20 @@ struct TcpSenderSettings
     bool severalQueueThreads = false;
     qint64 maxFrameBytes = 0;
 
-    // Error: Invalid, naming the property.
+    /// Parses `properties`. Fails with Invalid, naming the property.
     static Result<TcpSenderSettings> from(const PropertyTree &properties, qint64 maxFrameBytes);
 };
 
+/// The TCP Sender destination. Sends each message as a frame and waits for the response frame.
+/// Network failures and oversized responses are QUEUED. Invalid Base64 is ERROR, and so is a
+/// response timeout if Queue on Response Timeout is off.
+///
+/// send() is thread-safe; concurrent sends use separate connections.
 class TcpSender : public DestinationConnector
 {
 public:
     static std::vector<PropertySpec> propertySpecs();
-    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties); // connector_registry.h
-    // A reply over `maxFrameBytes` is a failed send. Error: Invalid, naming the property.
+    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties);
     static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
                                                                 qint64 maxFrameBytes);
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The settings that the TCP Listener and the TCP Sender share: the frame, and how it is read from a channel file.
-// spec/channels.md, transmissionModeProperties. Pure functions: any thread.
+/// \file
+/// The properties that the TCP Listener and TCP Sender share. The functions can be called from any
+/// thread.
 
 #include "engine/base/result.h"
 #include "engine/connectors/tcp/frame_codec.h"
@@ -11,11 +12,12 @@
 
 namespace millrace {
 
-// <transmissionModeProperties>
+/// Returns the specs of `<transmissionModeProperties>`.
 std::vector<PropertySpec> frameSpecs();
-// Error: Invalid, naming the property: a mode nobody knows, bytes that are not hexadecimal, MLLP release 2.
+/// Reads the frame delimiters. Fails with Invalid, naming the property, for an unknown mode,
+/// malformed hexadecimal bytes or MLLP release 2.
 Result<FrameFormat> readFrameFormat(const PropertyTree &properties);
-// How much is read from a socket at once.
+/// Reads the socket buffer size in bytes. Fails with Invalid if it is out of range.
 Result<qint64> readBufferSize(const PropertyTree &properties);
 
 } // namespace millrace

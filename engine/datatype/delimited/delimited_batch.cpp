@@ -80,7 +80,7 @@ DelimitedSplitter::DelimitedSplitter(const SplitterInput &input, std::shared_ptr
     : m_input(input), m_rule(std::move(rule)), m_lookahead(std::max(delimitedLookahead(m_rule->reading.format), m_rule->delimiter.size()))
 {}
 
-// Reads on until so many bytes are there to be taken, or the payload has ended.
+// Reads until `size` bytes are available or the payload ends.
 Result<void> DelimitedSplitter::readTo(qsizetype size)
 {
     if (m_at > m_buffer.size() / 2)
@@ -115,7 +115,8 @@ Result<void> DelimitedSplitter::skipHeader()
             m_at = m_buffer.size();
             return {};
         } else {
-            m_at = m_buffer.size() - (delimiter.size() - 1); // all but what may begin a delimiter
+            // Keep only the bytes that could start a delimiter.
+            m_at = m_buffer.size() - (delimiter.size() - 1);
         }
     }
     return {};
@@ -136,7 +137,7 @@ DelimitedSplitter::BatchRecord DelimitedSplitter::parseRecord(QByteArrayView tex
     return record;
 }
 
-// The record that comes next, which stays where it is.
+// Parses the next record without consuming it.
 Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekRecord()
 {
     for (qsizetype wanted = m_lookahead + 1;;) {
@@ -149,7 +150,7 @@ Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekRecord()
             return record;
         if (isTooLong(rest().size() - m_lookahead))
             return tooLong();
-        wanted = 2 * rest().size(); // so a long record is parsed a few times only
+        wanted = 2 * rest().size(); // Doubling limits how often a long record is parsed.
         if (m_input.maxMessageBytes > 0)
             wanted = std::min<qint64>(wanted, m_input.maxMessageBytes + m_lookahead + 1);
     }
@@ -177,7 +178,7 @@ Result<std::optional<QByteArray>> DelimitedSplitter::next()
             break;
         if (m_rule->kind == DelimitedBatchRule::Kind::GroupingColumn) {
             group = record->groupValue;
-        } else if (rest().startsWith(m_rule->delimiter)) { // the record was looked beyond as far as that
+        } else if (rest().startsWith(m_rule->delimiter)) { // The lookahead covers it.
             m_at += m_rule->delimiter.size();
             if (m_rule->includesDelimiter)
                 message += m_rule->delimiter;

@@ -1,29 +1,30 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Splits a batch of delimited records: each record a message, up to a delimiter that begins a record, or as long as a column
-// keeps its value. spec/engine.md section 20; spec/datatypes.md 4.5. A rule is made at deploy and const: any thread. A splitter:
-// one payload, one thread.
-//
-// Messages are the batch's text as it stands, without carriage returns where these are ignored. Header records are dropped;
-// each is what stands before a record delimiter, quoted or not. Holds one record beyond the message at hand.
-
 #include "engine/datatype/batch_splitter.h"
 #include "engine/datatype/delimited/delimited_properties.h"
 
 namespace millrace {
 
+/// The batch settings of the Delimited Text data type.
 struct DelimitedBatchRule
 {
+    /// A message ends after each record, at a record that starts with `delimiter`, or when the
+    /// value of the grouping column changes.
     enum class Kind { Record, Delimiter, GroupingColumn };
     Kind kind = Kind::Record;
-    qint64 headerRecords = 0;
-    QByteArray delimiter; // of messages
+    qint64 headerRecords = 0; ///< The number of leading records to drop.
+    QByteArray delimiter; ///< Separates messages.
     bool includesDelimiter = false;
-    qsizetype groupingColumn = 0; // from 0; a record without it has an empty value there
+    qsizetype groupingColumn = 0; ///< Zero-based. A missing column counts as empty.
     DelimitedReadOptions reading;
 };
 
+/// Splits a batch of delimited records, reading one record ahead.
+///
+/// Messages keep their original text, except for carriage returns if those are ignored. A header
+/// record ends at the first record delimiter, even within quotes. next() fails with Invalid if a
+/// message exceeds the size limit, or with the source's error. Not thread-safe.
 class DelimitedSplitter final : public BatchSplitter
 {
 public:
@@ -34,8 +35,8 @@ public:
 private:
     struct BatchRecord
     {
-        qsizetype length = 0;  // bytes in m_buffer, its delimiter included; 0: there is none
-        QByteArray groupValue; // of the grouping column
+        qsizetype length = 0; ///< In bytes, with the delimiter. 0 at the end.
+        QByteArray groupValue;
     };
 
     QByteArrayView rest() const { return QByteArrayView(m_buffer).sliced(m_at); }
@@ -49,13 +50,13 @@ private:
     const SplitterInput m_input;
     const std::shared_ptr<const DelimitedBatchRule> m_rule;
     const qsizetype m_lookahead;
-    QByteArray m_buffer; // read and not yet taken
-    qsizetype m_at = 0;  // where the next record begins in it
+    QByteArray m_buffer; ///< Input that has been read from the source.
+    qsizetype m_at = 0; ///< The start of the next record in m_buffer.
     bool m_headerSkipped = false;
-    bool m_ended = false; // the payload has
+    bool m_ended = false; ///< Whether the source is exhausted.
 };
 
-// By record, delimiter, grouping column or script. Error: Invalid, naming the property.
+/// Reads the batch properties. Fails with Invalid, naming the property.
 Result<BatchFormat> delimitedBatchFormat(const PropertyTree &properties);
 
 } // namespace millrace

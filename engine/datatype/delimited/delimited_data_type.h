@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Delimited text (CSV and its like) and records of fixed width. spec/datatypes.md section 4.
-
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/delimited/delimited_properties.h"
 
 namespace millrace {
 
+/// The Delimited Text data type: CSV and similar formats, and fixed-width records. Scripts see rows
+/// and columns as XML.
+///
+/// serialize() accepts any text. deserialize() fails with Invalid for malformed XML. Immutable and
+/// thread-safe.
 class DelimitedDataType : public DataType
 {
 public:
+    /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
     explicit DelimitedDataType(DelimitedProperties properties) : m_properties(std::move(properties)) {}

@@ -8,9 +8,10 @@ namespace millrace {
 
 namespace {
 
-constexpr int largestWidth = 1'000'000; // a slip of the pen should not fill the memory with blanks
+// Prevents a typo from filling the memory with padding.
+constexpr int largestWidth = 1'000'000;
 
-// One group of properties, read with an eye on what differs from the defaults.
+// Reads a group of properties and tracks whether any differs from its default.
 class GroupReader
 {
 public:

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The settings of the Delimited data type as its files write them. spec/datatypes.md 4.1. Plain values: any thread.
-
 #include "engine/base/result.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
@@ -11,36 +9,39 @@
 
 namespace millrace {
 
-// What reading and writing have in common. An empty delimiter or token means its default.
+/// The syntax of delimited text. An empty delimiter or token in a channel file selects the default.
 struct DelimitedFormat
 {
     QByteArray columnDelimiter = ",";
     QByteArray recordDelimiter = "\n";
-    std::vector<int> columnWidths; // in UTF-16 units; empty: columns are delimited
+    std::vector<int> columnWidths; ///< In UTF-16 code units. Empty if columns are delimited.
     QByteArray quoteToken = "\"";
     QByteArray quoteEscapeToken = "\\";
     bool escapesWithDoubleQuote = true;
 };
 
+/// Controls the conversion of delimited text to XML.
 struct DelimitedReadOptions
 {
     DelimitedFormat format;
-    QByteArrayList columnNames; // of the first columns; the others are column1, column2 …
-    bool numbersRows = false;
+    QByteArrayList columnNames; ///< Columns without a name are called column1, column2, etc.
+    bool numbersRows = false; ///< Whether rows are called row1, row2, etc.
     bool ignoresCr = true;
 };
 
+/// The settings of the Delimited Text data type. A plain value.
 struct DelimitedProperties
 {
-    DelimitedReadOptions reading; // <serializationProperties>
-    DelimitedFormat writing;      // <deserializationProperties>
-    // Whether one of the settings is not as it is by default, as written in the file.
+    DelimitedReadOptions reading; ///< From `<serializationProperties>`.
+    DelimitedFormat writing; ///< From `<deserializationProperties>`.
+    /// Whether any setting of the group differs from its default, as spelled in the file.
     bool readsByOwnRules = false;
     bool writesByOwnRules = false;
 
-    // Missing elements have their defaults. Error: Invalid, for a column width that is no number from 1 on.
+    /// Reads the settings, using defaults for missing elements. Fails with Invalid if a column
+    /// width is not a number from 1 to 1,000,000.
     static Result<DelimitedProperties> from(const PropertyTree &tree);
-    // What the editor draws.
+    /// Describes the settings for the channel editor.
     static std::vector<PropertySpec> specs();
 };
 

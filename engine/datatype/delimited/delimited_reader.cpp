@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-// As Java has it: the separators between files, groups, records and units are white space too.
+// As in Java, the file, group, record and unit separators count as white space.
 bool isBlank(char c)
 {
     return c == ' ' || (c >= '\t' && c <= '\r') || (c >= '\x1c' && c <= '\x1f');
@@ -53,7 +53,7 @@ void DelimitedReader::skipToDelimiter()
     }
 }
 
-// The value in quotes and what stands between them and the delimiter.
+// Returns the quoted value and any text between the closing quote and the delimiter.
 QByteArrayView DelimitedReader::quotedValue()
 {
     m_value.resize(0);
@@ -87,7 +87,8 @@ bool DelimitedReader::takeEscaped()
     return take(m_format.quoteEscapeToken, m_format.quoteToken) || take(m_format.quoteEscapeToken, m_format.quoteEscapeToken);
 }
 
-// A record delimiter ends the record early, whatever the widths say; behind the last column all is passed over.
+// A record delimiter ends the record regardless of the widths. Text after the last column is
+// skipped.
 bool DelimitedReader::nextFixedColumn(QByteArrayView &value)
 {
     const qsizetype begin = m_at;
@@ -98,7 +99,7 @@ bool DelimitedReader::nextFixedColumn(QByteArrayView &value)
         taken += utf16Length(character);
         m_at += character.size();
     }
-    // Where the text ends just behind the column, the next one is still read, and empty.
+    // If the text ends right after this column, the next column is still read, as empty.
     const bool cut = taken < width && m_at == m_text.size();
     value = m_text.sliced(begin, m_at - begin);
     while (!value.isEmpty() && isBlank(value.back()))

@@ -1,30 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Takes delimited or fixed-width records apart, column by column. spec/datatypes.md 4.2. One text, one thread.
-//
-// A value is quoted only where it starts with the quote token; what follows the closing quote belongs to it. A column
-// delimiter at the very end of the text is followed by an empty column; a record delimiter there begins no record.
-// Carriage returns that are to be ignored are taken out before (withoutCr).
-
 #include "engine/datatype/delimited/delimited_properties.h"
 
 #include <algorithm>
 
 namespace millrace {
 
+/// Reads delimited or fixed-width records column by column. Accepts any text. Not thread-safe.
+///
+/// A value is quoted only if it starts with the quote token, and text after the closing quote is
+/// part of the value. A column delimiter at the end of the text is followed by an empty column, but
+/// a record delimiter there does not start a record. To ignore carriage returns, apply withoutCr()
+/// first.
 class DelimitedReader
 {
 public:
-    // Both must outlive the reader.
+    /// Both arguments must outlive the reader.
     DelimitedReader(QByteArrayView text, const DelimitedFormat &format) : m_text(text), m_format(format) {}
 
-    // Whether there is no further record. Between records only.
+    /// Returns whether all records have been read. Valid only between records.
     bool atEnd() const { return m_at == m_text.size(); }
+    /// Returns the number of bytes consumed.
     qsizetype position() const { return m_at; }
 
-    // The next column of the record; the value holds until the next call. False: it was the last one, and the record's
-    // delimiter has been passed.
+    /// Reads the next column into `value`, which is valid until the next call. Returns false if it
+    /// was the last column of its record; the record delimiter is then consumed too.
     bool nextColumn(QByteArrayView &value);
 
 private:
@@ -40,22 +41,23 @@ private:
     const QByteArrayView m_text;
     const DelimitedFormat &m_format;
     qsizetype m_at = 0;
-    size_t m_column = 0; // in a record of fixed width: the next one
-    QByteArray m_value;  // of a quoted column
+    size_t m_column = 0; ///< The next column of a fixed-width record.
+    QByteArray m_value; ///< Storage for a quoted value.
 };
 
-// More of the text than this after a record changes nothing in it.
+/// Returns how many bytes after a record can affect the way it is parsed.
 inline qsizetype delimitedLookahead(const DelimitedFormat &format)
 {
     return std::max({format.columnDelimiter.size(), format.recordDelimiter.size(), 2 * format.quoteToken.size(),
                      2 * format.quoteEscapeToken.size(), format.quoteEscapeToken.size() + format.quoteToken.size()});
 }
 
+/// Returns `text` with all carriage returns removed.
 QByteArray withoutCr(const QByteArray &text);
 
-// Delimited text → XML.
+/// Converts delimited text to XML. Cannot fail.
 QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions &options);
-// XML → delimited text. Error: Invalid, with line and column, for XML that is not well formed.
+/// Converts XML to delimited text. Fails with Invalid, giving line and column, for malformed XML.
 Result<QByteArray> xmlToDelimited(const QByteArray &xml, const DelimitedFormat &format);
 
 } // namespace millrace

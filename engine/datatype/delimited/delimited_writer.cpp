@@ -13,8 +13,9 @@ bool isRow(QByteArrayView name)
     return name.size() >= 3 && qstrnicmp(name.data(), "row", 3) == 0;
 }
 
-// An element whose name begins with "row" is a record, the elements in it are its columns; all else is passed over. A
-// column is to be a leaf: of one with elements in it the first end tag ends the column, and the next one the record.
+// An element whose name starts with "row" is a record, and its children are columns. Everything
+// else is skipped. If a column has child elements, the first end tag ends the column and the second
+// ends the record.
 class DelimitedWriter
 {
 public:
@@ -105,7 +106,7 @@ void DelimitedWriter::writeValue()
     m_out.append(m_format.quoteToken);
 }
 
-// Cut or filled with blanks; columns without a width are left out.
+// Truncates the value or pads it with spaces. Columns without a width are omitted.
 void DelimitedWriter::writeFixedValue()
 {
     if (m_column >= m_format.columnWidths.size())

@@ -15,14 +15,14 @@ namespace millrace {
 struct DicomCodeSet
 {
     enum class Kind {
-        Right,       // a byte a character, from 0xA0 on
-        Katakana,    // the same, by a formula
-        RightDouble, // two bytes, both with the high bit
-        LeftDouble,  // two bytes, both without; they take ASCII's place
+        Right, // One byte per character, from 0xA0.
+        Katakana, // Like Right, but converted arithmetically.
+        RightDouble, // Two bytes with the high bit set.
+        LeftDouble, // Two bytes with the high bit clear; replaces ASCII.
     };
 
     const char *number; // of "ISO_IR 100", "ISO 2022 IR 100"
-    const char *encoding; // iconv's name of one that contains it
+    const char *encoding; // An iconv encoding that contains the set.
     const char *escape;
     Kind kind;
     const char *prefix = ""; // before the two bytes, in that encoding
@@ -101,7 +101,7 @@ public:
 
     bool converts(const char *from, const char *to) const { return m_from == from && m_to == to; }
 
-    // Nothing: bytes that mean nothing, or a character that isn't there.
+    // Returns nullopt for invalid input or an unmappable character.
     std::optional<QByteArray> convert(QByteArrayView bytes)
     {
         if (!isOpen())
@@ -175,7 +175,7 @@ std::optional<QByteArray> DicomCharset::encode(QByteArrayView utf8, Delimiters d
     return utf8.toByteArray();
 }
 
-// The set for bytes with the high bit, until an escape sequence says another.
+// Returns the initial set for bytes with the high bit.
 const DicomCodeSet *DicomCharset::firstRight() const
 {
     const bool isFirst = !m_sets.empty() && (m_sets[0]->kind == DicomCodeSet::Kind::Right || m_sets[0]->kind == DicomCodeSet::Kind::Katakana);

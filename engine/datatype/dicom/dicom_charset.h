@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Specific Character Set (0008,0005): a data set's text to UTF-8 and back, with the escape sequences of ISO 2022 where it
-// names several. PS3.3 C.12.1.1.2, PS3.5 section 6.1. DCMTK converts in one direction only. Used by one thread.
-
 #include <QByteArray>
 
 #include <memory>
@@ -15,21 +12,27 @@ namespace millrace {
 struct DicomCodeSet;
 class Iconv;
 
+/// Converts text between UTF-8 and a DICOM Specific Character Set (0008,0005), including ISO 2022
+/// escape sequences (PS3.3 C.12.1.1.2, PS3.5 section 6.1). DCMTK converts in only one direction.
+/// Not thread-safe.
 class DicomCharset
 {
 public:
-    // `terms`: the element's value, "\ISO 2022 IR 87". Empty, or a set that is not known: none is declared.
+    /// `terms` is the element's value, such as `\ISO 2022 IR 87`. An empty or unknown value means
+    /// that no character set is declared.
     explicit DicomCharset(const QByteArray &terms = {});
     ~DicomCharset();
     DicomCharset(DicomCharset &&) noexcept;
     DicomCharset &operator=(DicomCharset &&) noexcept;
 
-    // Behind what characters the first set is in force again.
+    /// Selects the delimiters after which the initial character set is active again.
     enum class Delimiters { Controls, Values, PersonName };
 
-    // Text that is not in the declared set is taken as UTF-8, or as ISO 8859-1 if it isn't that.
+    /// Returns UTF-8. Never fails: text that is invalid in the declared set is read as UTF-8 or,
+    /// failing that, as ISO 8859-1.
     QByteArray decode(QByteArrayView bytes, Delimiters delimiters);
-    // Nothing: a character is in none of the sets. Without a declared set it becomes UTF-8, as in the reference.
+    /// Returns the encoded text, or nullopt if a character is in none of the declared sets. Without
+    /// a declared set the result is UTF-8, as in OIE.
     std::optional<QByteArray> encode(QByteArrayView utf8, Delimiters delimiters);
 
 private:
@@ -43,9 +46,9 @@ private:
     enum class Scheme { Undeclared, Utf8, Whole, Shifted };
     Scheme m_scheme = Scheme::Undeclared;
     const char *m_wholeName = nullptr;
-    std::vector<const DicomCodeSet *> m_sets; // beside ASCII
-    bool m_isRoman = false;                   // Japan's ASCII is the first
-    std::vector<std::unique_ptr<Iconv>> m_converters; // made when first wanted
+    std::vector<const DicomCodeSet *> m_sets; ///< In addition to ASCII.
+    bool m_isRoman = false; ///< Whether JIS X 0201 Roman replaces ASCII.
+    std::vector<std::unique_ptr<Iconv>> m_converters; ///< Created on first use.
 };
 
 } // namespace millrace

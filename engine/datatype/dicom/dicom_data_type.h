@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// DICOM files, as Base64. spec/datatypes.md section 8.
-
 #include "engine/datatype/data_type.h"
 
 namespace millrace {
 
+/// The DICOM data type. Message content is a Base64-encoded DICOM file, which scripts see as XML.
+/// Batches are not supported.
+///
+/// serialize() fails with Invalid for invalid Base64 or a malformed file, and deserialize() for XML
+/// that does not describe a data set. Stateless and thread-safe.
 class DicomDataType : public DataType
 {
 public:
+    /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
     QString name() const override { return QStringLiteral("DICOM"); }

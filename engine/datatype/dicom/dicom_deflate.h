@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The deflated transfer syntax: a data set as one stream of zlib's, without a head (PS3.5 A.5). Pure functions: any thread.
+/// \file
+/// Implements the deflated transfer syntax, in which the data set is one raw deflate stream (PS3.5
+/// A.5). The functions are thread-safe.
 
 #include "engine/base/result.h"
 
@@ -9,11 +11,12 @@
 
 namespace millrace {
 
-// A few bytes can unpack to all of memory.
+/// The default output limit in bytes, which protects against decompression bombs.
 inline constexpr qsizetype largestInflatedDicom = 512 * 1024 * 1024;
 
-// Error: Invalid, for what is no such stream, or too large.
+/// Decompresses a data set. Fails with Invalid if the stream is corrupt or exceeds the limit.
 Result<QByteArray> inflateDicom(QByteArrayView deflated, qsizetype largest = largestInflatedDicom);
+/// Compresses a data set.
 QByteArray deflateDicom(const QByteArray &data);
 
 } // namespace millrace

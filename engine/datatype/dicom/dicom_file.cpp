@@ -27,7 +27,7 @@ namespace millrace {
 namespace {
 
 constexpr quint32 undefinedLength = 0xffffffff;
-// Every encapsulated syntax is written alike, so this one stands for all, also for those that DCMTK doesn't know.
+// All encapsulated syntaxes are encoded alike, so this one also represents those unknown to DCMTK.
 constexpr E_TransferSyntax anyEncapsulated = EXS_JPEGProcess14SV1;
 
 Result<void> prepareDcmtk()
@@ -44,7 +44,7 @@ Error failure(const char *what, const OFCondition &condition)
     return Error{ErrorCode::Invalid, QLatin1String(what) + QString::fromLatin1(condition.text())};
 }
 
-// DCMTK's own kinds are what the dictionary says of tags that may be one or another.
+// DCMTK has internal VRs for tags that allow more than one standard VR.
 DicomVr vrOf(DcmEVR evr)
 {
     switch (evr) {
@@ -83,7 +83,7 @@ Result<std::unique_ptr<DcmDataset>> parsed(QByteArrayView bytes, E_TransferSynta
     return set;
 }
 
-// DCMTK's objects as ours.
+// Converts DCMTK objects to DicomElement trees.
 class TreeReader
 {
 public:
@@ -167,14 +167,16 @@ private:
         return item;
     }
 
-    // DCMTK ends a text that it has looked at itself, as a private creator, with zeros.
+    // DCMTK replaces the padding with zeros in text that it has inspected, such as a private
+    // creator.
     static void restorePadding(QByteArray &text)
     {
         for (qsizetype i = text.size() - 1; i >= 0 && text[i] == '\0'; --i)
             text[i] = ' ';
     }
 
-    // Written by somebody who did not know the tag, or too long for its own VR: little endian, as the standard says.
+    // Recovers the VR of a UN element, whose writer did not know the tag or had too long a value.
+    // Such values are always little-endian.
     static void findKind(DicomElement &element)
     {
         const std::optional<DicomVr> known = dicomDictionaryVr(element.tag);
@@ -200,7 +202,7 @@ public:
             this->element(element);
     }
 
-    // False: something is longer than DICOM can say.
+    // Returns false if a value is too long for a DICOM length field.
     bool fits() const { return m_fits; }
 
 private:
@@ -364,7 +366,7 @@ Result<QByteArray> writeDicom(const DicomFile &file)
     encoder.elements(file.data);
     if (!encoder.fits())
         return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file can't be written: a value is longer than 4 GB")};
-    // As what comes from outside, which this may be by way of XML.
+    // Check the data like external input, since it may have come from untrusted XML.
     DicomSyntax plain{.encoding = DicomEncoding::ExplicitLittle};
     plain.isEncapsulated = syntax.isEncapsulated;
     if (const auto checked = checkDicomData(encoder.bytes, plain, 0, isSequence); !checked)

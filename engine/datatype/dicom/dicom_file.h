@@ -1,23 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// DICOM files to trees of elements and back, by DCMTK; nobody else includes its headers. spec/datatypes.md section 8.
-//
-// DCMTK's global state is its dictionary, which it loads once, under a lock of its own, and only reads from then on, and its
-// logger, which is switched off before the first file. Its settings stay as they are. So: any thread, several at once.
+/// \file
+/// Reads and writes DICOM files with DCMTK, which no other file includes.
+///
+/// The functions are thread-safe: DCMTK loads its dictionary once under its own lock, its logger is
+/// disabled before first use, and its global settings are never changed.
 
 #include "engine/datatype/dicom/dicom_elements.h"
 
 namespace millrace {
 
-// With or without preamble and meta information. Memory: some ten times the file at worst. Error: Invalid, with the place.
+/// Parses a file with or without a preamble and meta information. May need about ten times the
+/// file's size in memory. Fails with Invalid, saying where the file is malformed.
 Result<DicomFile> readDicom(QByteArrayView file);
 
-// In the transfer syntax that the meta information names, sequences and items with undefined lengths, group lengths made
-// anew where there are any; without meta information a bare data set, implicit VR little endian. Error: Invalid.
+/// Encodes `file` in the transfer syntax that its meta information names or, without any, as a bare
+/// data set in implicit VR little endian. Sequences and items get undefined lengths, and existing
+/// group lengths are recalculated. Fails with Invalid if the elements cannot be encoded.
 Result<QByteArray> writeDicom(const DicomFile &file);
 
-// What the standard says of a tag. None: it isn't in the dictionary.
+/// Returns the standard VR of `tag`, or nullopt if the tag is not in the dictionary.
 std::optional<DicomVr> dicomDictionaryVr(quint32 tag);
 
 } // namespace millrace

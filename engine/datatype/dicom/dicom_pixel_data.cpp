@@ -11,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-// Bytes or words: where the VR is written, it goes by the size of a sample (PS3.5 8.2).
+// Chooses OB or OW from the sample size (PS3.5 8.2).
 DicomVr nativeVr(const std::vector<DicomElement> &data)
 {
     const DicomElement *bits = findDicomElement(data, DicomTag::bitsAllocated);

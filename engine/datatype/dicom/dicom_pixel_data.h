@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A DICOM file's pixel data apart from the rest: the attachment handler takes it out, sending puts it back. spec/engine.md
-// section 18. Pure functions: any thread.
+/// \file
+/// Separates the pixel data from a DICOM file so that it can be stored as attachments, and merges
+/// it back for sending. Files are binary, not Base64. The functions are thread-safe.
 
 #include "engine/base/result.h"
 
@@ -12,22 +13,27 @@
 
 namespace millrace {
 
+/// A DICOM file split into its pixel data and everything else.
 struct DicomParts
 {
-    QByteArray header;              // the file without its pixel data
-    std::vector<QByteArray> pieces; // the whole, in little endian, or each fragment; none: the file has no pixel data
+    QByteArray header; ///< The file without its pixel data.
+    /// One entry per fragment, or one little-endian entry for native pixel data. Empty if the file
+    /// has no pixel data.
+    std::vector<QByteArray> pieces;
     bool isFragmented = false;
 };
 
-// Error: Invalid, where the file can't be read.
+/// Splits `file`. Fails with Invalid if it is malformed.
 Result<DicomParts> takePixelData(const QByteArray &file);
-// The header's transfer syntax says whether the pieces are fragments. Error: Invalid.
+/// Reverses takePixelData(). The header's transfer syntax determines whether `pieces` are
+/// fragments. Fails with Invalid if the header is malformed or the result cannot be encoded.
 Result<QByteArray> putPixelData(const QByteArray &header, std::vector<QByteArray> pieces);
 
-// How many frames the image has: one, where the file names no number. Error: Invalid, where the file can't be read.
+/// Returns the number of frames, or 1 if the file does not specify it. Fails with Invalid if the
+/// file is malformed.
 Result<int> dicomFrameCount(const QByteArray &file);
 
-// Messages hold DICOM as Base64. Error: Invalid, for what isn't that.
+/// Decodes the content of a DICOM message. Fails with Invalid if it is not Base64.
 Result<QByteArray> dicomFromBase64(const QByteArray &text);
 
 } // namespace millrace

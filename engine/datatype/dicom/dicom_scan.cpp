@@ -11,16 +11,16 @@ namespace millrace {
 namespace {
 
 constexpr qint64 undefinedElementLength = 0xffffffff;
-// An element takes half a kilobyte while it is read, and its XML, though the file may have eight bytes for it: a quarter of a
-// gigabyte here. Large files of real devices, a per-frame description of thousands of frames, stay below half of it.
+// An element of 8 bytes needs about 500 bytes for parsing and XML, so this allows about 250 MB.
+// Real files with thousands of frames stay below half of the limit.
 constexpr qint64 mostElements = 500000;
 constexpr qsizetype preambleSize = 128;
 
-// The head of an element or item.
+// The header of an element or item.
 struct Head
 {
     quint32 tag = 0;
-    std::optional<DicomVr> vr; // none: not written
+    std::optional<DicomVr> vr; // Unset in implicit VR.
     qint64 length = 0;
     qsizetype start = 0;
     qsizetype valueStart = 0;
@@ -81,7 +81,7 @@ private:
     QString m_problem;
 };
 
-// Leaves m_at behind the head.
+// Advances m_at past the header.
 bool Scanner::head(qsizetype end, DicomEncoding encoding, Head &head)
 {
     head = {};
@@ -132,7 +132,7 @@ bool Scanner::elements(qsizetype end, End how, DicomEncoding encoding, int depth
                 return checkOrder(tags);
             return fail(element.tag, element.start, QStringLiteral("is an unexpected delimiter"));
         }
-        if (dicomGroup(element.tag) <= 2) // commands, and meta information that is out of its place
+        if (dicomGroup(element.tag) <= 2) // Commands and misplaced meta information.
             return fail(element.tag, element.start, QStringLiteral("is not allowed in a data set"));
         if (isPrivateCreator(element.tag) && !element.isUndefined())
             creators[element.tag >> 16 << 8 | (element.tag & 0xff)] = creatorName(m_bytes.sliced(m_at, qsizetype(element.length)));
@@ -202,7 +202,7 @@ bool Scanner::fragments(const Head &of, qsizetype end, DicomEncoding encoding)
     }
 }
 
-// DCMTK puts elements in order, and keeps one of each.
+// DCMTK sorts elements and drops duplicates.
 bool Scanner::checkOrder(std::vector<quint32> &tags)
 {
     if (std::adjacent_find(tags.begin(), tags.end(), std::greater_equal<>()) == tags.end())

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Goes over the bytes of a DICOM file before DCMTK sees them. DCMTK reserves what a length field says and calls itself for
-// each level of nesting, so a few hostile bytes could take all memory or the stack; what got through here can't. It also says
-// where a file is broken. Pure functions: any thread.
+/// \file
+/// Checks the structure of a DICOM file before DCMTK parses it. DCMTK allocates whatever a length
+/// field claims and recurses for each nesting level, so a few hostile bytes could otherwise exhaust
+/// the memory or the stack. The functions are thread-safe.
 
 #include "engine/datatype/dicom/dicom_elements.h"
 
@@ -11,6 +12,7 @@
 
 namespace millrace {
 
+/// The file meta information, and the byte offset and transfer syntax of the data set.
 struct DicomStart
 {
     std::vector<DicomElement> meta;
@@ -18,15 +20,17 @@ struct DicomStart
     DicomSyntax syntax;
 };
 
-// The meta information, and how the data set behind it is written; of a bare data set, as its first element looks. Error:
-// Invalid, with the place.
+/// Reads the start of a file. The syntax of a bare data set is inferred from its first element.
+/// Fails with Invalid, saying where the file is malformed.
 Result<DicomStart> readDicomStart(QByteArrayView file);
 
-// Whether a tag is a sequence where its VR is not written; `privateCreator` is empty but for private tags.
+/// Returns whether `tag` is a sequence in implicit VR. `privateCreator` is empty unless the tag is
+/// private.
 using DicomSequenceTest = std::function<bool(quint32 tag, const QByteArray &privateCreator)>;
 
-// Checks that lengths fit into each other. Returns where items and fragments begin, in order; empty where elements are out of
-// order. `base`: the offset of the data set in its file. Error: Invalid, with the place.
+/// Checks that every length fits within its container. `base` is the offset of `data` in the file.
+/// Returns the file offsets of all items and fragments in order, or an empty list if elements are
+/// out of order. Fails with Invalid, saying where the data is malformed.
 Result<std::vector<qint64>> checkDicomData(QByteArrayView data, const DicomSyntax &syntax, qint64 base, const DicomSequenceTest &isSequence);
 
 } // namespace millrace

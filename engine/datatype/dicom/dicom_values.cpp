@@ -79,7 +79,7 @@ QByteArray numbersText(QByteArrayView value)
     return out.take();
 }
 
-// Java wraps what does not fit; a number that is not what it says is an error here.
+// Java wraps a number that is out of range. We reject it instead of changing its value.
 template<typename Number>
 bool appendNumber(QByteArray &out, QByteArrayView text)
 {

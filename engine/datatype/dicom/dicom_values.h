@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Values of DICOM elements as text, several of them with backslashes between: numbers in decimal, OB as pairs of hexadecimal
-// digits, UN as text with \HH for what is none. Pure functions: any thread.
+/// \file
+/// Converts DICOM element values to and from text. Backslashes separate multiple values. Numbers
+/// are decimal, OB is pairs of hexadecimal digits, and UN is text with `\HH` for unprintable bytes.
+/// The functions are reentrant.
 
 #include "engine/datatype/dicom/dicom_elements.h"
 
@@ -10,8 +12,10 @@ namespace millrace {
 
 class DicomCharset;
 
-QByteArray dicomValueText(QByteArrayView value, DicomVr vr, DicomCharset &charset); // UTF-8
-// Error: Invalid; its sentence goes on behind the element's name.
+/// Returns the binary `value` as UTF-8 text. Cannot fail.
+QByteArray dicomValueText(QByteArrayView value, DicomVr vr, DicomCharset &charset);
+/// Returns the binary value for `text`. Fails with Invalid if the text does not suit the VR or the
+/// character set. The message is meant to follow the element's name.
 Result<QByteArray> dicomValueFrom(QByteArrayView text, DicomVr vr, DicomCharset &charset);
 
 } // namespace millrace

@@ -14,7 +14,7 @@ namespace millrace {
 
 namespace {
 
-// The set that a data set declares, else the one it stands in.
+// The character set that a data set declares, or else that of its parent.
 class CharsetOf
 {
 public:
@@ -105,7 +105,7 @@ bool isBlank(QByteArrayView text)
     return text.trimmed().isEmpty();
 }
 
-// Reads elements with their values as they stand in the XML; the values are made when all is known, the character set too.
+// Reads values as text first and encodes them afterward, when the character set is known.
 class Reader
 {
 public:
@@ -145,7 +145,7 @@ private:
         return false;
     }
 
-    // Behind the start of what contains them, through its end.
+    // Reads from after the container's start tag through its end tag.
     bool elements(std::vector<DicomElement> &into, int depth)
     {
         if (depth > deepestDicomSequence)
@@ -250,7 +250,7 @@ private:
         }
     }
 
-    // Texts become values, elements come in order.
+    // Encodes the values and sorts the elements.
     bool finish(std::vector<DicomElement> &all, DicomCharset &outer)
     {
         std::stable_sort(all.begin(), all.end(), [](const DicomElement &a, const DicomElement &b) { return a.tag < b.tag; });

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// X12 and other EDI text and the XML that scripts see, in both directions. spec/datatypes.md section 5. Pure functions: any
-// thread.
+/// \file
+/// Converts X12 and other EDI text to and from the XML that scripts see. All text is UTF-8. The
+/// functions are thread-safe.
 
 #include "engine/base/result.h"
 
@@ -10,21 +11,24 @@
 
 namespace millrace {
 
+/// The delimiters of an EDI message.
 struct EdiDelimiters
 {
-    QByteArray segment = "~"; // a message is split at each of its characters, and written with all of them
+    /// When reading, each of its characters ends a segment. When writing, all of them are written.
+    QByteArray segment = "~";
     QByteArray element = "*";
     QByteArray subelement = ":";
 
-    // Those that an X12 interchange header says by where they stand in it; these, for a text that begins with none.
+    /// Returns the delimiters defined by the ISA header of `message`, or these if it has no such
+    /// header.
     EdiDelimiters inferredFrom(QByteArrayView message) const;
 };
 
-// EDI → XML. Error: Invalid, for a text of less than three characters.
+/// Converts EDI to XML. Fails with Invalid if the message has fewer than three characters.
 Result<QByteArray> ediToXml(const QByteArray &message, const EdiDelimiters &delimiters);
 
-// XML → EDI, with the delimiters that the root element's attributes say. Error: Invalid, with line and column, for XML that is
-// not well formed or an element number out of bounds.
+/// Converts XML to EDI, using the delimiters in the root element's attributes. Fails with Invalid,
+/// giving line and column, for malformed XML or an element number above 9999.
 Result<QByteArray> xmlToEdi(const QByteArray &xml);
 
 } // namespace millrace

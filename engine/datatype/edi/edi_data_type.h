@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// EDI messages, X12 above all. spec/datatypes.md section 5.
-
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/edi/edi.h"
 
 namespace millrace {
 
+/// The EDI/X12 data type. Scripts see segments, elements and subelements as XML.
+///
+/// serialize() fails with Invalid for fewer than three characters, and deserialize() for malformed
+/// XML or an element number above 9999. Immutable and thread-safe.
 class EdiDataType : public DataType
 {
 public:
+    /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
+    /// Selects whether a message's ISA header overrides the configured delimiters.
     enum class X12Delimiters { Infer, AsSet };
 
     EdiDataType(EdiDelimiters delimiters, X12Delimiters x12) : m_delimiters(std::move(delimiters)), m_x12(x12) {}

@@ -130,7 +130,7 @@ EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
 
 Result<QByteArray> ediToXml(const QByteArray &message, const EdiDelimiters &delimiters)
 {
-    // A carriage return that ends segments is one; any other is a line end among others.
+    // A carriage return is kept if it delimits segments, and is otherwise an ordinary line break.
     const QByteArray lines = delimiters.segment.contains('\r') ? message : convertLineBreaks(message, "\n");
     const QByteArrayView text = trimmed(lines);
     if (text.size() < shortestMessage * 3 && utf16Length(text) < shortestMessage)

@@ -10,8 +10,8 @@ namespace millrace {
 
 namespace {
 
-// Where an element stands says what it is: below the root a segment, below that an element, below that a subelement. Numbers
-// left out are filled with delimiters; nothing is put into another order.
+// The depth of an XML element makes it a segment, an element or a subelement. Skipped numbers are
+// filled with delimiters, and nothing is reordered.
 class EdiWriter
 {
 public:
@@ -72,7 +72,7 @@ void EdiWriter::adoptDelimiters()
     }
 }
 
-// False: the name's number is too large.
+// Returns false if the number in the name is too large.
 bool EdiWriter::startElement(QByteArrayView name)
 {
     switch (m_xml.depth()) {
@@ -85,7 +85,7 @@ bool EdiWriter::startElement(QByteArrayView name)
         return true;
     case Element: {
         const PartName part(name);
-        // Of a name without a number: the next one.
+        // A name without a number takes the next position.
         const int number = part.dots == 1 && part.number > 0 ? part.number : m_element + 1;
         separate(m_delimiters.element, std::max(1, number - m_element));
         m_element = number;

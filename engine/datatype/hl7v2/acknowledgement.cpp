@@ -18,7 +18,8 @@ namespace {
 
 constexpr qsizetype minAcknowledgedLength = 9;
 
-// From 2.4 on an acknowledgement names the event. 2.3.1 is 2.3 here; what can't be read but has a dot counts as new.
+// From version 2.4, an acknowledgment includes the trigger event. 2.3.1 counts as 2.3, and an
+// unparsable version with a dot counts as recent.
 bool namesEvent(QByteArrayView version)
 {
     const QList<QByteArray> numbers = version.toByteArray().split('.');
@@ -36,7 +37,7 @@ QByteArrayView orElse(QByteArrayView text, QByteArrayView fallback)
     return text.isEmpty() ? fallback : text;
 }
 
-// What both forms of an acknowledgement say.
+// The values shared by the ER7 and XML forms of an acknowledgment.
 struct Reply
 {
     Reply(const Hl7v2Header &in, const AcknowledgementContent &content, QByteArray now)
@@ -51,7 +52,7 @@ struct Reply
     QByteArray time;                                                   // MSH-7, and the control id
     QByteArrayView event, processing, mode, version;
     QByteArray code;
-    QByteArrayView controlId; // of what is answered
+    QByteArrayView controlId; // From the original message.
     QByteArray text, error;
 };
 

@@ -1,31 +1,37 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Makes the acknowledgement of an HL7 v2 message: the automatic replies, and ACKGenerator in scripts.
-// spec/engine.md section 12; spec/datatypes.md 1.7. Pure functions: any thread.
+/// \file
+/// Builds HL7 v2 acknowledgments for automatic responses and for ACKGenerator in scripts. The
+/// functions are thread-safe.
 
 #include "engine/base/ids.h"
 #include "engine/datatype/hl7v2/er7.h"
 
 namespace millrace {
 
+/// The parts of an acknowledgment that do not come from the original message.
 struct AcknowledgementContent
 {
-    QString code;  // MSA-1
-    QString text;  // MSA-3, left out where empty
-    QString error; // ERR-1; no ERR segment where empty
+    QString code; ///< MSA-1.
+    QString text; ///< MSA-3. Omitted if empty.
+    QString error; ///< ERR-1. The ERR segment is omitted if empty.
+    /// The Java date pattern for MSH-7.
     QString dateFormat = QStringLiteral("yyyyMMddHHmmss");
     QByteArray segmentDelimiter = "\r";
 };
 
-// An XML message is answered in HL7's own XML encoding (urn:hl7-org:v2xml). Error: Invalid, where the message has less than nine characters or the date format
-// is wrong.
+/// Returns the acknowledgment of `message`. An XML message is answered in the HL7 XML encoding
+/// (urn:hl7-org:v2xml). Fails with Invalid if the message has fewer than nine characters or the
+/// date pattern is invalid.
 Result<QByteArray> makeAcknowledgement(const QByteArray &message, const Er7ReadOptions &reading,
                                        const AcknowledgementContent &content, Timestamp now);
 
+/// Whether a message was processed successfully.
 enum class Outcome { Success, Failure };
 
-// Whether the sender wants a reply, going by MSH-15: AL, NE, ER or SU in any case; anything else means always.
+/// Returns whether MSH-15 (AL, NE, ER or SU, in any case) asks for an acknowledgment of `outcome`.
+/// Any other value means always.
 bool wantsAcknowledgement(const QByteArray &message, const Er7ReadOptions &reading, Outcome outcome);
 
 } // namespace millrace

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// HL7 v2's own text form (ER7) and the XML that scripts see, in both directions, without the strict parser.
-// spec/datatypes.md 1.2 and 1.4. Pure functions: any thread.
+/// \file
+/// Converts ER7, the pipe-delimited encoding of HL7 v2, to and from the XML that scripts see, like
+/// OIE's non-strict parser. All text is UTF-8. The functions are thread-safe.
 
 #include "engine/base/result.h"
 
@@ -10,7 +11,8 @@
 
 namespace millrace {
 
-// The delimiters of one message: a character each, as views into the message or into constants; empty where there is none.
+/// The delimiters of one message. Each is one character, or empty if the message does not define
+/// it. The views may point into the message.
 struct Er7Delimiters
 {
     QByteArrayView field = "|";
@@ -19,28 +21,32 @@ struct Er7Delimiters
     QByteArrayView escape;
     QByteArrayView subcomponent;
 
-    // Read off a message that begins with MSH, FHS or BHS in any case; the defaults above for any other.
+    /// Reads the delimiters of a message that starts with MSH, FHS or BHS in any case. Returns the
+    /// defaults for other text.
     static Er7Delimiters of(QByteArrayView message);
-    // Whatever the first three characters are, and the fifth always delimits components: what acknowledgements of junk go
-    // by (the case att_entire_hl7).
+    /// Like of(), but ignores the segment name and always takes the fifth character as the
+    /// component separator. OIE acknowledges malformed messages this way.
     static Er7Delimiters assumingHeader(QByteArrayView message);
 };
 
-// "MSH", "FHS", "BHS": segments whose second field holds the delimiters.
+/// Returns whether `id` is MSH, FHS or BHS, whose first two fields define the delimiters.
 bool isHeaderSegment(QByteArrayView id);
 
+/// The serialization properties of the HL7 v2 data type.
 struct Er7ReadOptions
 {
     bool handleRepetitions = true;
     bool handleSubcomponents = true;
     bool convertLineBreaks = true;
-    QByteArray segmentDelimiter = "\r"; // a message is split at each of its characters
+    QByteArray segmentDelimiter = "\r"; ///< Each of its characters ends a segment.
 };
 
-// ER7 → XML. Error: Invalid, for a text of less than six characters or a segment made of separators only.
+/// Converts ER7 to XML. Fails with Invalid if the message has fewer than six characters or a
+/// segment consists only of separators.
 Result<QByteArray> er7ToXml(const QByteArray &message, const Er7ReadOptions &options);
 
-// XML → ER7. Error: Invalid, with line and column, for XML that is not well formed or an element name without a number.
+/// Converts XML to ER7. Fails with Invalid, giving line and column, for malformed XML or a field
+/// name without a valid number.
 Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter);
 
 } // namespace millrace

@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-// Shorter than this is no message: a header's name, the separator and two encoding characters.
+// The segment name, the field separator and two encoding characters.
 constexpr qsizetype shortestMessage = 6;
 
 class Er7Reader
@@ -63,7 +63,7 @@ bool Er7Reader::readSegment(QByteArrayView segment)
     m_path.begin(id);
     m_xml.open(m_path);
     int number = 0;
-    if (isHeaderSegment(id) && fields.next(field)) { // the encoding characters' own field: said by m_delimiters
+    if (isHeaderSegment(id) && fields.next(field)) { // Skips the encoding characters.
         writeHeaderFields();
         number = 2;
     }
@@ -145,7 +145,7 @@ Er7Delimiters Er7Delimiters::assumingHeader(QByteArrayView message)
         return delimiters;
     delimiters.field = characterAt(message, at);
     QByteArrayView encoding = message.sliced(at + delimiters.field.size());
-    // Systems are seen that leave the escape character out.
+    // Some systems omit the escape character.
     if (encoding.startsWith("^~&|"))
         encoding = "^~\\&";
     const qsizetype first = characterAt(encoding, 0).size();

@@ -12,7 +12,8 @@ namespace millrace {
 
 namespace {
 
-// The text of the first element of that name, looked for in the bytes: what comes before it may hold anything.
+// Returns the text of the first element named `name`. Searches the bytes, because the preceding XML
+// may be malformed.
 QByteArray firstTextOf(QByteArrayView document, QByteArrayView name)
 {
     const QByteArray opening = '<' + name.toByteArray() + '>';
@@ -24,8 +25,9 @@ QByteArray firstTextOf(QByteArrayView document, QByteArrayView name)
     return reader.next() == XmlReader::Token::Text ? reader.text().toByteArray() : QByteArray();
 }
 
-// Driven by the elements' names: "PID" is a segment, "PID.3" a field, "PID.3.1" a component, "PID.3.1.2" a subcomponent,
-// wherever they stand. Numbers left out are filled with separators; nothing is put into another order.
+// Element names determine the structure regardless of nesting: "PID" is a segment, "PID.3" a field,
+// "PID.3.1" a component and "PID.3.1.2" a subcomponent. Skipped numbers are filled with separators,
+// and nothing is reordered.
 class Er7Writer
 {
 public:
@@ -105,7 +107,7 @@ bool Er7Writer::startElement(QByteArrayView name)
     }
     if (part.number < 0)
         return false;
-    if (isRoot) // a fragment: what it stands in is somebody else's
+    if (isRoot) // A fragment gets no leading separators.
         return true;
     if (part.dots == 1) {
         startField(name, part.number);
@@ -180,7 +182,7 @@ void Er7Writer::text(QByteArrayView text)
     if (m_inSeparatorField && text == m_fieldDelimiter)
         return; // startField wrote it
     if (m_wholeMessage && m_xml.depth() == 1)
-        return; // between segments ER7 has no place for it; the reference leaves it out too
+        return; // ER7 cannot hold text between segments. OIE drops it too.
     m_out.append(text);
 }
 

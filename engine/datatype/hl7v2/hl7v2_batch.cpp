@@ -43,7 +43,8 @@ Hl7v2Splitter::Hl7v2Splitter(const SplitterInput &input, const Er7ReadOptions &r
     : m_input(input), m_reading(reading), m_lineEnds(lineEnds(reading))
 {}
 
-// The length of the next line with its end; 0: there is none; -1: it has not come whole yet.
+// Returns the length of the next line with its ending, 0 at the end, or -1 if the line is
+// incomplete.
 qsizetype Hl7v2Splitter::lineLength() const
 {
     const qsizetype end = m_scanned + findAnyOf(rest().sliced(m_scanned), m_lineEnds);
@@ -81,7 +82,7 @@ Error Hl7v2Splitter::tooLong() const
 QByteArrayView Hl7v2Splitter::textOf(QByteArrayView line) const
 {
     if (m_lineEnds.contains(line.back()))
-        line.chop(1); // of a CRLF the rest is a blank
+        line.chop(1); // The CR of a CRLF is trimmed below.
     return trimmed(line);
 }
 
@@ -97,14 +98,15 @@ void Hl7v2Splitter::takeLine(qsizetype length)
         m_message += text;
         m_message += m_reading.segmentDelimiter;
     } else {
-        // Where only the delimiter ends a line, the LF of a CRLF stands before the line that follows.
+        // If only the delimiter ends lines, the LF of a CRLF begins the next line.
         m_message += m_message.isEmpty() ? withoutLeadingBlanks(line) : line;
     }
 }
 
 Result<std::optional<QByteArray>> Hl7v2Splitter::next()
 {
-    // The first bytes of a message end the one before: its sender may wait for the reply.
+    // End a message as soon as the next one starts, because the sender may be waiting for the
+    // response.
     while (m_message.isEmpty() || !withoutLeadingBlanks(rest()).startsWith("MSH")) {
         const qsizetype length = lineLength();
         if (length == 0)

@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Splits an HL7 v2 batch: a message begins at each line that starts with MSH. Lines that start with FHS, BHS, BTS or FTS, blank
-// lines and the bytes VT and FS are dropped; a blank line ends no message, as it may stand in a field (cases/bugs.md 24).
-// spec/engine.md sections 20 and 25.26; spec/datatypes.md 1.9. One payload, one thread.
-//
-// Lines end at CR, LF and CRLF and at each character of the segment delimiter; with convertLineBreaks off, at the latter only.
-// Lines of a payload are trimmed and joined by the segment delimiter; what comes by a connection keeps its own ends. Holds one
-// message, and the piece of the payload that was read last.
-
 #include "engine/datatype/batch_splitter.h"
 #include "engine/datatype/hl7v2/er7.h"
 
 namespace millrace {
 
+/// Splits an HL7 v2 batch at each line that starts with MSH, holding only one message and one chunk
+/// of input in memory.
+///
+/// FHS, BHS, BTS and FTS segments, blank lines and the MLLP bytes VT and FS are dropped. A blank
+/// line does not end a message, because it may be part of a field. Lines end at any character of
+/// the segment delimiter and, if convertLineBreaks is set, at CR, LF and CRLF. For
+/// BatchOrigin::Payload, lines are trimmed and joined with the segment delimiter; otherwise they
+/// keep their endings.
+///
+/// next() fails with Invalid if a message exceeds the size limit, or with the source's error. Not
+/// thread-safe.
 class Hl7v2Splitter final : public BatchSplitter
 {
 public:
@@ -21,7 +24,7 @@ public:
 
     Result<std::optional<QByteArray>> next() override;
 
-    // Bytes held now, for the test of the bound.
+    /// Returns the number of buffered bytes, so that tests can check the memory bound.
     qsizetype heldBytes() const { return m_buffer.size() + m_message.size(); }
 
 private:
@@ -35,15 +38,16 @@ private:
 
     const SplitterInput m_input;
     const Er7ReadOptions m_reading;
-    const QByteArray m_lineEnds; // each of its characters ends a line
-    QByteArray m_buffer;         // read and not yet taken
-    qsizetype m_at = 0;          // where the next line begins in it
-    qsizetype m_scanned = 0;     // so much of that line has no end in it
-    QByteArray m_message;        // the lines of the message at hand
-    bool m_ended = false;        // the payload has
+    const QByteArray m_lineEnds; ///< Each of its characters ends a line.
+    QByteArray m_buffer; ///< Input that has been read from the source.
+    qsizetype m_at = 0; ///< The start of the next line in m_buffer.
+    qsizetype m_scanned = 0; ///< Bytes of that line known to contain no line end.
+    QByteArray m_message; ///< The lines of the current message.
+    bool m_ended = false; ///< Whether the source is exhausted.
 };
 
-// By MSH segment, or by script.
+/// Reads the batch properties, which split by MSH segment or by script. Fails with Invalid, naming
+/// the property.
 Result<BatchFormat> hl7v2BatchFormat(const PropertyTree &properties);
 
 } // namespace millrace

@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// HL7 v2.x messages without the strict parser. spec/datatypes.md section 1.
-
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/hl7v2/hl7v2_properties.h"
 
 namespace millrace {
 
+/// The HL7 v2.x data type with the non-strict parser. It converts ER7 to XML and back, and
+/// generates and validates acknowledgments.
+///
+/// Conversions fail with Invalid as described for er7ToXml() and xmlToEr7(), and acknowledge() as
+/// for makeAcknowledgement(). Immutable and thread-safe.
 class Hl7v2DataType : public DataType
 {
 public:
+    /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
     explicit Hl7v2DataType(Hl7v2Properties properties) : m_properties(std::move(properties)) {}

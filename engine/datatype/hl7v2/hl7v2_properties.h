@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The settings of the HL7 v2 data type as its files write them. spec/datatypes.md 1.1. Plain values: any thread.
-
 #include "engine/datatype/hl7v2/er7.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
@@ -11,7 +9,8 @@
 
 namespace millrace {
 
-struct Hl7v2AckProperties // <responseGenerationProperties>
+/// The settings for generating acknowledgments, from `<responseGenerationProperties>`.
+struct Hl7v2AckProperties
 {
     QByteArray segmentDelimiter = "\r";
     QString successCode = QStringLiteral("AA");
@@ -24,9 +23,12 @@ struct Hl7v2AckProperties // <responseGenerationProperties>
     QString dateFormat = QStringLiteral("yyyyMMddHHmmss.SSS");
 };
 
+/// Selects where the original control ID comes from when a response is validated.
 enum class ControlIdOrigin { DestinationEncoded, MapVariable };
 
-struct Hl7v2ValidationProperties // <responseValidationProperties>
+/// The settings for validating responses, from `<responseValidationProperties>`. The code lists are
+/// comma-separated.
+struct Hl7v2ValidationProperties
 {
     QString successCodes = QStringLiteral("AA,CA");
     QString errorCodes = QStringLiteral("AE,CE");
@@ -36,16 +38,18 @@ struct Hl7v2ValidationProperties // <responseValidationProperties>
     QString controlIdVariable;
 };
 
+/// The settings of the HL7 v2 data type. A plain value.
 struct Hl7v2Properties
 {
-    Er7ReadOptions reading;            // <serializationProperties>
-    QByteArray writtenDelimiter = "\r"; // <deserializationProperties>
+    Er7ReadOptions reading; ///< From `<serializationProperties>`.
+    QByteArray writtenDelimiter = "\r"; ///< From `<deserializationProperties>`.
     Hl7v2AckProperties acknowledgement;
     Hl7v2ValidationProperties validation;
 
-    // Missing elements have their defaults. Error: Invalid, for the strict parser and a date format that is wrong.
+    /// Reads the settings, using defaults for missing elements. Fails with Invalid if the date
+    /// pattern is invalid or the strict parser, which is not supported, is enabled.
     static Result<Hl7v2Properties> from(const PropertyTree &tree);
-    // What the editor draws.
+    /// Describes the settings for the channel editor.
     static std::vector<PropertySpec> specs();
 };
 

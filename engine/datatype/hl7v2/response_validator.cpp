@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-struct Acknowledgement // the fields of a reply that count
+struct Acknowledgement
 {
     QByteArray code;      // MSA-1
     QByteArray controlId; // MSA-2
@@ -23,7 +23,7 @@ Acknowledgement readXml(const QByteArray &message)
     return {xmlValue(message, "MSA.1"), xmlValue(message, "MSA.2"), xmlValue(message, "MSA.3"), xmlValue(message, "ERR.1")};
 }
 
-// The fields after a segment's name, which may also be the reply's very beginning.
+// Returns the fields after the segment name `id`, which may be at the very start of the response.
 QList<QByteArray> segmentFields(const QByteArray &message, const QByteArray &delimiter, const QByteArray &id)
 {
     qsizetype begin = message.startsWith(id) ? 0 : message.indexOf(delimiter + id);

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// HL7 v3 messages: XML that is passed on as it is. spec/datatypes.md section 7.
-
 #include "engine/datatype/xml/xml_data_type.h"
 
 namespace millrace {
 
+/// The HL7 v3 data type. It behaves like XmlDataType except for its name and metadata, so
+/// conversions never fail. Immutable and thread-safe.
 class Hl7v3DataType : public XmlDataType
 {
 public:
+    /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
     using XmlDataType::XmlDataType;

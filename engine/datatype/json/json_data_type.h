@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// JSON messages: the text as it stands, which scripts see parsed. spec/datatypes.md section 3.
-
 #include "engine/datatype/data_type.h"
 
 namespace millrace {
 
+/// The JSON data type. Conversions return the text unchanged and never fail; invalid JSON is
+/// detected when it is parsed for a script. Stateless and thread-safe.
 class JsonDataType : public DataType
 {
 public:
+    /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
     QString name() const override { return QStringLiteral("JSON"); }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// NCPDP telecommunication messages (5.1 and D.0) and the XML that scripts see, in both directions. spec/datatypes.md section 6.
-// Pure functions: any thread.
+/// \file
+/// Converts NCPDP Telecommunication messages (5.1 and D.0) to and from the XML that scripts see.
+/// All text is UTF-8. The functions are thread-safe.
 
 #include "engine/base/result.h"
 
@@ -10,6 +11,7 @@
 
 namespace millrace {
 
+/// The delimiters of an NCPDP message.
 struct NcpdpDelimiters
 {
     QByteArray segment = "\x1e";
@@ -17,27 +19,29 @@ struct NcpdpDelimiters
     QByteArray field = "\x1c";
 };
 
-// One field of the header, which has fixed positions and no delimiters.
+/// The element name and width in characters of a field in the fixed-width transaction header.
 struct NcpdpHeaderField
 {
     const char *name;
     qsizetype width;
 };
 
-// A header of more than this is that of a request.
+/// A header longer than this belongs to a request.
 constexpr qsizetype ncpdpLongestResponseHeader = 40;
 
-// NCPDP → XML. Error: Invalid, for a header that is too short, a message without a segment or a field without an id.
+/// Converts NCPDP to XML. Fails with Invalid if the header is too short, there is no segment, or a
+/// field has no ID.
 Result<QByteArray> ncpdpToXml(const QByteArray &message, const NcpdpDelimiters &delimiters);
 
-// XML → NCPDP. Error: Invalid, with line and column, for XML that is not well formed.
+/// Converts XML to NCPDP. Fails with Invalid, giving line and column, for malformed XML.
 Result<QByteArray> xmlToNcpdp(const QByteArray &xml, const NcpdpDelimiters &delimiters);
 
-// Of both kinds, in their order.
+/// The fields of a request header, in order.
 constexpr NcpdpHeaderField ncpdpRequestHeader[] = {
     {"BinNumber", 6}, {"VersionReleaseNumber", 2}, {"TransactionCode", 2}, {"ProcessorControlNumber", 10}, {"TransactionCount", 1},
     {"ServiceProviderIdQualifier", 2}, {"ServiceProviderId", 15}, {"DateOfService", 8}, {"SoftwareVendorCertificationId", 10},
 };
+/// The fields of a response header, in order.
 constexpr NcpdpHeaderField ncpdpResponseHeader[] = {
     {"VersionReleaseNumber", 2}, {"TransactionCode", 2}, {"TransactionCount", 1}, {"HeaderResponseStatus", 1},
     {"ServiceProviderIdQualifier", 2}, {"ServiceProviderId", 15}, {"DateOfService", 8},

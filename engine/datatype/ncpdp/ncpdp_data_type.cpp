@@ -84,7 +84,7 @@ std::optional<QByteArray> NcpdpDataType::adjustWithoutSerializing(const QByteArr
     return adjusted;
 }
 
-// At fixed places: of a request behind the processor's number, of a response at the beginning.
+// The values are at fixed offsets, which differ between requests and responses.
 MessageMetaData NcpdpDataType::metaData(const QByteArray &content) const
 {
     constexpr qsizetype headerBytes = 256; // more than any header has

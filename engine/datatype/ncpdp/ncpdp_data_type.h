@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// NCPDP messages. spec/datatypes.md section 6.
-
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/ncpdp/ncpdp.h"
 
 namespace millrace {
 
+/// The NCPDP data type for pharmacy claims, which scripts see as XML.
+///
+/// serialize() fails with Invalid for a truncated header or a missing segment or field ID, and
+/// deserialize() for malformed XML. Immutable and thread-safe.
 class NcpdpDataType : public DataType
 {
 public:
+    /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
+    /// Uses the delimiters `read` for inbound and `written` for outbound messages.
     NcpdpDataType(NcpdpDelimiters read, NcpdpDelimiters written) : m_read(std::move(read)), m_written(std::move(written)) {}
 
     QString name() const override { return QStringLiteral("NCPDP"); }

@@ -16,7 +16,7 @@ Error invalid(const QString &problem)
     return Error{ErrorCode::Invalid, QStringLiteral("The NCPDP message can't be read: %1").arg(problem)};
 }
 
-// The bytes of so many characters at the beginning of `text`; -1: it has fewer.
+// Returns the size in bytes of the first `count` characters, or -1 if there are fewer.
 qsizetype sizeOfCharacters(QByteArrayView text, qsizetype count)
 {
     qsizetype at = 0;
@@ -90,7 +90,7 @@ Result<void> NcpdpReader::readHeader(QByteArrayView header)
         const qsizetype size = sizeOfCharacters(header, field.width);
         if (size < 0)
             return invalid(QStringLiteral("its header ends before %1").arg(QLatin1String(field.name)));
-        // What is too much belongs to the last field, so that nothing is lost.
+        // Excess characters are added to the last field so that nothing is lost.
         values.push_back(&field == &fields.back() ? header : header.first(size));
         header = header.sliced(size);
     }

@@ -196,7 +196,7 @@ constexpr RepeatingField repeatingFields[] = {
     {"SubmissionClarificationCode", D0},
 };
 
-// The fields' places in their table, in the order of their names.
+// Indexes into the field table, sorted by name.
 constexpr auto fieldsByName = [] {
     std::array<quint16, std::size(fields)> order{};
     std::iota(order.begin(), order.end(), quint16(0));

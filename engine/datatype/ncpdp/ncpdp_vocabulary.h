@@ -1,24 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the elements are called that stand for NCPDP's codes, in the two versions of the telecommunication standard.
-// spec/datatypes.md section 6. Pure functions: any thread.
+/// \file
+/// Maps NCPDP codes to XML element names and back. Returned views point into static tables or into
+/// the argument. The functions cannot fail and are thread-safe.
 
 #include <QByteArray>
 
 namespace millrace {
 
-enum class NcpdpVersion { V51, D0 }; // 5.1 and D.0; a version that is neither counts as 5.1
+/// A version of the Telecommunication standard. Versions other than D.0 are treated as 5.1.
+enum class NcpdpVersion { V51, D0 };
 
-QByteArrayView ncpdpTransactionName(QByteArrayView code); // "B1" is "Billing"; the code itself where it is not known
+/// Maps a code such as "B1" to "Billing". Returns an unknown code unchanged.
+QByteArrayView ncpdpTransactionName(QByteArrayView code);
 
-QByteArrayView ncpdpSegmentName(QByteArrayView id, NcpdpVersion version); // "AM07" is "Claim"; the id itself where it is not known
-QByteArrayView ncpdpSegmentId(QByteArrayView name, NcpdpVersion version); // the way back
+/// Maps an ID such as "AM07" to "Claim". Returns an unknown ID unchanged.
+QByteArrayView ncpdpSegmentName(QByteArrayView id, NcpdpVersion version);
+/// Reverses ncpdpSegmentName().
+QByteArrayView ncpdpSegmentId(QByteArrayView name, NcpdpVersion version);
 
-QByteArray ncpdpFieldName(QByteArrayView id, NcpdpVersion version); // "C2" is "CardholderId"; "ZZ_field" for an unknown ZZ
-QByteArrayView ncpdpFieldId(QByteArrayView name, NcpdpVersion version); // the way back; a name that is not known as it stands
+/// Maps an ID such as "C2" to "CardholderId". An unknown ID "ZZ" gives "ZZ_field".
+QByteArray ncpdpFieldName(QByteArrayView id, NcpdpVersion version);
+/// Reverses ncpdpFieldName(). Returns an unknown name unchanged.
+QByteArrayView ncpdpFieldId(QByteArrayView name, NcpdpVersion version);
 
-// Whether the field may stand several times below a ...Count field.
+/// Returns whether the field may repeat within a field whose name ends in "Count".
 bool ncpdpFieldRepeats(QByteArrayView name, NcpdpVersion version);
 
 } // namespace millrace

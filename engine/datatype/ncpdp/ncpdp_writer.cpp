@@ -11,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-// The first of the two that the text names, wherever it does.
+// Returns the version that is mentioned first anywhere in the text.
 NcpdpVersion versionOf(QByteArrayView xml)
 {
     const qsizetype d0 = xml.indexOf("D0");
@@ -120,7 +120,7 @@ void NcpdpWriter::writeField(QByteArrayView name, QByteArrayView value)
     m_out.append(value);
 }
 
-// A field of the header is filled to its width.
+// Header fields are padded to their width.
 void NcpdpWriter::end()
 {
     if (m_open.back() == Part::HeaderField) {

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Raw messages: the bytes, untouched. spec/datatypes.md section 9.
-
 #include "engine/datatype/data_type.h"
 
 namespace millrace {
 
+/// The Raw data type, which scripts see as a string. Conversions return the content unchanged and
+/// never fail. Stateless and thread-safe.
 class RawDataType : public DataType
 {
 public:
+    /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
     QString name() const override { return QStringLiteral("RAW"); }

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// XML messages: passed on as they are, with or without their namespace declarations. spec/datatypes.md 0.6 and section 2.
-
 #include "engine/datatype/data_type.h"
 
 namespace millrace {
 
+/// Selects whether namespace declarations are removed from inbound messages.
 enum class Namespaces { Keep, Strip };
 
+/// The XML data type. serialize() trims the text and optionally strips namespace declarations.
+/// Conversions never fail; malformed XML is detected when it is parsed for a script. Immutable and
+/// thread-safe.
 class XmlDataType : public DataType
 {
 public:
+    /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
     explicit XmlDataType(Namespaces namespaces) : m_namespaces(namespaces) {}
@@ -27,12 +30,13 @@ private:
     const Namespaces m_namespaces;
 };
 
-// The property that says it, for all data types that are XML.
+/// Describes the Strip Namespaces property of the XML-based data types.
 PropertySpec stripNamespacesSpec();
+/// Reads the Strip Namespaces property, which defaults to Keep.
 Namespaces namespacesFrom(const PropertyTree &properties);
 
-// Deletes every namespace declaration in double quotes from the text, wherever it stands: what the reference's pattern
-// does, the blank before it stays.
+/// Removes every double-quoted namespace declaration. Like OIE's regular expression, it also
+/// matches outside tags and keeps the preceding space.
 QByteArray stripNamespaces(const QByteArray &xml);
 
 } // namespace millrace

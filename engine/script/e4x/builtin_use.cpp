@@ -23,14 +23,14 @@ constexpr std::array builtIns{
     QByteArrayView("WeakMap"), QByteArrayView("WeakRef"), QByteArrayView("WeakSet"), QByteArrayView("XML"), QByteArrayView("XMLList"),
 };
 
-// Names that lead from any value to a prototype, or run text that nobody has looked at.
+// Names that give access to a prototype or run code that has not been analyzed.
 constexpr std::array suspectNames{
     QByteArrayView("__proto__"), QByteArrayView("constructor"), QByteArrayView("getPrototypeOf"), QByteArrayView("setPrototypeOf"),
     QByteArrayView("__defineGetter__"), QByteArrayView("__defineSetter__"), QByteArrayView("eval"), QByteArrayView("Function"),
     QByteArrayView("globalThis"),
 };
 
-// Set back before each run, so a change does no harm.
+// These are reset before each run, so changing them is harmless.
 constexpr std::array xmlSettings{
     QByteArrayView("ignoreComments"), QByteArrayView("ignoreProcessingInstructions"), QByteArrayView("ignoreWhitespace"),
     QByteArrayView("prettyPrinting"), QByteArrayView("prettyIndent"),
@@ -64,7 +64,8 @@ void BuiltInUse::assigned(const BuiltInPath &path)
 {
     if (path.names.size() == 2 && path.names.front() == "XML" && containsName(xmlSettings, path.names.back()))
         return;
-    // JSON = … makes a global of the run's own; JSON.parse = … changes the built-in.
+    // Assigning to JSON only creates a global for this run, but assigning to JSON.parse changes the
+    // built-in.
     m_mayChange |= path.names.size() > 1;
 }
 

@@ -1,35 +1,37 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Whether a script may change a built-in object: then the realm it ran in is not used again, so that no change is seen by
-// the next message (spec/scripting.md, "Scope and runs"). Judged from the text, and rather too often than too seldom: a
-// script counts as soon as it holds a built-in or a prototype in its hands other than to call it, or could get at one by
-// names that only serve that. One thread.
-
 #include <QByteArray>
 
 #include <vector>
 
 namespace millrace {
 
-// The dotted names that an expression starts with: Array.prototype.slice. Empty where it does not start with a built-in.
+/// The dotted names at the start of an expression, such as Array.prototype.slice. Empty unless the
+/// expression starts with a built-in object.
 struct BuiltInPath
 {
     std::vector<QByteArrayView> names;
     bool isBuiltIn() const { return !names.empty(); }
 };
 
+/// Decides from a script's source whether it might modify a built-in object. If so, its realm is
+/// not reused, so that the next message cannot see the change.
+///
+/// The analysis is conservative: any use of a built-in or a prototype other than a call counts, and
+/// so do names that give access to one. Cannot fail. Not thread-safe.
 class BuiltInUse
 {
 public:
+    /// Returns the result for the uses recorded so far.
     bool mayChange() const { return m_mayChange; }
 
     static bool isBuiltIn(QByteArrayView name);
-    // A name that is read, as a variable, a property or a string.
+    /// Records a name that occurs as a variable, a property or a string.
     void sawName(QByteArrayView name);
-    // It flows on: into a variable, a call, a result.
+    /// Records that `path` is stored, passed or returned.
     void usedAsValue(const BuiltInPath &path);
-    // It is written to or deleted.
+    /// Records that `path` is assigned to or deleted.
     void assigned(const BuiltInPath &path);
 
 private:

@@ -46,7 +46,7 @@ bool sameText(JSContext *ctx, const XmlNode &node, JSValueConst other)
         return false;
     const std::optional<std::string> otherText = toText(ctx, other);
     if (!otherText) {
-        JS_FreeValue(ctx, JS_GetException(ctx)); // what has no text is not equal
+        JS_FreeValue(ctx, JS_GetException(ctx)); // A value without a string form is unequal.
         return false;
     }
     std::string text;
@@ -218,8 +218,8 @@ bool isReferenceError(JSContext *ctx, JSValueConst error)
     return text == "ReferenceError";
 }
 
-// What the predicate says of the scope's item. A name that is neither of the item nor of the script is an empty list:
-// found out by the ReferenceError, upon which the predicate is asked again.
+// Evaluates the predicate for the scope's item. A name that neither the item nor the script defines
+// must be an empty list, so the predicate is retried after a ReferenceError.
 JSValue askPredicate(JSContext *ctx, JSValueConst predicate, JSValue scope)
 {
     for (;;) {
@@ -365,11 +365,12 @@ JSValue isXmlNameFunction(JSContext *ctx, JSValueConst, int argc, JSValueConst *
 
 // --- scripts and their functions ---
 
-// A script may evaluate without end, and neither the rewriter nor what it keeps counts as the script's memory.
+// The rewriter's memory does not count toward the script's limit, so evaluated code needs its own
+// limits.
 constexpr size_t longestEvaluated = 1u << 20;
 constexpr qsizetype keptEvaluated = 1 << 20;
 
-// What eval and Function are given: a text is rewritten as any script is.
+// Rewrites a string passed to eval() or Function().
 JSValue evaluated(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
     if (argc == 0 || !JS_IsString(argv[0]))
@@ -384,7 +385,7 @@ JSValue evaluated(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
         return JS_ThrowSyntaxError(ctx, "line %d: %s", script.problem->line, script.problem->message.toUtf8().constData());
     E4xState &state = E4xState::of(ctx);
     if (script.source != QByteArrayView(text->data(), qsizetype(text->size())) && state.evaluatedBytes < keptEvaluated) {
-        state.evaluatedBytes += 3 * script.source.size(); // about
+        state.evaluatedBytes += 3 * script.source.size(); // An estimate.
         state.functions.insert(script.functions);
         state.functions.insert(script.source, QByteArray(text->data(), qsizetype(text->size())));
     }
@@ -403,7 +404,7 @@ JSValue functionText(JSContext *ctx, JSValueConst self, int, JSValueConst *)
         JS_FreeValue(ctx, shown);
         return JS_EXCEPTION;
     }
-    // Of new Function(…) it is the body that was changed.
+    // For new Function(), only the body was rewritten.
     static constexpr std::string_view bodyStart = "\n) {\n", bodyEnd = "\n}";
     std::string_view changed = *text;
     if (changed.starts_with("function anonymous(") && changed.ends_with(bodyEnd)) {

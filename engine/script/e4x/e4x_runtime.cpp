@@ -56,8 +56,8 @@ QByteArray bytes(const std::string &text)
     return QByteArray(text.data(), qsizetype(text.size()));
 }
 
-// XML on its way between two runs: markup, kept apart from any runtime, so that threads can share it.
-// Its text is what toString() gives, as the reference stores it.
+// XML stored as markup, independent of any runtime, so that threads can share it. As in OIE, its
+// text is the result of toString().
 class XmlScriptObject : public ScriptObject
 {
 public:

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// ECMAScript for XML (ECMA-357) inside QuickJS: the classes XML, XMLList, QName and Namespace as native objects, and the
-// frozen global `__e4x` whose functions the rewriter's output calls. What scripts see: spec/scripting.md, "Reading XML" to
-// "Namespaces"; where that is silent, ECMA-357. design.md section 8.
-//
-// Who calls it: the script engine, on the thread that holds the runtime's lease. Nothing here is safe to share between
-// threads but what xmlToScriptObject returns.
-//
-// Functions that return a JSValue return a new reference, or JS_EXCEPTION with the exception pending.
+/// \file
+/// Adds ECMAScript for XML (ECMA-357) to QuickJS. Where OIE differs from the standard, we follow
+/// OIE; see docs/scripting.md.
+///
+/// Call these functions only on the thread that has leased the runtime. Only the result of
+/// xmlToScriptObject() may be shared between threads. A returned JSValue is a new reference, or
+/// JS_EXCEPTION with an exception pending.
 
 #include "engine/model/value.h"
 #include "engine/script/e4x/e4x_limits.h"
@@ -23,49 +22,54 @@
 
 namespace millrace {
 
-// Defines XML, XMLList, QName, Namespace, isXMLName and `__e4x` in the context's global object. Once a context. `limits`
-// must live longer than the runtime.
-//
-// The functions of `__e4x`, for rewritten code (names as E4xProperty in e4x_state.h takes them):
-//   key(ns, "n")            the property key of ns::n, for x[…]; null stands for *::
-//   attributeKey(e), attributeKey(ns, "a")   that of @[e] and @ns::a
-//   descendants(x, name)    x..name; deleteDescendants(x, name)   delete x..name
-//   filter(x, scope => …)   x.(…)
-//   xml(texts, values, kinds), list(…)   literals; kinds are "text", "attribute" (its quotes are added), "name"
-//   setDefaultNamespace(e), pushNamespace(), popNamespace()
-//   typeOf(v), equals(a, b), add(a, b), values(v)   typeof, ==, +, and what for each walks, as an array
-//   script(text)            what eval and Function take, rewritten
-//   nameAlone(name)         @a where there is nothing that it could be an attribute of: an error
+/// Defines XML, XMLList, QName, Namespace, isXMLName and `__e4x` on the global object. Call it once
+/// per context. `limits` must outlive the runtime.
+///
+/// Rewritten scripts call these functions of `__e4x`:
+/// - key(ns, name) and attributeKey([ns,] name) for `ns::name` and `@name`; a null ns is `*`.
+/// - descendants(x, name) and deleteDescendants(x, name) for `x..name`.
+/// - filter(x, predicate) for `x.(...)`.
+/// - xml(texts, values, kinds) and list(...) for literals; a kind is text, attribute or name.
+/// - setDefaultNamespace(), pushNamespace() and popNamespace() for `default xml namespace`.
+/// - typeOf(), equals(), add() and values() for `typeof`, `==`, `+` and `for each`.
+/// - script(text), which rewrites the argument of eval() or Function().
+/// - nameAlone(name), which throws for `@name` outside a predicate.
 void installE4x(JSContext *ctx, E4xLimits &limits);
 
-// XML.ignoreWhitespace and its like, and the default namespace, back to their start. Called before each run.
+/// Restores the XML settings and the default namespace. Call it before each run.
 void resetE4xSettings(JSContext *ctx);
 
-// What toString() of a rewritten script's functions gives, until the next reset.
+/// Registers the original source that toString() of rewritten functions returns until the next
+/// reset.
 void addFunctionSources(JSContext *ctx, const FunctionSources &functions);
 
-// White space as ECMA-357 has it, until the next reset: for suites that test E4X by that standard.
+/// Selects the white space rules of ECMA-357 until the next reset, for conformance suites.
 void useStandardLayoutRules(JSContext *ctx);
 
-// `default xml namespace = ` the namespace that the root uses without a prefix, else none: what the reference does with
-// `msg` before rules and steps. No effect where `xml` is no XML.
+/// Sets the default XML namespace to the unprefixed namespace of the root of `xml`, or to none, as
+/// OIE does with `msg` before rules and steps. Does nothing if `xml` is not XML.
 void setDefaultNamespaceFrom(JSContext *ctx, JSValueConst xml);
 
-// What new XML(text) gives: leading white space, a byte order mark and a prolog are skipped, text that does not start with
-// '<' is a text node (also ""), a DOCTYPE or malformed markup is a SyntaxError with line and column.
+/// Implements `new XML(text)`. Skips leading white space, a byte order mark and the prolog. Text
+/// that does not start with '<' becomes a text node. Throws a SyntaxError with line and column for
+/// malformed XML or a DOCTYPE.
 JSValue xmlFromText(JSContext *ctx, QByteArrayView utf8);
 
-bool isXmlValue(JSValueConst value); // XML or XMLList
-// toXMLString() and toString(). Empty where `value` is no XML.
+/// Returns whether `value` is XML or an XMLList.
+bool isXmlValue(JSValueConst value);
+/// Returns toXMLString() as UTF-8, or an empty array if `value` is not XML.
 QByteArray xmlToText(JSContext *ctx, JSValueConst value);
+/// Returns toString() as UTF-8, or an empty array if `value` is not XML.
 QByteArray xmlToPlainText(JSContext *ctx, JSValueConst value);
 bool xmlHasSimpleContent(JSContext *ctx, JSValueConst value);
 
-// XML in maps is copied when it crosses into or out of a runtime, so that parallel chains cannot corrupt it. For scripts to
-// see one live value, the caller hands out one JSValue for a key during a run, and at the run's end stores it anew.
-// xmlToScriptObject: null where `value` is no XML. Its text() is toString(): a simple node's text, else markup.
+/// Copies XML out of the runtime for storage in a map, so that parallel chains cannot corrupt it.
+/// Returns null if `value` is not XML. The copy's text() is the result of toString().
+///
+/// To give scripts one live value, the caller must reuse one JSValue per key during a run and store
+/// it again when the run ends.
 std::shared_ptr<const ScriptObject> xmlToScriptObject(JSContext *ctx, JSValueConst value);
-// JS_UNDEFINED where `object` is not one of ours.
+/// Copies XML into the runtime. Returns JS_UNDEFINED unless `object` came from xmlToScriptObject().
 JSValue xmlFromScriptObject(JSContext *ctx, const ScriptObject &object);
 
 } // namespace millrace

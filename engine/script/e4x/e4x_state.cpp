@@ -46,7 +46,8 @@ E4xState::E4xState(JSContext *ctx, E4xLimits &limits)
 {
     looseEquals = compile(ctx, "(a, b) => a == b");
     plus = compile(ctx, "(a, b) => a + b");
-    // What stands for a Java class that is not known can be called, so that calling it names it, but is no function.
+    // The placeholder for an unknown Java class is callable, so that a call can report its name,
+    // but its type is not "function".
     typeOf = compile(ctx, "(a) => typeof a === 'function' && a[Symbol.for('typeof')] || typeof a");
     values = compile(ctx, valuesSource);
     functionToString = compile(ctx, "Function.prototype.toString");

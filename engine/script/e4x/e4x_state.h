@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the E4X natives of one context share: the pool, the settings, the default namespace, and how property names are read.
-// Inside engine/script/e4x only.
-
 #include "engine/script/e4x/rewriter.h"
 #include "engine/script/e4x/xml_list.h"
 #include "engine/script/e4x/xml_parser.h"
@@ -16,58 +13,67 @@
 
 namespace millrace {
 
-struct E4xClasses // ids, the same in every runtime
+/// The QuickJS class IDs of E4X, which are the same in every runtime.
+struct E4xClasses
 {
     JSClassID state = 0;
     JSClassID xml = 0;
     JSClassID list = 0;
     JSClassID qname = 0;
     JSClassID ns = 0;
-    JSClassID scope = 0; // what a predicate looks its names up in
+    JSClassID scope = 0; ///< Resolves the names in a filter predicate.
 };
 const E4xClasses &e4xClasses();
 
-// What a property name of XML means: a name as scripts write it ("PID", "@id", "*", "@*") or as __e4x.key makes it
-// ("uri::name", "*::name", "@uri::name").
+/// A parsed property name of an XML object: either as written in scripts ("PID", "@id", "*", "@*")
+/// or as built by `__e4x.key` ("uri::name", "*::name", "@uri::name").
 struct E4xProperty
 {
-    enum class Kind { Symbol, Index, NoIndex, Name }; // NoIndex: "-1"
+    /// NoIndex is a number that is not a valid index, such as "-1".
+    enum class Kind { Symbol, Index, NoIndex, Name };
     Kind kind = Kind::Name;
     uint32_t index = 0;
     XmlKey key;
-    bool inDefaultNamespace = false; // its uri is the default namespace, whatever that is then
+    bool inDefaultNamespace = false; ///< Whether the URI is the current default namespace.
     bool isMethod = false;
 };
 
+/// The state that the E4X functions of one context share: the node pool, the settings and a cache
+/// of property names. Owned by the context and used only on its thread.
 class E4xState
 {
 public:
     E4xState(JSContext *ctx, E4xLimits &limits);
     ~E4xState() = default;
 
-    // Of the context that installE4x was called for.
+    /// Returns the state of `ctx`, for which installE4x() must have been called.
     static E4xState &of(JSContext *ctx);
 
     XmlPool &pool() { return *m_pool; }
-    void reset(); // between runs
+    /// Restores the initial state between runs.
+    void reset();
 
+    /// Parses a property name. Returns Kind::NoIndex if memory is exhausted.
     E4xProperty property(JSContext *ctx, JSAtom atom);
     XmlKey keyFromText(std::string_view text);
 
+    /// Marks the JavaScript values for the garbage collector.
     void mark(JSRuntime *rt, JS_MarkFunc *markFunc);
-    void freeValues(JSRuntime *rt); // before the destructor
+    /// Releases the JavaScript values. Must be called before destruction.
+    void freeValues(JSRuntime *rt);
 
 private:
-    XmlPoolRef m_pool; // outlives the members below
+    XmlPoolRef m_pool; ///< Must outlive the members below.
 
 public:
     XmlSettings settings;
     XmlSymbolRef defaultNamespace;
-    std::vector<XmlSymbolRef> outerNamespaces; // of functions with a default xml namespace of their own
-    FunctionSources functions; // of the script that runs, and of what it has evaluated …
-    qsizetype evaluatedBytes = 0; // … which are so many bytes of them
+    /// Saved by functions that set their own default namespace.
+    std::vector<XmlSymbolRef> outerNamespaces;
+    FunctionSources functions; ///< For the running script and the code it evaluated.
+    qsizetype evaluatedBytes = 0; ///< The approximate size of the evaluated part of `functions`.
 
-    // JavaScript's own operators, which QuickJS' interface has no calls for.
+    /// JavaScript operators for which the QuickJS API has no functions.
     JSValue looseEquals = JS_UNDEFINED;
     JSValue plus = JS_UNDEFINED;
     JSValue typeOf = JS_UNDEFINED;
@@ -83,19 +89,21 @@ private:
     E4xProperty read(JSContext *ctx, JSAtom atom);
     void clearCache(JSRuntime *rt);
 
-    std::array<Cached, 512> m_cache; // by atom; a collision just reads the name again. Scripts name the same in each run
+    std::array<Cached, 512> m_cache; ///< Indexed by atom. A collision replaces the entry.
     JSAtom m_firstIndexAtom;
 };
 
-// Text between the two worlds. The second has a pending exception where it gives none.
+/// Returns a new JavaScript string for UTF-8 `text`.
 JSValue jsString(JSContext *ctx, std::string_view text);
+/// Converts `value` to UTF-8. Returns nullopt with an exception pending on failure.
 std::optional<std::string> toText(JSContext *ctx, JSValueConst value);
 
+/// Throws a TypeError and returns JS_EXCEPTION.
 JSValue throwType(JSContext *ctx, const std::string &message);
 JSValue throwError(JSContext *ctx, const Error &error);
-// Memory used up or a stop asked for: an error that the script cannot catch.
+/// Throws the uncatchable error for exhausted memory or a stop request.
 JSValue throwLimit(JSContext *ctx, const XmlPool &pool);
-// `value`, or the error if the pool is over a limit.
+/// Returns `value`, or frees it and calls throwLimit() if the pool has hit a limit.
 JSValue checkLimits(JSContext *ctx, const XmlPool &pool, JSValue value);
 
 } // namespace millrace

@@ -1,40 +1,44 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Changes to a source text, gathered while it is parsed and applied at the end. Ranges that are put around an expression
-// nest as the expressions do: what is recorded later stands further out. Every line break of the source is kept.
-// What takes `first` looks only at the edits from that one on: count() when the parser came to the range. So the work is
-// linear in the source. One thread.
-
 #include <QByteArray>
 
 #include <vector>
 
 namespace millrace {
 
+/// Collects edits to a script during parsing and applies them afterward, preserving every line
+/// break.
+///
+/// Insertions at the same position nest like expressions: later ones are further out. Positions are
+/// byte offsets and must be within the source, which must outlive the list. A `first` argument is
+/// the value of count() when the parser reached the range; earlier edits are skipped, which keeps
+/// the total work linear. Cannot fail. Not thread-safe.
 class EditList
 {
 public:
     explicit EditList(QByteArrayView source) : m_source(source) {}
 
-    // `text` in front of what starts at `position`, and after what ends there.
-    // open() returns a number that setText() takes.
+    /// Inserts `text` before the expression that starts at `position`. Returns a number for
+    /// setText().
     int open(qsizetype position, QByteArray text) { return add(position, position, Kind::Open, std::move(text)); }
+    /// Inserts `text` after the expression that ends at `position`.
     void close(qsizetype position, QByteArray text) { add(position, position, Kind::Close, std::move(text)); }
     void setText(int number, const QByteArray &text);
-    // `text` in the place of a range in which nothing else is changed. Line breaks that `text` lacks are added behind it.
+    /// Replaces a range that contains no other edits. Line breaks that `text` lacks are appended to
+    /// it.
     void replace(qsizetype start, qsizetype end, QByteArray text);
-    // Takes the changes of a range back, to put `render(range)` elsewhere.
+    /// Discards the edits in a range, so that its rendered text can be moved elsewhere.
     void drop(qsizetype start, qsizetype end, size_t first);
-    // Takes back what replace() did within a range.
+    /// Discards only the replacements in a range.
     void dropReplacements(qsizetype start, qsizetype end, size_t first);
 
-    // The range with its changes applied.
+    /// Returns a range of the source with its edits applied.
     QByteArray render(qsizetype start, qsizetype end, size_t first = 0) const;
     size_t count() const { return m_edits.size(); }
 
 private:
-    enum class Kind { Close, Open, Replace }; // in the order in which they stand at one position
+    enum class Kind { Close, Open, Replace }; ///< In output order at the same position.
     struct Edit
     {
         qsizetype start;
@@ -51,7 +55,7 @@ private:
     }
 
     QByteArrayView m_source;
-    std::vector<Edit> m_edits; // by number
+    std::vector<Edit> m_edits; ///< Sorted by number.
     int m_nextNumber = 0;
 };
 

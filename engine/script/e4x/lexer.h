@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Tokens of JavaScript, with their place in the source. The lexer knows no grammar: where `/` starts a regular expression,
-// `<` an XML literal and a back quote a template is for the parser to say. Format characters (Unicode Cf) outside of
-// strings are reported, for Rhino drops them. One thread.
-
 #include <QByteArray>
 #include <QString>
 
@@ -12,8 +8,10 @@
 
 namespace millrace {
 
+/// The kinds of JavaScript tokens. Keywords are names.
 enum class TokenKind { End, Name, PrivateName, Number, String, Punctuator };
 
+/// A token and its byte range in the source.
 struct Token
 {
     TokenKind kind = TokenKind::End;
@@ -28,31 +26,38 @@ struct Token
     }
 };
 
-// Thrown by lexer and parser inside the rewriter; never leaves it.
+/// The exception that Lexer and ScriptParser throw. Their direct callers must catch it. The
+/// position is a byte offset.
 struct ScriptSyntaxError
 {
     qsizetype position = 0;
     QString message;
 };
 
+/// Splits UTF-8 JavaScript into tokens. The caller decides whether a slash starts a regular
+/// expression, '<' an XML literal, or a backtick a template.
+///
+/// Throws ScriptSyntaxError for malformed input such as an unterminated string. The source must
+/// outlive the lexer and its tokens. Not thread-safe.
 class Lexer
 {
 public:
     explicit Lexer(QByteArrayView source) : m_source(source) {}
 
-    // The token at or after `position`; white space and comments before it are skipped.
+    /// Returns the first token at or after `position`, skipping white space and comments.
     Token next(qsizetype position);
-    // The end of the regular expression, with its flags, that starts at `start`.
+    /// Returns the end, including flags, of the regular expression that begins at `start`.
     qsizetype regularExpressionEnd(qsizetype start) const;
 
     QByteArrayView source() const { return m_source; }
-    // Ranges of format characters that were passed so far.
+    /// Returns the ranges of the format characters (Unicode category Cf) skipped so far outside
+    /// strings. Rhino ignores them, but QuickJS does not.
     const std::vector<std::pair<qsizetype, qsizetype>> &formatCharacters() const { return m_formatCharacters; }
 
 private:
     char at(qsizetype position) const { return position < m_source.size() ? m_source[position] : '\0'; }
     bool startsWith(qsizetype position, const char *text) const { return m_source.sliced(position).startsWith(text); }
-    // Length of the white space, line break or format character at `position`, else 0.
+    /// Returns the length of the white space or format character at `position`, or 0.
     qsizetype blankLength(qsizetype position, bool &isNewline);
     qsizetype skipBlanks(qsizetype position, bool &newlineBefore);
     qsizetype lineEnd(qsizetype position) const;
@@ -65,7 +70,9 @@ private:
     std::vector<std::pair<qsizetype, qsizetype>> m_formatCharacters;
 };
 
+/// Returns whether the byte `c` can start an identifier.
 bool isNameStart(char c);
+/// Returns whether the byte `c` can continue an identifier.
 bool isNamePart(char c);
 
 } // namespace millrace

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The statements of ScriptParser, and its entry.
 
 #include "engine/script/e4x/parser.h"
 
@@ -69,7 +68,8 @@ void ScriptParser::statement()
     semicolon();
 }
 
-// A statement that begins with a word. False where it is an expression after all.
+// Parses a statement that starts with a keyword or a label. Returns false for an expression
+// statement.
 bool ScriptParser::wordStatement()
 {
     const Token word = m_token;
@@ -174,7 +174,7 @@ void ScriptParser::variables(In in, Values values)
     } while (take(","));
 }
 
-// with (object) …; where @a stands in it alone, the object has a name there: with ({__scope: object}) with (__scope) …
+// If the body uses a bare @a, the object needs a name: with ({__scope: object}) with (__scope).
 void ScriptParser::withStatement()
 {
     advance();
@@ -222,7 +222,7 @@ void ScriptParser::forStatement()
     statement();
 }
 
-// `each` is the word after `for`, where it is there: it makes the loop go over values.
+// `each` is the optional keyword after `for` that makes the loop iterate over values.
 void ScriptParser::forHead(const Token &each)
 {
     const bool isEach = each.kind == TokenKind::Name;
@@ -272,8 +272,8 @@ void ScriptParser::tryStatement()
         block();
 }
 
-// catch (e if c) {…} catch (f) {…} is catch (e) { if (c) {…} else { let f = e; {…} } }. Without an unconditional clause
-// the error goes on.
+// Rewrites `catch (e if c) {A} catch (f) {B}` to `catch (e) { if (c) {A} else { let f = e; {B} }
+// }`. Without an unconditional clause, the error is rethrown.
 void ScriptParser::catchClauses()
 {
     advance();
@@ -350,7 +350,7 @@ void ScriptParser::functionDefinition(qsizetype start)
     noteFunction(start, firstEdit);
 }
 
-// For its toString(): a function that ends here and is changed by the edits from the given one on.
+// Saves the original source of the function that ends here, for its toString().
 void ScriptParser::noteFunction(qsizetype start, size_t firstEdit)
 {
     if (m_edits.count() == firstEdit || m_functionBytes > maxFunctionBytes)

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A lenient parser of JavaScript with E4X. It builds no tree: it walks the grammar once and records in an EditList what has
-// to be changed for QuickJS. What it lets pass that is no JavaScript, QuickJS will refuse. One thread.
-
 #include "engine/script/e4x/builtin_use.h"
 #include "engine/script/e4x/edit_list.h"
 #include "engine/script/e4x/lexer.h"
@@ -11,16 +8,23 @@
 
 namespace millrace {
 
+/// Parses JavaScript with E4X in one pass and records the edits that make it valid for QuickJS. It
+/// builds no syntax tree and is lenient, because QuickJS rejects any invalid code that remains.
+///
+/// Use it through rewriteScript(). The source must outlive the parser. Create and use it on one
+/// thread.
 class ScriptParser
 {
 public:
     ScriptParser(QByteArrayView source, XmlValues values) : m_lexer(source), m_source(source), m_edits(source), m_values(values) {}
 
-    // Throws ScriptSyntaxError.
+    /// Parses the source; call it once, before the accessors. Throws ScriptSyntaxError for a syntax
+    /// error or excessive nesting.
     void parse();
 
     QByteArray rewritten() const { return m_edits.render(0, m_source.size()); }
-    // The source as it was read: a script that has such characters is rewritten from here, so that no edit meets one.
+    /// If this returns true, parse withoutFormatCharacters() instead, so that no edit overlaps such
+    /// a character.
     bool hasFormatCharacters() const { return !m_lexer.formatCharacters().empty(); }
     QByteArray withoutFormatCharacters() const;
     bool usesE4x() const { return m_usesE4x; }
@@ -29,7 +33,7 @@ public:
     const FunctionSources &functions() const { return m_functions; }
 
 private:
-    // Keeps nested source from taking all of the stack.
+    /// Prevents deeply nested source from overflowing the stack.
     void checkStack(qsizetype position) const
     {
         const auto here = reinterpret_cast<quintptr>(__builtin_frame_address(0));
@@ -38,7 +42,7 @@ private:
     }
     static constexpr quintptr maxStackBytes = 1u << 20;
 
-    // What is known of an expression that was just parsed.
+    /// Describes the expression that was just parsed.
     struct Expression
     {
         enum class Form { Other, Name, Member, Descendants, Literal };
@@ -46,21 +50,23 @@ private:
         qsizetype end = 0;
         Form form = Form::Other;
         bool mayBeXml = true;
-        bool isTextLiteral = false;  // a string literal that is not empty
-        bool isIterator = false;     // Iterator(…)
-        QByteArrayView name;         // of Form::Name, also in parentheses
-        // Of Form::Member: `object` ends here, and `key` is what stands for the name in a call.
+        bool isTextLiteral = false; ///< A non-empty string literal.
+        bool isIterator = false; ///< A call of Iterator().
+        QByteArrayView name; ///< For Form::Name, even in parentheses.
+        /// For Form::Member: the end of the object expression. `key` is the name as a call
+        /// argument.
         qsizetype objectEnd = 0;
         QByteArray key;
-        QByteArrayView memberName; // the plain name of x.name
-        bool isComputed = false; // x[key]: the brackets are at objectEnd and end
+        QByteArrayView memberName; ///< The name in x.name.
+        bool isComputed = false; ///< x[key], with brackets at objectEnd and end.
         qsizetype keyStart = 0, keyEnd = 0;
-        bool isReplaced = false; // an E4X member, already changed to x["…"] …
-        size_t memberEdit = 0;   // … by this edit
-        int openEdit = -1; // of Form::Descendants: what stands in front of it
+        bool isReplaced = false; ///< An E4X member that is already rewritten to x["..."].
+        size_t memberEdit = 0; ///< The edit that rewrote it.
+        int openEdit = -1; ///< For Form::Descendants: the edit that opens the call.
         BuiltInPath path;
     };
-    enum class In { Allowed, Forbidden }; // the `in` operator, which a for's head must not take
+    /// Whether `in` is an operator. It is not in the head of a for statement.
+    enum class In { Allowed, Forbidden };
     using Form = Expression::Form;
 
     // Tokens
@@ -78,7 +84,7 @@ private:
     void statement();
     bool wordStatement();
     void block();
-    enum class Values { Optional, Wanted }; // whether each name must have one
+    enum class Values { Optional, Wanted }; ///< Whether each variable needs an initializer.
     void variables(In in, Values values = Values::Optional);
     void withStatement();
     void ifStatement();
@@ -87,8 +93,8 @@ private:
     void tryStatement();
     void catchClauses();
     void switchStatement();
-    void functionDefinition(qsizetype start); // where `async` stands in front: from there
-    void functionRest(); // from the parameters on
+    void functionDefinition(qsizetype start); ///< `start` includes a leading `async`.
+    void functionRest(); ///< Parses the parameters and the body.
     void functionBody();
     void noteFunction(qsizetype start, size_t firstEdit);
     void classDefinition();
@@ -107,7 +113,8 @@ private:
     Expression newExpression();
     Expression parenthesized();
     Expression arrowBody(qsizetype start);
-    enum class Arguments { Values, BuiltIns, FirstIsScript, LastIsScript }; // BuiltIns: String may stand there, as in list.map(String)
+    /// BuiltIns means that passing a built-in is harmless, as in list.map(String).
+    enum class Arguments { Values, BuiltIns, FirstIsScript, LastIsScript };
     void arguments(Arguments kind);
     static Arguments argumentsOf(const Expression &callee);
     void arrayLiteral();
@@ -125,7 +132,8 @@ private:
     void skipFunctionQualifier();
     void methodOfScope(const Expression &name);
     enum class NameKind { Element, Attribute };
-    QByteArray memberName(NameKind kind); // after the `.`, `..` or `@`: what stands for it in a call
+    /// Parses the name after `.`, `..` or `@` and returns it as a call argument.
+    QByteArray memberName(NameKind kind);
     QByteArray bracketedName();
     void predicate(Expression &left);
     Expression xmlLiteral();
@@ -144,17 +152,17 @@ private:
     EditList m_edits;
     XmlValues m_values;
     Token m_token;
-    qsizetype m_lastEnd = 0; // of the token before
+    qsizetype m_lastEnd = 0; ///< The end of the previous token.
     BuiltInUse m_builtIns;
     FunctionSources m_functions;
-    qsizetype m_functionBytes = 0; // of them
+    qsizetype m_functionBytes = 0; ///< The size of m_functions.
     static constexpr qsizetype maxFunctionBytes = 1 << 20;
     bool m_usesE4x = false;
     bool m_usesLegacyRegExp = false;
-    int m_predicates = 0;              // predicates and `with` around here
-    bool m_inPredicate = false;        // a predicate is the innermost of them
-    bool m_usesScope = false;          // @a stood alone
-    std::vector<bool> m_hasDefaultNamespace{false}; // of each function around here
+    int m_predicates = 0; ///< The number of enclosing predicates and with statements.
+    bool m_inPredicate = false; ///< Whether the innermost of them is a predicate.
+    bool m_usesScope = false; ///< Whether `@a` occurred without an object.
+    std::vector<bool> m_hasDefaultNamespace{false}; ///< One entry per enclosing function.
     const quintptr m_stackStart = reinterpret_cast<quintptr>(__builtin_frame_address(0));
 };
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The E4X of ScriptParser: members, predicates, literals, and the operators that XML values take part in.
 
 #include "engine/script/e4x/parser.h"
 
@@ -30,13 +29,13 @@ QByteArray quoted(QByteArrayView text)
 
 } // namespace
 
-// Walks over an XML literal and cuts it into texts and holes: <a b={x}>{y}</a>.
+// Splits an XML literal such as <a b={x}>{y}</a> into text and embedded expressions (holes).
 class XmlLiteralScanner
 {
 public:
     XmlLiteralScanner(ScriptParser &parser, qsizetype start) : m_parser(parser), m_source(parser.m_source), m_position(start) {}
 
-    // Leaves the position behind the literal.
+    // Advances past the literal.
     void scan()
     {
         if (starts("<>")) {
@@ -308,7 +307,7 @@ QByteArray ScriptParser::memberName(NameKind kind)
     return keyFunction + space + ", " + quoted(local) + ")";
 }
 
-// function::, which says that a method is meant.
+// Skips `function::`, which selects a method instead of a child.
 void ScriptParser::skipFunctionQualifier()
 {
     const qsizetype start = m_token.start;
@@ -317,7 +316,8 @@ void ScriptParser::skipFunctionQualifier()
     expect("::");
 }
 
-// name(…) in a predicate: the item's method, unless the script has a function of that name. As ECMA-357 has it.
+// In a predicate, name() calls the item's method unless the script has a function of that name
+// (ECMA-357).
 void ScriptParser::methodOfScope(const Expression &name)
 {
     static constexpr std::array ofEveryObject{"hasOwnProperty", "propertyIsEnumerable", "toLocaleString", "toString", "valueOf"};
@@ -348,8 +348,8 @@ void ScriptParser::predicate(Expression &left)
     m_edits.replace(closing.start, closing.end, "); } })");
 }
 
-// @a, *, ns::a or *::a without a value in front: a name of the item that a predicate is asked about. Elsewhere there is
-// nothing that it could be a name of, which is an error when it is met.
+// Parses @a, *, ns::a or *::a without an object. In a predicate it refers to the current item;
+// elsewhere it throws at run time.
 ScriptParser::Expression ScriptParser::bareQualified(Expression left)
 {
     moveTo(left.start);
@@ -365,8 +365,8 @@ ScriptParser::Expression ScriptParser::bareQualified(Expression left)
 
 void ScriptParser::rewriteEquality(const Expression &left, const Token &operatorToken, const Expression &right)
 {
-    // A text that is not empty compares as XML's own text does (unless it could be markup).
-    // Two strings of Java's, as maps give them, are two objects with one text.
+    // A non-empty string literal needs no special comparison unless it could be markup. Java
+    // strings from maps do, because equal ones can be distinct objects.
     const bool bothMayBeJava = m_values == XmlValues::InMaps && left.mayBeXml && right.mayBeXml;
     if ((!mayMeetXml() && !bothMayBeJava) || left.isTextLiteral || right.isTextLiteral || !(left.mayBeXml || right.mayBeXml))
         return;
@@ -384,7 +384,7 @@ void ScriptParser::rewriteAddition(const Expression &left, const Token &operator
     m_edits.close(right.end, ")");
 }
 
-// x += y is x = add(x, y); of a member the object and the key are looked at once.
+// Rewrites x += y to x = add(x, y), evaluating the object and key of a member only once.
 void ScriptParser::rewriteAddAssign(const Expression &left, const Token &operatorToken, const Expression &right)
 {
     if (!right.mayBeXml)

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The expressions of ScriptParser, as far as they are plain JavaScript.
 
 #include "engine/script/e4x/parser.h"
 #include "engine/script/e4x/xml_methods.h"
@@ -200,7 +199,7 @@ ScriptParser::Expression ScriptParser::unary()
             if (operand.name.isEmpty()) {
                 m_edits.replace(op.start, op.end, "__e4x.typeOf(");
                 m_edits.close(operand.end, ")");
-            } else { // of an undeclared name it must not fail
+            } else { // typeof must not throw for an undeclared name.
                 m_edits.replace(op.start, op.end, "(typeof " + operand.name.toByteArray() + " === 'undefined' ? 'undefined' : __e4x.typeOf(");
                 m_edits.close(operand.end, "))");
             }
@@ -279,7 +278,7 @@ void ScriptParser::member(Expression &left)
     else if (left.name == "this" && BuiltInUse::isBuiltIn(name))
         left.path.names = {name};
     else if (name == "prototype" && !onPlainName)
-        left.path.names = {QByteArrayView("?"), name}; // of something that cannot be told
+        left.path.names = {QByteArrayView("?"), name}; // The object is unknown.
     m_usesLegacyRegExp |= left.path.names.size() == 2 && left.path.names.front() == "RegExp" && isLegacyRegExp(name);
     left.objectEnd = left.end;
     left.form = m_token.kind == TokenKind::Name ? Form::Member : Form::Other;
@@ -369,7 +368,7 @@ void ScriptParser::arguments(Arguments kind)
         } else {
             const Expression argument = assignment();
             if (isSpread)
-                kind = Arguments::Values; // nobody knows which it is
+                kind = Arguments::Values; // The position of the script is unknown.
             if (script.end == 0 || kind == Arguments::LastIsScript)
                 script = argument;
         }

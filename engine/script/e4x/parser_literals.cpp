@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The literals of ScriptParser but XML's: arrays with comprehensions, objects, templates, regular expressions.
 
 #include "engine/script/e4x/parser.h"
 
@@ -31,8 +30,8 @@ void ScriptParser::arrayLiteral()
     expect("]");
 }
 
-// An array comprehension of Rhino's, from its first `for` on, as a function that fills a list. `item` is the expression
-// where it stood in front.
+// Rewrites a Rhino array comprehension, from its first `for`, as a function that fills an array.
+// `item` is the element expression if it came first.
 void ScriptParser::comprehension(const Token &open, const QByteArray &item)
 {
     m_edits.replace(open.start, open.end, "(()=>{const __list=[];");

@@ -23,7 +23,7 @@ int columnOf(QByteArrayView source, qsizetype position)
     return 1 + int(std::count_if(line.begin(), line.end(), [](char c) { return (uchar(c) & 0xC0) != 0x80; }));
 }
 
-// The names that XML comes from when a script holds no E4X itself.
+// Looks for names through which a script without E4X syntax can obtain XML.
 XmlValues namedXml(QByteArrayView source)
 {
     static constexpr std::array words{QByteArrayView("msg"), QByteArrayView("tmp"), QByteArrayView("XML"), QByteArrayView("XMLList"),
@@ -59,7 +59,7 @@ RewrittenScript rewriteScript(const QByteArray &source, XmlValues values)
         parser.parse();
         if (parser.hasFormatCharacters()) {
             RewrittenScript plain = rewriteScript(parser.withoutFormatCharacters(), values);
-            if (plain.problem) // what stood around one makes another token without it
+            if (plain.problem) // Removing a format character joined two tokens.
                 plain.source = source;
             return plain;
         }

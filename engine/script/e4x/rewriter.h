@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Turns the JavaScript of channels into what QuickJS understands: E4X (XML literals, x.@a, x..b, x.(p), ns::n, default xml
+/// \file
+/// Translates channel scripts from Rhino's JavaScript to code that QuickJS accepts. E4X syntax
+/// becomes calls of `__e4x`. Rhino extensions (for each, conditional catch, format characters)
+/// become standard code, and `throw` records its location. All other text and all line numbers are
+/// preserved. The functions are thread-safe.
 // namespace) becomes calls of `__e4x`, and what only Rhino has (for each, conditional catch, format characters) its modern
 // form. `throw` of what may be no Error notes its place. Everything else stays as it is, byte for byte, and every line stays on its line. design.md section 8.
 // Any thread.
@@ -14,34 +18,39 @@
 
 namespace millrace {
 
+/// A syntax error in a script.
 struct SyntaxProblem
 {
-    int line = 0;   // from 1
-    int column = 0; // in characters, from 1
+    int line = 0; ///< Starts at 1.
+    int column = 0; ///< In characters, starting at 1.
     QString message;
 };
 
-// What Function.prototype.toString() is to show: each function that was changed, as it came.
+/// Maps the text of each rewritten function to its original, for Function.prototype.toString().
 using FunctionSources = QHash<QByteArray, QByteArray>;
 
+/// The result of rewriteScript().
 struct RewrittenScript
 {
     QByteArray source;
-    // Then `source` is the script as it came. Where it uses no E4X, QuickJS still has the last word on it.
+    /// If set, `source` is the original script. QuickJS may still accept it if it uses no E4X.
     std::optional<SyntaxProblem> problem;
     bool usesE4x = false;
-    bool usesLegacyRegExp = false; // RegExp.$1 and its like
-    // It may reach a built-in object itself rather than only call it: see builtin_use.h.
+    bool usesLegacyRegExp = false; ///< Whether it uses properties such as RegExp.$1.
+    /// Whether the script might modify a built-in object; see BuiltInUse.
     bool mayChangeBuiltIns = false;
     FunctionSources functions;
 };
 
-// Whether values in the script may be XML or Java's, which decides if `typeof` and `==` of two values (InMaps), and also any
-// `==` and `+` (Possible), are looked at. Scripts that share variables share the answer: the highest of them.
+/// Indicates whether a script can encounter XML or Java values. InMaps rewrites `typeof` and `==`
+/// between two non-literal values; Possible also rewrites other uses of `==` and `+`. Scripts that
+/// share variables must all use the highest of their levels.
 enum class XmlValues { None, InMaps, Possible };
+/// Estimates the level from the script's text.
 XmlValues xmlValuesIn(const QByteArray &source);
 
-// `source` is the body of a function: `return` may stand at its top.
+/// Rewrites the UTF-8 `source`, which is a function body and may use `return`. A syntax error is
+/// reported in RewrittenScript::problem.
 RewrittenScript rewriteScript(const QByteArray &source, XmlValues values);
 
 } // namespace millrace

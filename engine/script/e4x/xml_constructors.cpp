@@ -136,7 +136,8 @@ JSValue getSettings(JSContext *ctx, JSValueConst, int, JSValueConst *)
     return settingsObject(ctx, E4xState::of(ctx).settings);
 }
 
-XmlSettings standardSettings() // what XML.setSettings() sets: not quite what a run starts with
+// The defaults of XML.setSettings(), which differ from the settings at the start of a run.
+XmlSettings standardSettings()
 {
     XmlSettings settings;
     settings.prettyPrinting = true;

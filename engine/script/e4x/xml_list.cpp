@@ -8,7 +8,8 @@ namespace millrace {
 namespace {
 
 constexpr const char *tooDeep = "XML is nested too deep";
-constexpr int maxChain = 500; // x.a.a.a…: a list that far from a node forgets what it was asked of
+// In x.a.a.a..., a list this far from a node drops its target, which bounds recursion.
+constexpr int maxChain = 500;
 
 Error invalid(const char *message)
 {
@@ -26,7 +27,8 @@ XmlName nameFor(const XmlKey &key, XmlPool &pool)
 XmlNode *newElement(XmlPool &pool, const XmlKey &key, std::string text)
 {
     XmlNode *element = pool.newNode(XmlKind::Element, nameFor(key, pool));
-    element->insert(pool.newNode(XmlKind::Text, {}, std::move(text)), nullptr); // there even if empty, as in the reference
+    // As in OIE, the text node is created even if it is empty.
+    element->insert(pool.newNode(XmlKind::Text, {}, std::move(text)), nullptr);
     return element;
 }
 
@@ -96,7 +98,8 @@ Result<void> setXmlChildren(XmlNode &node, const XmlValue &value)
 {
     if (!node.isElement())
         return {};
-    const auto nodes = nodesOf(node.pool(), value); // held: they may be among the children that go
+    // Take references first, since the nodes may be among the children being removed.
+    const auto nodes = nodesOf(node.pool(), value);
     node.removeChildren();
     for (const XmlRef &child : nodes) {
         if (auto done = insertCopy(node, *child, nullptr); !done)
@@ -196,7 +199,7 @@ void XmlList::append(XmlList &other)
         append(other.at(i));
 }
 
-// The element for an empty list's name, at the end of its target, which is made as well where it is missing.
+// Appends an element with the empty list's name to its target, creating the target too if needed.
 Result<XmlNode *> XmlList::makeItem()
 {
     if (std::holds_alternative<std::monostate>(m_target) || m_key.isAttribute || !m_key.local)
@@ -239,7 +242,8 @@ Result<void> XmlList::put(const XmlKey &key, const XmlValue &value)
     return putXml(**item, key, value);
 }
 
-// Where list[length] = value goes: the items' common parent; of an empty list its target, made where it is missing.
+// Returns the parent for list[length] = value: the common parent of the items or, for an empty
+// list, its target, which is created if needed.
 XmlNode *XmlList::parentForNewItem()
 {
     if (size() > 0) {

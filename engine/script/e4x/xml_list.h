@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// XMLList and the reads and writes of E4X on nodes and lists: [[Get]], [[Put]], [[Delete]] of ECMA-357 9.1 and 9.2, with
-// the reference's differences (spec/scripting.md, "Reading XML", "Changing XML"). It knows no script engine.
-// The thread that owns the pool.
+/// \file
+/// Implements XMLList and the [[Get]], [[Put]] and [[Delete]] operations of ECMA-357 9.1 and 9.2,
+/// with OIE's deviations and independently of QuickJS. Use it only on the thread that owns the
+/// pool.
+///
+/// Writes fail with Invalid if the target cannot be assigned to or the result would exceed
+/// E4xLimits::maxDepth.
 
 #include "engine/base/result.h"
 #include "engine/script/e4x/xml_node.h"
@@ -16,11 +20,11 @@
 
 namespace millrace {
 
-// What a property name asks for.
+/// A name test for child nodes or attributes.
 struct XmlKey
 {
-    XmlSymbolRef local;        // null: any
-    XmlSymbolRef uri;          // null: any
+    XmlSymbolRef local; ///< Null matches any name.
+    XmlSymbolRef uri; ///< Null matches any namespace.
     bool isAttribute = false;
 
     bool matches(const XmlNode &node) const
@@ -31,12 +35,14 @@ struct XmlKey
             return isAnything();
         return (!local || local == node.name().local) && (!uri || uri == node.name().uri);
     }
-    bool isAnything() const { return !local && !uri; } // "*": children of every kind
+    /// Returns whether this is "*", which matches children of every kind.
+    bool isAnything() const { return !local && !uri; }
 };
 
 class XmlList;
 
-class XmlListRef // may be null
+/// A reference-counting pointer to an XmlList. May be null.
+class XmlListRef
 {
 public:
     XmlListRef() = default;
@@ -55,7 +61,7 @@ public:
     XmlList &operator*() const { return *m_list; }
     explicit operator bool() const { return m_list; }
 
-    // For a place that holds a raw pointer: give the hold away, take it over.
+    /// Gives up the reference without decrementing the count. Pass the pointer to adopt() later.
     XmlList *release() { return std::exchange(m_list, nullptr); }
     static XmlListRef adopt(XmlList *list)
     {
@@ -68,23 +74,28 @@ private:
     XmlList *m_list = nullptr;
 };
 
+/// The object of an operation: nothing, a node or a list.
 using XmlTarget = std::variant<std::monostate, XmlRef, XmlListRef>;
 
-// What is put into XML: text, a node, or the items of a list.
+/// A value to assign: text, a node or the items of a list.
 using XmlValue = std::variant<std::string, XmlRef, XmlListRef>;
 
+/// An ordered list of nodes, which it keeps alive.
 class XmlList
 {
 public:
     static XmlListRef create(XmlPool &pool) { return XmlListRef(new XmlList(pool)); }
-    // What `key` finds in `target`. The list remembers both, so that a write to a list that found nothing can make the
-    // missing parents.
+    /// Returns the nodes in `target` that match `key`. The list remembers both, so that a write to
+    /// an empty result can create the missing parents.
     static XmlListRef find(XmlPool &pool, XmlTarget target, XmlKey key);
-    // The same, but looked up when first used: for names that are methods, nearly always called and seldom read.
+    /// Like find(), but searches on first use. This suits method names, which are usually called
+    /// and not read.
     static XmlListRef findLater(XmlPool &pool, XmlTarget target, XmlKey key);
 
     qsizetype size() { return items().size(); }
-    XmlNode *at(qsizetype index) { return items()[index].get(); } // index < size()
+    /// Returns an item. `index` must be less than size().
+    XmlNode *at(qsizetype index) { return items()[index].get(); }
+    /// Returns the only item, or null if there is not exactly one.
     XmlNode *single() { return size() == 1 ? at(0) : nullptr; }
     void append(XmlNode *node) { items().emplace_back(node); }
     void append(XmlList &other);
@@ -92,11 +103,12 @@ public:
 
     XmlPool &pool() const { return *m_pool; }
     const XmlTarget &target() const { return m_target; }
-    const XmlKey &key() const { return m_key; } // means something only with a target
+    const XmlKey &key() const { return m_key; } ///< Meaningful only with a target.
 
-    // list[index] = value. An index past the end is the end.
+    /// Implements `list[index] = value`. An index past the end appends.
     Result<void> putAt(qsizetype index, const XmlValue &value);
-    // list.name = value: of the only item; an empty list makes its item where its target and name say.
+    /// Implements `list.name = value` on the only item, which an empty list first creates in its
+    /// target. Fails if there are several items.
     Result<void> put(const XmlKey &key, const XmlValue &value);
 
 private:
@@ -112,31 +124,35 @@ private:
         return m_items;
     }
     void resolve();
-    Result<XmlNode *> makeItem(); // of an empty list
+    Result<XmlNode *> makeItem();
     XmlNode *parentForNewItem();
 
-    XmlPoolRef m_pool; // outlives the members below
+    XmlPoolRef m_pool; ///< Must outlive the members below.
     Items m_items;
     XmlTarget m_target;
     XmlKey m_key;
-    int m_chain = 0; // lists between this one and a node, through m_target
+    int m_chain = 0; ///< The number of lists between this one and a node, following m_target.
     unsigned m_uses = 0;
     bool m_isPending = false;
 };
 
+/// Appends the children or attributes of `node` that match `key` to `out`.
 void appendMatches(XmlNode &node, const XmlKey &key, XmlList &out);
+/// Like appendMatches(), for all descendants.
 void appendDescendants(XmlNode &node, const XmlKey &key, XmlList &out);
 
-// node.name = value: attributes, "*" (all children) or child elements.
+/// Implements `node.name = value` for an attribute, child elements or "*" (all children).
 Result<void> putXml(XmlNode &node, const XmlKey &key, const XmlValue &value);
+/// Implements `delete node.name`.
 void deleteXml(XmlNode &node, const XmlKey &key);
-// Copies of what `value` holds, before `before` or at the end.
+/// Inserts copies of the nodes in `value` before `before`, or at the end if that is null.
 Result<void> insertXml(XmlNode &parent, XmlNode *before, const XmlValue &value);
 Result<void> setXmlChildren(XmlNode &node, const XmlValue &value);
 
 std::string plainText(const XmlValue &value);
-// toString() and toXMLString() of a list.
+/// Implements XMLList.toString().
 std::string listText(XmlList &list, const XmlSettings &settings);
+/// Implements XMLList.toXMLString().
 std::string listMarkup(XmlList &list, const XmlSettings &settings);
 bool listHasSimpleContent(XmlList &list);
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One call of a method of XML or XMLList, and the lists of methods in xml_methods_*.cpp. Inside engine/script/e4x only.
-
 #include "engine/script/e4x/e4x_state.h"
 
 #include <span>
 
 namespace millrace {
 
+/// The receiver and arguments of one call of an XML or XMLList method. Internal to the E4X runtime
+/// and valid only during the call.
 struct XmlMethodCall
 {
     JSContext *ctx;
@@ -17,14 +17,14 @@ struct XmlMethodCall
     XmlTarget target;
     int argc;
     JSValueConst *argv;
-    XmlNode *node; // XML itself or a list's only item; else null
-    XmlList *list; // where the target is a list
+    XmlNode *node; ///< The XML object or the only item of a list; otherwise null.
+    XmlList *list; ///< Null unless the target is a list.
 
     JSValueConst arg(int index) const { return index < argc ? argv[index] : JS_UNDEFINED; }
     qsizetype size() const { return list ? list->size() : 1; }
     XmlNode *item(qsizetype index) const { return list ? list->at(index) : node; }
     JSValue newList(XmlListRef result) const;
-    // What `append` adds to a list for each item.
+    /// Calls `append(item, result)` for each item and returns the result as a new XMLList.
     template<typename Append>
     JSValue collect(Append append) const
     {
@@ -35,21 +35,27 @@ struct XmlMethodCall
     }
 };
 
+/// The number of items that a method's receiver must have.
 enum class XmlMethodNeeds {
-    Items,   // any number
-    OneItem, // throws on a list of none or several
+    Items, ///< Any number.
+    OneItem, ///< The call throws for an empty list or several items.
 };
 
+/// An entry in a method table. `call` returns a new reference, or JS_EXCEPTION with an exception
+/// pending.
 struct XmlMethod
 {
     const char *name;
-    int length; // of the function, as JavaScript has it
+    int length; ///< The function's `length` property.
     XmlMethodNeeds needs;
     JSValue (*call)(XmlMethodCall &call);
 };
 
-std::span<const XmlMethod> xmlReadingMethods();   // names, children, text
-std::span<const XmlMethod> xmlChangingMethods();  // children put in and taken out, renaming
+/// Returns the methods that read names, children and text.
+std::span<const XmlMethod> xmlReadingMethods();
+/// Returns the methods that insert, remove and rename nodes.
+std::span<const XmlMethod> xmlChangingMethods();
+/// Returns the methods that read and change namespaces.
 std::span<const XmlMethod> xmlNamespaceMethods();
 
 } // namespace millrace

@@ -21,11 +21,12 @@ const std::vector<XmlMethod> &methods()
     return all;
 }
 
-// Of the prototypes, which are no XML here.
+// Implements hasOwnProperty() for the prototypes, which are not XML objects here.
 JSValue hasOwn(JSContext *ctx, JSValueConst object, JSValueConst name)
 {
     const JSAtom atom = JS_ValueToAtom(ctx, name);
-    const int found = atom == JS_ATOM_NULL ? -1 : JS_HasProperty(ctx, object, atom); // XMLList's has what XML's has
+    // XMLList.prototype inherits its methods from XML.prototype.
+    const int found = atom == JS_ATOM_NULL ? -1 : JS_HasProperty(ctx, object, atom);
     JS_FreeAtom(ctx, atom);
     return found < 0 ? JS_EXCEPTION : JS_NewBool(ctx, found);
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The methods of XML and XMLList: ECMA-357 13.4.4 and 13.5.4, and toJSON. Inside engine/script/e4x only.
+/// \file
+/// Implements the methods of XML and XMLList (ECMA-357 13.4.4 and 13.5.4) and toJSON(). Internal to
+/// the E4X runtime and used on its thread.
 
 #include "engine/script/e4x/e4x_state.h"
 
@@ -9,13 +11,14 @@
 
 namespace millrace {
 
-// -1 where there is none of that name.
+/// Returns the number of the method `name`, or -1 if there is none.
 int xmlMethodNumber(std::string_view name);
 
-// `target` holds XML or an XMLList.
+/// Calls a method on the node or list in `target`. `number` must be a valid result of
+/// xmlMethodNumber(). Returns a new reference, or JS_EXCEPTION with an exception pending.
 JSValue callXmlMethod(JSContext *ctx, int number, const XmlTarget &target, int argc, JSValueConst *argv);
 
-// Defines all of them on the prototype, as functions that take `this`.
+/// Defines all methods on `prototype`.
 void defineXmlMethods(JSContext *ctx, JSValueConst prototype);
 
 } // namespace millrace

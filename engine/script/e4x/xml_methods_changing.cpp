@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// The methods that change children, names and text. As in the reference, a node that is put in is always copied.
-// ECMA-357 13.4.4; spec/scripting.md, "Changing XML".
+// The methods that change children, names and text (ECMA-357 13.4.4). As in OIE, inserted nodes are
+// always copied.
 
 #include "engine/script/e4x/qname_object.h"
 #include "engine/script/e4x/xml_method_call.h"
@@ -42,7 +42,7 @@ JSValue prependChild(XmlMethodCall &call)
     return insertBefore(call, call.node->firstChild(), call.arg(0));
 }
 
-// The reference is a child or null; anything else, a list too, means that nothing is done.
+// Does nothing unless the first argument is a child or null. A list does not count as a child.
 JSValue insertChildAfter(XmlMethodCall &call)
 {
     if (JS_IsNull(call.arg(0)))
@@ -95,7 +95,7 @@ JSValue replace(XmlMethodCall &call)
     return selfIf(call, putXml(*call.node, *key, *content));
 }
 
-// Neighbouring text becomes one node, empty text goes.
+// Merges adjacent text nodes and removes empty ones.
 void normalizeNode(XmlNode &node)
 {
     for (XmlNode *child = node.firstChild(); child;) {

@@ -38,7 +38,7 @@ JSValue inScopeNamespaces(XmlMethodCall &call)
     return namespaceArray(call.ctx, inScope(*call.node));
 }
 
-// What the node declares, its own namespace with it, and its parent has not already.
+// Returns the node's declarations and its own namespace, except those inherited from its parent.
 JSValue namespaceDeclarations(XmlMethodCall &call)
 {
     std::vector<XmlNamespace> own = call.node->declarations();
@@ -51,7 +51,7 @@ JSValue namespaceDeclarations(XmlMethodCall &call)
     return namespaceArray(call.ctx, own);
 }
 
-// The node's own namespace; with a prefix what that is bound to here.
+// Returns the node's namespace or, given a prefix, the namespace bound to it.
 JSValue namespaceMethod(XmlMethodCall &call)
 {
     if (call.argc == 0) {
@@ -65,7 +65,7 @@ JSValue namespaceMethod(XmlMethodCall &call)
     const XmlSymbolRef prefix = call.state.pool().intern(*text);
     XmlSymbolRef uri = call.node->uriOfPrefix(prefix);
     if (!uri && call.node->isElement() && call.node->name().prefix == prefix && !call.node->name().uri.isEmpty())
-        uri = call.node->name().uri; // a copy has left its declarations behind
+        uri = call.node->name().uri; // A copy lacks its ancestors' declarations.
     return uri ? newNamespace(call.ctx, {prefix, uri}) : JS_UNDEFINED;
 }
 
@@ -103,7 +103,8 @@ void removeFrom(XmlNode &element, const XmlNamespace &ns)
             continue;
         element.undeclare(declared.prefix);
         if (!declared.prefix.isEmpty() && usual && !usual.isEmpty())
-            element.declare({declared.prefix, usual}); // the prefix stays and means the default namespace, as in the reference
+            // As in OIE, the prefix remains and is bound to the default namespace.
+            element.declare({declared.prefix, usual});
     }
     for (XmlNode *child = element.firstChild(); child; child = child->next()) {
         if (child->isElement())

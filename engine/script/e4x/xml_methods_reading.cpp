@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// The methods that only read, but for those about namespaces. ECMA-357 13.4.4, 13.5.4.
+// The read-only methods, except those for namespaces (ECMA-357 13.4.4 and 13.5.4).
 
 #include "engine/script/e4x/e4x_operators.h"
 #include "engine/script/e4x/qname_object.h"
@@ -227,7 +227,7 @@ JSValue nodeKind(XmlMethodCall &call)
     return jsString(call.ctx, "text");
 }
 
-// Of a list the parent that all items share.
+// For a list, returns the parent that all items share.
 JSValue parent(XmlMethodCall &call)
 {
     if (call.size() == 0)

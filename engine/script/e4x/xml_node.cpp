@@ -10,20 +10,21 @@ namespace millrace {
 namespace {
 
 #ifdef __SANITIZE_ADDRESS__
-constexpr size_t nodesPerSlab = 1; // and never used again, so that the sanitizer sees a use after the end
+// Slots are never reused, so that the sanitizer detects a use after free.
+constexpr size_t nodesPerSlab = 1;
 #else
 constexpr size_t nodesPerSlab = 256;
 #endif
 constexpr size_t slabsKept = 8;        // between runs
 constexpr size_t symbolsKept = 4096;   // between runs, used or not
-constexpr unsigned nodesPerPoll = 4096; // made between two looks at the stop flag
+constexpr unsigned nodesPerPoll = 4096; // Nodes created between checks for a stop request.
 
 size_t heapBytes(const std::string &text)
 {
     return text.capacity() > std::string().capacity() ? text.capacity() + 1 : 0;
 }
 
-// Names are short, and std::hash is a call that is made for long texts.
+// Names are short, while std::hash is optimized for long strings.
 size_t hashOf(std::string_view text)
 {
     constexpr uint64_t factor = 0x9e3779b97f4a7c15;
@@ -367,7 +368,7 @@ XmlNode *XmlPool::copy(const XmlNode &node)
     return result;
 }
 
-// Nobody can see the tree any more, so the links between its nodes are not kept up.
+// The tree is unreachable, so its links need not stay consistent.
 void XmlPool::destroy(XmlNode *top)
 {
     XmlNode *node = top;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The XML tree of E4X: elements with attributes and namespace declarations, text, CDATA, comments, instructions. It knows
-// no script engine. Everything here belongs to one XmlPool, that is to one script runtime, and to one thread at a time.
-//
-// Lifetime: a tree lives as long as anybody holds any node of it through an XmlRef, so that parent() works from every node.
-// A node that is in no tree and held by nobody dies with the call that took it out.
+/// \file
+/// The XML tree behind E4X objects, independent of QuickJS. Every object belongs to one XmlPool,
+/// and thus to one script runtime and one thread at a time. Operations do not return errors; check
+/// XmlPool::state() for exceeded limits.
+///
+/// A tree lives while an XmlRef refers to any of its nodes, so parent() is always valid. A subtree
+/// without references is destroyed when it is removed.
 
 #include "engine/script/e4x/e4x_limits.h"
 
@@ -20,7 +22,7 @@ namespace millrace {
 
 class XmlPool;
 
-// An interned string: two of the same pool are equal if they are the same object.
+/// An interned string. Equal strings in one pool are the same object.
 struct XmlSymbol
 {
     std::string text;
@@ -28,7 +30,8 @@ struct XmlSymbol
     size_t uses = 0;
 };
 
-class XmlSymbolRef // may be null
+/// A reference-counting pointer to an XmlSymbol. May be null. Must not outlive the pool.
+class XmlSymbolRef
 {
 public:
     XmlSymbolRef() = default;
@@ -61,17 +64,19 @@ private:
     XmlSymbol *m_symbol = nullptr;
 };
 
+/// The name of an element, an attribute or a processing instruction.
 struct XmlName
 {
-    XmlSymbolRef local;  // an instruction's target too
-    XmlSymbolRef uri;    // empty: no namespace; in nodes never null
-    XmlSymbolRef prefix; // empty: none; null: any that fits, the writer finds one
+    XmlSymbolRef local;
+    XmlSymbolRef uri; ///< Empty for no namespace. Never null in a node.
+    XmlSymbolRef prefix; ///< Empty for no prefix. If null, the writer chooses one.
 
     bool sameAs(const XmlName &other) const { return local == other.local && uri == other.uri; }
     std::string qualified() const;
 };
 
-struct XmlNamespace // a declaration; an empty prefix is the default namespace
+/// A namespace declaration. An empty prefix declares the default namespace.
+struct XmlNamespace
 {
     XmlSymbolRef prefix;
     XmlSymbolRef uri;
@@ -79,6 +84,8 @@ struct XmlNamespace // a declaration; an empty prefix is the default namespace
 
 enum class XmlKind : uint8_t { Element, Text, CData, Comment, Instruction, Attribute };
 
+/// A node of any kind, created by XmlPool. Navigation functions return null if there is no such
+/// node.
 class XmlNode
 {
 public:
@@ -89,39 +96,41 @@ public:
 
     const XmlName &name() const { return m_name; }
     void setName(XmlName name);
-    const std::string &text() const { return m_text; } // of everything but elements
+    const std::string &text() const { return m_text; } ///< Empty for elements.
     void setText(std::string text);
 
     XmlPool &pool() const { return m_pool; }
     XmlNode *parent() const { return m_parent; }
     XmlNode *previous() const { return m_previous; }
-    XmlNode *next() const { return m_next; } // sibling, or an attribute's next attribute
+    XmlNode *next() const { return m_next; } ///< The next sibling or attribute.
     XmlNode *firstChild() const { return m_firstChild; }
     XmlNode *lastChild() const { return m_lastChild; }
-    XmlNode *firstAttribute() const { return m_firstAttribute; } // in alphabetical order
+    /// Attributes are sorted by name.
+    XmlNode *firstAttribute() const { return m_firstAttribute; }
     XmlNode *root();
-    XmlNode *childAt(int index) const; // null past the end
+    XmlNode *childAt(int index) const;
     int childCount() const;
-    int indexInParent() const; // -1: no parent, or an attribute
-    int depth() const;         // number of ancestors
-    int height() const;        // levels of elements below this one
+    int indexInParent() const; ///< -1 for a root or an attribute.
+    int depth() const; ///< The number of ancestors.
+    int height() const; ///< The number of element levels below this node.
 
-    // Puts a node that has no parent among the children; `before` null: at the end.
+    /// Inserts `child`, which must have no parent, before `before`, or at the end if that is null.
     void insert(XmlNode *child, XmlNode *before);
-    // Takes the node out of its parent. It is gone after this if nobody holds any node of it.
+    /// Detaches the node. Destroys it unless an XmlRef refers to it or to a descendant.
     void remove();
     void removeChildren();
 
     XmlNode *attribute(const XmlName &name) const;
     void setAttribute(const XmlName &name, std::string value);
-    void insertAttribute(XmlNode *attribute); // keeps the order
+    void insertAttribute(XmlNode *attribute); ///< Keeps the attributes sorted.
 
     const std::vector<XmlNamespace> &declarations() const;
-    void declare(const XmlNamespace &ns); // replaces one of the same prefix
+    void declare(const XmlNamespace &ns); ///< Replaces a declaration of the same prefix.
     void undeclare(const XmlSymbolRef &prefix);
-    XmlSymbolRef uriOfPrefix(const XmlSymbolRef &prefix) const; // declared here or above; else null
+    /// Returns the URI that this node or an ancestor binds to `prefix`, or null.
+    XmlSymbolRef uriOfPrefix(const XmlSymbolRef &prefix) const;
 
-    // The script engine's object for this node, so that it has only one.
+    /// The JavaScript object for this node, which preserves its identity. Not owned.
     void *wrapper = nullptr;
 
 private:
@@ -144,12 +153,12 @@ private:
     XmlName m_name;
     std::string m_text;
     std::unique_ptr<std::vector<XmlNamespace>> m_declarations;
-    uint32_t m_handles = 0;     // XmlRefs to this node
-    uint32_t m_treeHandles = 0; // in a root: XmlRefs to any node of the tree
+    uint32_t m_handles = 0; ///< The number of XmlRefs to this node.
+    uint32_t m_treeHandles = 0; ///< In a root: the number of XmlRefs into the tree.
     XmlKind m_kind;
 };
 
-// Holds a node, and with it the node's whole tree.
+/// A reference-counting pointer that keeps a node and its whole tree alive. May be null.
 class XmlRef
 {
 public:
@@ -169,7 +178,7 @@ public:
     XmlNode &operator*() const { return *m_node; }
     explicit operator bool() const { return m_node; }
 
-    // For a place that holds a raw pointer: give the hold away, take it over.
+    /// Gives up the reference without decrementing the count. Pass the pointer to adopt() later.
     XmlNode *release() { return std::exchange(m_node, nullptr); }
     static XmlRef adopt(XmlNode *node)
     {
@@ -182,23 +191,28 @@ private:
     XmlNode *m_node = nullptr;
 };
 
-// The memory of one runtime's nodes and names. Lives until its owner, all nodes and all users are gone.
+/// Allocates the nodes and names of one runtime and enforces its E4xLimits. Deletes itself when the
+/// last node and XmlPoolRef are gone.
 class XmlPool
 {
 public:
     enum class State { Ok, OutOfMemory, Stopped };
 
-    static XmlPool &create(E4xLimits &limits) { return *new XmlPool(limits); } // for an XmlPoolRef
+    /// Creates a pool, which must be passed to an XmlPoolRef.
+    static XmlPool &create(E4xLimits &limits) { return *new XmlPool(limits); }
 
+    /// Returns a new node, which must be inserted into a tree or passed to an XmlRef.
     XmlNode *newNode(XmlKind kind, XmlName &&name = {}, std::string &&text = {});
-    XmlNode *copy(const XmlNode &node); // deep, without a parent
+    /// Returns a deep copy without a parent.
+    XmlNode *copy(const XmlNode &node);
     XmlSymbolRef intern(std::string_view text);
-    const XmlSymbolRef &empty() const { return m_empty; } // ""
-    const XmlSymbolRef &xmlUri() const { return m_xmlUri; } // what the prefix "xml" is bound to
+    const XmlSymbolRef &empty() const { return m_empty; } ///< The empty string.
+    const XmlSymbolRef &xmlUri() const { return m_xmlUri; } ///< The URI of the "xml" prefix.
 
     const E4xLimits &limits() const { return m_limits; }
-    State state() const { return m_state; } // not Ok: native work ends early, its results are not whole
-    // Between runs: forgets a stop, gives back memory that is not needed.
+    /// Unless this is Ok, long operations end early and their results are incomplete.
+    State state() const { return m_state; }
+    /// Clears the state and releases spare memory. Call it between runs.
     void reset();
 
 private:
@@ -211,7 +225,7 @@ private:
     ~XmlPool();
     void use() { ++m_users; }
     void release();
-    void destroy(XmlNode *top); // with all below; it has no parent
+    void destroy(XmlNode *top); ///< Destroys a subtree that has no parent.
     void free(XmlNode *node);
     void grow();
     void rehash(size_t size);
@@ -220,17 +234,18 @@ private:
 
     E4xLimits &m_limits;
     State m_state = State::Ok;
-    size_t m_users = 0; // nodes and XmlPoolRefs
+    size_t m_users = 0; ///< The number of nodes and XmlPoolRefs.
     size_t m_nodes = 0;
     unsigned m_sincePoll = 0;
     std::vector<std::unique_ptr<Slot[]>> m_slabs;
     Slot *m_free = nullptr;
-    std::vector<XmlSymbol *> m_symbols; // open addressing, a power of two
+    std::vector<XmlSymbol *> m_symbols; ///< Open addressing. The size is a power of two.
     size_t m_symbolCount = 0;
     XmlSymbolRef m_empty;
     XmlSymbolRef m_xmlUri;
 };
 
+/// Keeps an XmlPool alive.
 class XmlPoolRef
 {
 public:

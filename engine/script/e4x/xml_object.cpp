@@ -157,8 +157,9 @@ int defineOwnProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueC
     return flags & JS_PROP_HAS_VALUE ? setProperty(ctx, object, atom, value, object, 0) : 1;
 }
 
-// A list that a name found is also the method of that name: x.length is a child query, x.length() the method. Other names
-// are methods of the prototype that a script added, or string methods, of one simple node.
+// A list found by name is callable: x.length queries children, while x.length() calls the method.
+// Other names call methods that a script added to the prototype, or string methods of a single
+// simple node.
 JSValue callList(JSContext *ctx, JSValueConst function, JSValueConst, int argc, JSValueConst *argv, int)
 {
     const XmlList &list = *listOf(function);
@@ -246,7 +247,8 @@ JSValue scopeGetProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSVal
     if (property.kind != Kind::Name)
         return JS_UNDEFINED;
     if (isAdmitted(scope, atom) && !hasMatch(*scope.item, property.key))
-        return wrapList(ctx, XmlList::create(state.pool())); // says no place, so it is no method either
+        // This list has no target, so it cannot be called as a method.
+        return wrapList(ctx, XmlList::create(state.pool()));
     return wrapList(ctx, XmlList::find(state.pool(), scope.item, property.key));
 }
 

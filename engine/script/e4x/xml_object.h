@@ -1,34 +1,42 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The classes XML and XMLList as QuickJS sees them: objects whose properties are looked up in the tree. Inside
-// engine/script/e4x only.
+/// \file
+/// Exposes nodes and lists to QuickJS as objects whose properties are looked up in the tree.
+/// Internal to the E4X runtime and used on its thread. A returned JSValue is a new reference, or
+/// JS_EXCEPTION with an exception pending.
 
 #include "engine/script/e4x/e4x_state.h"
 
 namespace millrace {
 
-// XML, XMLList and the predicates' scope.
+/// Registers the classes for XML, XMLList and predicate scopes.
 void defineXmlClasses(JSContext *ctx, JSValueConst global);
 
-JSValue wrapNode(JSContext *ctx, XmlNode *node); // one object for a node; null gives JS_NULL
+/// Returns the unique object for `node`, or JS_NULL if `node` is null.
+JSValue wrapNode(JSContext *ctx, XmlNode *node);
 JSValue wrapList(JSContext *ctx, XmlListRef list);
-JSValue itemArray(JSContext *ctx, JSValueConst xml); // a JavaScript array of what XML or an XMLList holds now
+/// Returns an array of the current items of an XML or XMLList object.
+JSValue itemArray(JSContext *ctx, JSValueConst xml);
 
-XmlNode *nodeOf(JSValueConst value); // null where it is no XML
-XmlList *listOf(JSValueConst value); // null where it is no XMLList
+/// Returns the node, or null if `value` is not an XML object.
+XmlNode *nodeOf(JSValueConst value);
+/// Returns the list, or null if `value` is not an XMLList.
+XmlList *listOf(JSValueConst value);
 XmlTarget targetOf(JSValueConst value);
-// The node of XML or of a list with one item; else null.
+/// Returns the node of an XML object or of a list with one item; otherwise null.
 XmlNode *singleNodeOf(JSValueConst value);
 
-// What is assigned: XML as it is, anything else as its text. nullopt: an exception is pending.
+/// Converts a value for assignment. Anything other than XML becomes text. Returns nullopt with an
+/// exception pending on failure.
 std::optional<XmlValue> toXmlValue(JSContext *ctx, JSValueConst value);
 
-// What the names in a predicate are looked up in, one after the other for each item of a list.
+/// Creates the object in which a filter predicate looks up names. Call setScopeItem() for each
+/// item.
 JSValue newScope(JSContext *ctx);
 void setScopeItem(JSValueConst scope, XmlNode &item);
-// The last name that was asked for and is neither a child nor an attribute of the item is from now on an empty list.
-// False where there was no such name.
+/// Makes the last name that the scope could not resolve evaluate to an empty list from now on.
+/// Returns false if there is no such name.
 bool admitMissingName(JSValueConst scope);
 
 } // namespace millrace

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reads XML for scripts: UTF-8 text to nodes. Not a validating parser, but nothing malformed passes: tags must match,
-// prefixes must be declared, entities must be known; a DOCTYPE is refused. Beyond XML 1.0 it takes control characters, raw
-// or as references, and a surrogate pair written as two references (spec/datatypes.md 0.5).
-// Blank text between tags is left out, that of a leaf stays; comments stay; instructions and the prolog go.
-// spec/scripting.md, "Reading XML" and "Writing XML out". Pure; the thread that owns the pool.
-
 #include "engine/script/e4x/xml_node.h"
 #include "engine/script/e4x/xml_settings.h"
 
@@ -17,20 +11,31 @@
 
 namespace millrace {
 
+/// The result of parseXml().
 struct XmlParsed
 {
-    std::vector<XmlRef> nodes; // of the top level, in order, without parents
-    std::optional<std::string> error; // "line 3, column 7: <b> is closed by </a>"
+    std::vector<XmlRef> nodes; ///< The top-level nodes, in order. Incomplete after an error.
+    /// For example, "line 3, column 7: <b> is closed by </a>".
+    std::optional<std::string> error;
 };
 
+/// The kind of text to parse.
 enum class XmlSource {
-    Document, // one root; what stands around it but text that is not blank is left out
-    Fragment, // any number of nodes
+    Document, ///< Leading white space is skipped. The caller checks for a single root.
+    Fragment, ///< Any sequence of nodes.
 };
 
-// `defaultUri`: the namespace of elements without a prefix where the text declares none.
+/// Parses UTF-8 `text` into nodes of `pool`, on the thread that owns the pool. `defaultUri` is the
+/// namespace of unprefixed elements unless the text declares one.
+///
+/// Reports an error for malformed markup, mismatched tags, undeclared prefixes, unknown entities, a
+/// DOCTYPE, or too many levels or attributes. Control characters are accepted. Stops without an
+/// error if the pool hits a limit, so check XmlPool::state().
+///
+/// With the default settings, white space between elements and processing instructions are dropped,
+/// while comments and the white space in a leaf element are kept.
 XmlParsed parseXml(XmlPool &pool, std::string_view text, XmlSource source, const XmlSettings &settings, const XmlSymbolRef &defaultUri);
 
-bool isXmlName(std::string_view name); // an NCName
+bool isXmlName(std::string_view name);
 
 } // namespace millrace

@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The settings that scripts reach as XML.ignoreWhitespace and its like. spec/scripting.md, "Scope and runs". Values.
-
 namespace millrace {
 
-// How white space is read and written. The reference has rules of its own; those of ECMA-357 (text is trimmed, children
-// stand on lines of their own) are there for suites that test E4X by that standard.
+/// Selects how white space is parsed and written. Channels use OIE's rules. Those of ECMA-357,
+/// which trim text and indent children, are for conformance suites.
 enum class XmlLayoutRules { Reference, Standard };
 
-struct XmlSettings // XML.ignoreWhitespace and its like; these are the start values
+/// The settings that scripts access as XML.ignoreWhitespace and so on, with their values at the
+/// start of a run. A plain value.
+struct XmlSettings
 {
     XmlLayoutRules rules = XmlLayoutRules::Reference;
-    bool ignoreComments = true; // kept for scripts that read it; comments stay, as in the reference
+    bool ignoreComments = true; ///< Has no effect under OIE's rules, which keep comments.
     bool ignoreInstructions = true;
     bool ignoreWhitespace = true;
-    bool prettyPrinting = false; // a line feed between the items of a list
+    bool prettyPrinting = false; ///< Under OIE's rules, only puts line feeds between list items.
     int prettyIndent = 2;
 };
 

@@ -24,7 +24,7 @@ constexpr std::array<uint8_t, 256> special = [] {
     return table;
 }();
 
-// The end of a text that grows by many small pieces: std::string looks at more with each of them.
+// Appends many small pieces to a string with less overhead than std::string::append().
 class Sink
 {
 public:
@@ -231,7 +231,7 @@ void Writer::writeAttribute(const XmlNode &attribute)
     XmlSymbolRef prefix = attribute.name().prefix;
     const XmlSymbolRef &uri = attribute.name().uri;
     if (!uri.isEmpty() && (prefix.isEmpty() || !isBound(prefix, uri))) {
-        // An attribute's declaration stands right before it.
+        // An attribute's namespace is declared directly before it.
         const XmlSymbolRef bound = prefixFor(uri);
         if (bound) {
             prefix = bound;
@@ -249,7 +249,7 @@ void Writer::writeAttribute(const XmlNode &attribute)
     m_out.push_back('"');
 }
 
-// What the element declares stands before its attributes, whatever they are called (the case hl7v3_steps).
+// As in OIE, namespace declarations precede all attributes.
 void Writer::writeAttributes(const XmlNode &element, const std::vector<XmlNamespace> &declarations)
 {
     for (const XmlNamespace &ns : declarations)
@@ -263,7 +263,7 @@ Writer::Tag Writer::tagOf(const XmlNode &element)
 {
     const XmlSymbolRef &uri = element.name().uri;
     Tag tag{element.name().prefix, element.declarations(), false};
-    if (uriOf(m_pool.empty()).isEmpty()) // xmlns="" says nothing here
+    if (uriOf(m_pool.empty()).isEmpty()) // xmlns="" would be redundant.
         std::erase_if(tag.declarations, [](const XmlNamespace &ns) { return ns.prefix.isEmpty() && ns.uri.isEmpty(); });
     m_scope.insert(m_scope.end(), tag.declarations.begin(), tag.declarations.end());
     if (!tag.prefix)
@@ -336,7 +336,7 @@ void Writer::startLine(size_t depth)
     m_out.append(depth * size_t(std::clamp(*m_indent, 0, 100)), ' ');
 }
 
-// Not recursive: how deep a script nests its XML must not matter to the stack.
+// Iterative, so that deeply nested XML cannot overflow the stack.
 void Writer::write(const XmlNode &top)
 {
     const XmlNode *node = &top;

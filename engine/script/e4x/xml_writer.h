@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// XML as text: what toXMLString() and toString() give, as spec/scripting.md, "Writing XML out", has it.
-// Pure; the thread that owns the node's pool.
+/// \file
+/// Implements toXMLString() and toString() for E4X nodes. The functions append UTF-8 to `out` and
+/// cannot fail. Call them on the thread that owns the node's pool.
 
 #include "engine/script/e4x/xml_node.h"
 #include "engine/script/e4x/xml_settings.h"
@@ -11,20 +12,24 @@
 
 namespace millrace {
 
-// Markup of one node: attributes in alphabetical order, the namespaces that the node's own ancestors declared repeated
-// where they are used, no declaration, no indentation. An attribute is its escaped value.
+/// Appends the markup of `node` without indentation or an XML declaration. Attributes are sorted,
+/// and inherited namespaces are declared where they are used. An attribute node gives its escaped
+/// value.
 void appendMarkup(const XmlNode &node, std::string &out);
-// The same; by the standard's rules on indented lines where XML.prettyPrinting asks for them.
+/// Like the above, but indents if `settings` select the standard rules and pretty printing.
 void appendMarkup(const XmlNode &node, std::string &out, const XmlSettings &settings);
 
-// The text of an element with simple content, of text, or an attribute's value; else the markup. ECMA-357 10.1.1.
+/// Appends the text of a node with simple content, or else its markup (ECMA-357 10.1.1).
 void appendPlainText(const XmlNode &node, std::string &out);
 void appendPlainText(const XmlNode &node, std::string &out, const XmlSettings &settings);
 
-// No element among the children, and not a comment or an instruction. ECMA-357 13.4.4.16.
+/// Returns false for comments, processing instructions and elements with child elements (ECMA-357
+/// 13.4.4.16).
 bool hasSimpleContent(const XmlNode &node);
 
+/// Appends `text`, escaped as element content.
 void escapeText(std::string_view text, std::string &out);
+/// Appends `text`, escaped as an attribute value in double quotes.
 void escapeAttribute(std::string_view text, std::string &out);
 
 } // namespace millrace

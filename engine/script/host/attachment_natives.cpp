@@ -13,14 +13,14 @@ namespace millrace {
 
 namespace {
 
-// The channel's id and the message's number that most functions start with.
+// The channel ID and message ID that most functions take first.
 struct Address
 {
     ChannelId channelId;
     MessageId messageId = 0;
 };
 
-// Null, with the exception pending, where there are no attachments to be had.
+// Returns null with a pending exception if this script has no access to attachments.
 ScriptAttachments *attachments(JSContext *context)
 {
     const HostRun *run = Host::of(context).run();
@@ -81,7 +81,7 @@ JSValue attachmentIds(JSContext *context, JSValueConst, int argc, JSValueConst *
     return ids;
 }
 
-// readAttachment(channelId, messageId, id): null where it is not there
+// readAttachment(channelId, messageId, id): null if not found.
 JSValue readAttachment(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     ScriptAttachments *const store = attachments(context);
@@ -123,7 +123,7 @@ JSValue storeAttachment(JSContext *context, JSValueConst, int argc, JSValueConst
     return stored ? JS_UNDEFINED : throwStoreError(context, stored.error());
 }
 
-// extractAttachment(id, type, content): false where the script is no attachment handler's
+// extractAttachment(id, type, content): false outside an attachment script.
 JSValue extractAttachment(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const HostRun *run = Host::of(context).run();
@@ -153,7 +153,7 @@ JSValue reattach(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return JS_NULL;
 }
 
-// As MIME has it: lines of 76 characters, each with CRLF at its end.
+// MIME Base64: lines of 76 characters, each ending in CRLF.
 JSValue encodeMime(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto bytes = argc > 0 ? bytesFromScript(context, argv[0]) : std::nullopt;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What attachments.js needs of C++. spec/engine.md section 18. Used by the thread that holds the runtime.
-
 #include "engine/script/host/js.h"
 
 namespace millrace {
 
+/// Adds the functions that attachments.js uses to read and store attachments to the object
+/// `native`. They report failures as script exceptions. Call on the thread that holds the runtime.
 void addAttachmentFunctions(JSContext *context, JSValueConst native);
 
 } // namespace millrace

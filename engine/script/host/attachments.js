@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Attachments as scripts see them: Attachment, AttachmentUtil and the functions around them. Run in a realm the first time a
-// script asks for one of them; `kit` comes from runtime.js, the native functions from attachment_natives.cpp.
+// Attachment, AttachmentUtil and the global attachment functions. Loaded on first use by
+// runtime.js. The native functions are in attachment_natives.cpp.
 (function (kit) {
     'use strict';
 
@@ -79,7 +79,7 @@
     };
     const made = (content, type, encode) => new Attachment(native.newAttachmentId(), encoded(content, encode), type);
 
-    // What a list has that may be in the source map of a routed message: the first of several, else the only one.
+    // Returns the first entry of a routed message's source map list, or the single value.
     const fromSourceMap = (message, key) => {
         const map = message.getSourceMap();
         const list = map.get(key + 's');
@@ -136,10 +136,11 @@
             const attachment = made(content, type, encode);
             const itsType = attachment.getType();
             if (native.extractAttachment(String(attachment.getId()), itsType === null ? '' : String(itsType), attachment.getContent()))
-                return attachment; // an attachment handler's: stored with its message
+                return attachment; // In an attachment script, it is stored with the message.
             return store(String(current().getChannelId()), Number(current().getMessageId()), attachment);
         },
-        // (attachment, encode), (id, content, type, encode), or either behind (channelId, messageId)
+        // (attachment, encode) or (id, content, type, encode), optionally after (channelId,
+        // messageId)
         updateAttachment: (...args) => (args.length > 4 || args[2] instanceof Attachment
             ? AttachmentUtil.updateAttachment(...args) : AttachmentUtil.updateAttachment(current(), ...args)),
     };

@@ -21,7 +21,7 @@ std::optional<QByteArray> bytesArgument(JSContext *context, int argc, JSValueCon
     return bytes;
 }
 
-// base64Lines(bytes): lines of 76 characters, each with CR and LF behind it, the last one too (spec/scripting.md, "Java values").
+// base64Lines(bytes): lines of 76 characters, each ending in CRLF, including the last.
 JSValue base64Lines(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const std::optional<QByteArray> bytes = bytesArgument(context, argc, argv);

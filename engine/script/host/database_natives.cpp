@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A script's connection to a database: an object around a ScriptDatabase. services.js gives it the reference's names.
+// Wraps a ScriptDatabase in a script object. services.js builds the OIE API on top of it.
 
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
@@ -42,7 +42,7 @@ JSValue sqlException(JSContext *context, const Error &error)
     return throwJava(context, "java.sql.SQLException", error.message);
 }
 
-// The statement and its parameters: (self) (statement, list or nothing).
+// An SQL statement and its optional parameters.
 struct Statement
 {
     ScriptDatabase *database = nullptr;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// DICOMUtil: a message's DICOM file with the pixel data that the attachment handler took out. spec/scripting.md. Run in a realm
-// the first time a script asks for it; `kit` comes from runtime.js.
+// DICOMUtil, which merges a DICOM message with the pixel data in its attachments. Loaded on first
+// use by runtime.js.
 (function (kit) {
     'use strict';
 
@@ -10,7 +10,7 @@
     const {AttachmentUtil} = kit.attachments;
 
     const bytesOf = (base64) => native.decodeBase64(native.bytes(String(base64)));
-    // The header: what the connector made of the message, else what came in.
+    // The header is the encoded content if there is any, otherwise the raw content.
     const headerOf = (message) => [message.getEncoded(), message.getRaw()]
         .find((content) => content !== null && String(content.getDataType()) === 'DICOM' && content.getContent() !== null);
     const merged = (header, pieces) => javaString(native.joinPixelData(String(header), pieces));
@@ -37,7 +37,7 @@
         mergeHeaderAttachments,
         // (byte[], list of byte[])
         mergeHeaderPixelData: (header, images) => merged(native.textOfBytes(native.encodeMime(header)), Array.from(images)),
-        // The frames of the image: one, where the file names no number.
+        // Defaults to 1 if the file has no frame count.
         getSliceCount: (message) => {
             const header = headerOf(message);
             if (header === undefined)

@@ -27,7 +27,7 @@ constexpr std::array<const char *, hostHelperCount> helperNames{"kindOf",   "unw
 constexpr std::array<const char *, mapKindCount> mapNames{"sourceMap",        "connectorMap", "channelMap",      "responseMap",
                                                           "globalChannelMap", "globalMap",    "configurationMap"};
 
-// What else nearly every run has.
+// Other globals that nearly every run defines.
 constexpr const char *commonNames[] = {"channelId", "channelName", "connectorMessage", "destinationSet", "msg", "tmp", "phase", "response",
                                        "responseStatus", "responseStatusMessage", "responseErrorMessage"};
 
@@ -108,8 +108,8 @@ std::unique_ptr<Host> Host::install(JSContext *context, RuntimeCode &code)
     return host;
 }
 
-// Built-ins and host objects move to a prototype of the global object, which then is empty. What a run adds or replaces
-// ("JSON = …", "$ = …", an undeclared variable) is an own property of the global object, and sweeping is: remove them all.
+// Moves the built-ins and host objects to the prototype of the global object. Anything a run
+// assigns then becomes an own property, so sweep() can simply delete all of those.
 void Host::makeBase()
 {
     const js::Owned oldPrototype(m_context, JS_GetPrototype(m_context, m_global));

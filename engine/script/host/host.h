@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What scripts find around them: the message, the maps, logger, router … One Host per realm. Its objects are made once and
-// read the values of the run at hand through `run`, so starting a run builds next to nothing.
-// Used by one thread at a time, the one that leased the runtime. spec/scripting.md; spec/engine.md sections 9, 14 and 21.
-
 #include "engine/model/response.h"
 #include "engine/script/host/js.h"
 #include "engine/script/script_access.h"
@@ -22,16 +18,17 @@ class RuntimeCode;
 
 class ScriptProgram;
 
-// The place a script runs in; decides which names it sees.
+/// The kind of script being run, which determines the globals it sees.
 enum class ScriptStage {
     FilterTransformer, ResponseTransformer, Preprocessor, Postprocessor, Writer, Lifecycle, Reader, Batch, AttachmentHandler
 };
 
+/// The variable maps available to scripts.
 enum class MapKind { Source, Connector, Channel, Response, GlobalChannel, Global, Configuration };
 inline constexpr int mapKindCount = 7;
 
-// A value that a map holds and that the script may still change: arrays, objects, XML, dates. It is the same JavaScript
-// value on every get of the run, and goes back into the map at the end of it.
+/// A mutable map value, such as an array, object, XML or date. Every get() during a run returns the
+/// same JavaScript object, which is written back to the map when the run ends.
 struct LiveValue
 {
     MapKind map;
@@ -39,7 +36,7 @@ struct LiveValue
     JSValue value;
 };
 
-// A value that a script is about to throw, to know it again. Only compared: the value may be gone.
+/// The identity of a thrown value. For comparison only: it does not keep the value alive.
 struct ThrownValue
 {
     ThrownValue() = default;
@@ -49,67 +46,76 @@ struct ThrownValue
     bool operator==(const ThrownValue &) const = default;
 
     int tag = JS_TAG_UNINITIALIZED;
-    const void *object = nullptr; // none of numbers and the like
+    const void *object = nullptr; ///< Null for values that are not reference counted.
 };
 
-// One run. Lives on the stack of the thread that runs it.
+/// The state of one script run. It lives on the running thread's stack and owns none of the objects
+/// it points to.
 struct HostRun
 {
     ScriptContext *context = nullptr;
     ScriptStage stage = ScriptStage::Lifecycle;
     const char *loggerName = "";
-    const ScriptProgram *program = nullptr; // what runs, to tell its lines
-    ThrownValue thrown; // last, that is no Error
-    QString throwStack; // where
+    const ScriptProgram *program = nullptr; ///< Maps program lines to script lines.
+    ThrownValue thrown; ///< The last thrown value that was not an Error object.
+    QString throwStack; ///< The stack trace of `thrown`.
     std::vector<LiveValue> live;
 };
 
-// The functions of runtime.js that C++ calls.
+/// The functions of runtime.js that are called from C++.
 enum class HostHelper { KindOf, Unwrap, JavaDate, JavaMap, JavaList, JavaBytes, JavaException, MessageContent, MergedMessage, Passes, Outgoing, LegacyRegExp,
                         RawMessages };
 inline constexpr int hostHelperCount = 13;
 
-// What a realm tells the natives.
+/// The limits and permissions that native functions must observe.
 struct HostEnvironment
 {
-    std::function<bool()> shouldStop;    // the run is to end: stopped, out of time or memory
-    std::function<size_t()> memoryLeft;  // bytes until the memory limit
+    std::function<bool()> shouldStop; ///< True if the run was stopped or exceeded a limit.
+    std::function<size_t()> memoryLeft; ///< Bytes remaining below the memory limit.
     size_t memoryLimit = 0;
     ScriptAccess access{};
 };
 
+/// Provides the OIE script API (the message, the maps, `logger`, `router` and so on) in one QuickJS
+/// context. The API objects are created once and read the current run through run(), which makes
+/// starting a run cheap. See docs/scripting.md.
+///
+/// Use only on the thread that holds the runtime. The caller owns a returned JSValue; a
+/// JSValueConst is borrowed.
 class Host
 {
 public:
-    // Defines everything in `context`, whose built-ins and E4X are there. `code` outlives the host.
-    // Null where it failed (memory); then the context must not be used.
+    /// Installs the API in `context`, which must already have the built-ins and E4X. `code` must
+    /// outlive the host. Returns null if memory runs out; the context is then unusable.
     static std::unique_ptr<Host> install(JSContext *context, RuntimeCode &code);
     ~Host();
 
+    /// Returns the host that was installed in `context`.
     static Host &of(JSContext *context) { return *static_cast<Host *>(JS_GetContextOpaque(context)); }
 
     void setEnvironment(HostEnvironment environment) { m_environment = std::move(environment); }
     const HostEnvironment &environment() const { return m_environment; }
-    // Asked by natives that wait or work for long: whether the script is to end.
+    /// Returns whether the script must end. Native functions that block or run long poll this.
     bool shouldStop() const { return m_environment.shouldStop && m_environment.shouldStop(); }
-    // What the run has open outside.
+    /// Returns the files and processes opened by the current run.
     RunResources &resources() { return *m_resources; }
-    // A part of the runtime's JavaScript that is loaded on demand (RuntimeCode): its function. JS_EXCEPTION on failure.
+    /// Returns the function of the lazily loaded JavaScript file `name`, or JS_EXCEPTION.
     JSValue loadPart(const QByteArray &name);
 
-    // Starts a run: the names of its stage appear.
+    /// Starts `run` and defines the globals of its stage. `run` must stay valid until end().
     void begin(HostRun &run);
-    // Ends it: live values go back into the maps, and every global that the run left behind is swept. False where one
-    // could not be swept: then the realm must not be used again.
+    /// Ends the run, writes live values back to the maps and deletes the run's globals. Returns
+    /// false if a global cannot be deleted; the context must not be reused then.
     bool end();
 
-    // Sets a global of this run ("msg"), taking over `value`.
+    /// Sets a global, such as `msg`, for the current run. Takes ownership of `value`.
     void setGlobal(const char *name, JSValue value);
     JSValue global(const char *name) const { return JS_GetPropertyStr(m_context, m_global, name); }
-    // "filter" or "transformer": phase[0] and the logger's name.
+    /// Sets `phase[0]` and the logger name to "filter" or "transformer".
     void setPhase(const char *phase);
 
     JSContext *context() const { return m_context; }
+    /// Returns the current run, or null between runs.
     HostRun *run() const { return m_run; }
     quint64 runNumber() const { return m_runNumber; }
     JSValueConst status(MessageStatus status) const;
@@ -131,9 +137,9 @@ private:
     HostRun *m_run = nullptr;
     quint64 m_runNumber = 0;
     JSValue m_global = JS_UNDEFINED;
-    JSValue m_base = JS_UNDEFINED; // the global object's prototype: all built-ins and host objects
-    uint32_t m_permanentGlobals = 0; // NaN and its like, which cannot be moved
-    std::vector<JSAtom> m_names; // of a run's globals: an atom that nobody holds is made anew each time
+    JSValue m_base = JS_UNDEFINED; ///< The global object's prototype, with all built-ins.
+    uint32_t m_permanentGlobals = 0; ///< The number of globals that cannot be moved, such as NaN.
+    std::vector<JSAtom> m_names; ///< Keeps the atoms of common globals alive between runs.
     JSValue m_destinationSet = JS_UNDEFINED;
     std::array<JSValue, mapKindCount> m_maps;
     std::array<JSValue, allMessageStatuses.size()> m_statuses;

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Exceptions as Java throws them: scripts catch an error whose text is "JavaException: class: message".
-// spec/scripting.md, "Java values". Used by the thread that holds the runtime.
-
 #include "engine/script/host/js.h"
 
 namespace millrace {
 
-// Throws; a null `message` prints as "null". Returns JS_EXCEPTION.
+/// Throws a Java exception into the script and returns JS_EXCEPTION. Scripts catch an error with
+/// the text "JavaException: className: message"; a null `message` prints as "null". Call on the
+/// thread that holds the runtime.
 JSValue throwJava(JSContext *context, const char *className, const QString &message);
 
 } // namespace millrace

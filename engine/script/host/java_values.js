@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Java's values as scripts meet them: exceptions, lists, maps, byte arrays, dates, and the methods of wrapped strings and
-// numbers. spec/scripting.md, "Java values". Run once a realm; `kit` comes from runtime.js and takes what others use.
+// The core Java types: exceptions, lists, maps, arrays, dates and the methods of boxed values. Runs
+// once per realm and exports them through `kit` (see runtime.js).
 (function (kit) {
     'use strict';
 
@@ -40,7 +40,7 @@
     }
     define(JavaThrowable.prototype, {name: ''});
 
-    // A java.lang.Class, one a name. Marked, as are the objects of the Java classes (java/classes.js), as Java's.
+    // One java.lang.Class per name. The tag marks an object as a Java object.
     const javaTag = Symbol('java');
     const javaClasses = new Map();
     const javaClassOf = (name) => {
@@ -68,7 +68,7 @@
         return define(error, {name: 'JavaException', javaException: new JavaThrowable(className, message)});
     };
 
-    // Where an error was made, as Rhino tells it: read off the stack when it is asked for.
+    // Derives Rhino's error location properties from the stack on demand.
     const placeOf = (error) => {
         const found = /\(script:(\d+)/.exec(typeof error.stack === 'string' ? error.stack : '');
         return found ? native.scriptPlace(Number(found[1])) : ['', 0];
@@ -77,7 +77,7 @@
     for (const [name, index] of [['fileName', 0], ['lineNumber', 1]])
         Object.defineProperty(Error.prototype, name, {configurable: true, get() { return placeOf(this)[index]; }, set: ownProperty(name)});
 
-    // Java's lists and sets, and its maps, as far as the engine hands them out.
+    // The Java collections that the engine returns to scripts.
 
     const javaText = (value) => {
         if (value === null || value === undefined)
@@ -94,7 +94,7 @@
         return a === b || (a !== null && a !== undefined && typeof a.equals === 'function' && typeof a === 'object' && a.equals(b));
     };
 
-    // As Java keeps a value in a slot of type Object.
+    // Boxes a primitive, as passing it to a Java Object parameter does.
     const boxed = (value) => {
         switch (typeof value) {
         case 'string': return javaString(value);
@@ -103,7 +103,7 @@
         default: return value === undefined ? null : value;
         }
     };
-    // Where Java wants an object with one method, a function does too.
+    // Accepts a function in place of a single-method interface.
     const call = (value, ...methods) => {
         if (typeof value === 'function')
             return value;
@@ -124,9 +124,9 @@
             throw javaException('java.lang.ClassCastException', 'class java.lang.' + kindIn(a) + ' cannot be cast to class java.lang.' + kindIn(b));
         return x < y ? -1 : x > y ? 1 : 0;
     };
-    // The digits of a BigInt; QuickJS puts a zero before some.
+    // QuickJS prints some BigInt values with a leading zero.
     const digitsOf = (value, radix) => value.toString(radix).replace(/^(-?)0+(?=.)/, '$1');
-    // As an unsigned number of so many bits; BigInt.asUintN of QuickJS leaves -1 as it is.
+    // QuickJS's BigInt.asUintN() wrongly leaves -1 unchanged.
     const unsignedOf = (value, bits) => (value < 0n ? value + (1n << BigInt(bits)) : value);
     const textHash = (text) => {
         let hash = 0;
@@ -241,7 +241,7 @@
         toString() { return javaString('[' + Array.from(this, javaText).join(', ') + ']'); }
         [Symbol.toPrimitive]() { return '[' + Array.from(this, javaText).join(', ') + ']'; }
     }
-    // An Object[] or String[]: no array of JavaScript's, but with its methods.
+    // An Object[] or String[]. It is not a JavaScript array but has the same methods.
     class JavaArray {
         constructor(items) {
             define(this, {length: 0});
@@ -325,7 +325,7 @@
     }
     define(JavaMap.prototype, mapMembers(JavaMap.entriesOf));
 
-    // A java.util.Date. What the clock on the wall says, it asks a Date.
+    // A java.util.Date. Local time fields are delegated to a JavaScript Date.
     class JavaDate {
         #time;
         constructor(time) { this.#time = time === undefined ? Date.now() : Math.trunc(Number(time)); }
@@ -362,7 +362,7 @@
     // Java's String on wrapped strings; what Java lacks comes from String.prototype.
 
     const regExp = (value) => value instanceof RegExp;
-    // As Java does: how far apart the first characters are that differ, else the lengths.
+    // As in Java, returns the difference of the first unequal characters, or of the lengths.
     const compareTexts = (a, b) => {
         for (let i = 0; i < a.length && i < b.length; ++i) {
             if (a.charCodeAt(i) !== b.charCodeAt(i))
@@ -472,7 +472,7 @@
             getClass() { return javaClassOf('java.lang.' + kind); },
             get class() { return this.getClass(); },
         });
-        // toFixed and its like work on what a map has of a script's number; Integer and Long have only Java's.
+        // Script numbers come back from maps as Double and must keep methods such as toFixed().
         Object.setPrototypeOf(prototypes[kind], kind === 'Double' ? Number.prototype : Object.prototype);
     }
     define(prototypes.Boolean, {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Small helpers around QuickJS values: an owning handle and text conversions. A JSContext belongs to one thread at a time,
-// so does everything here.
+/// \file
+/// Owning handles and string conversions for QuickJS values. Use only on the thread that holds the
+/// runtime. The `new` functions return an owned value, or JS_EXCEPTION if memory runs out.
 
 #include <QByteArray>
 #include <QString>
@@ -13,7 +14,7 @@
 
 namespace millrace::js {
 
-// An owned JSValue, freed at the end of its scope.
+/// Owns a JSValue and frees it on destruction. Move-only.
 class Owned
 {
 public:
@@ -39,7 +40,7 @@ private:
     JSValue m_value;
 };
 
-// An owned atom.
+/// Owns a JSAtom and frees it on destruction.
 class OwnedAtom
 {
 public:
@@ -64,7 +65,8 @@ inline JSValue newString(JSContext *context, const QString &text)
     return newUtf8(context, text.toUtf8());
 }
 
-// String(value) as UTF-8. False with the exception pending where the value's toString throws.
+/// Stores `String(value)` in `text`. Returns false with a pending exception if the conversion
+/// throws.
 inline bool toUtf8(JSContext *context, JSValueConst value, QByteArray &text)
 {
     size_t length = 0;
@@ -75,6 +77,7 @@ inline bool toUtf8(JSContext *context, JSValueConst value, QByteArray &text)
     JS_FreeCString(context, chars);
     return true;
 }
+/// Like toUtf8(), but produces a QString.
 inline bool toQString(JSContext *context, JSValueConst value, QString &text)
 {
     size_t length = 0;
@@ -93,7 +96,7 @@ inline QString atomText(JSContext *context, JSAtom atom)
     return text;
 }
 
-// Accessors that get a number to tell which property they stand for.
+/// A property accessor. QuickJS passes `magic` so that one function can serve several properties.
 using MagicGetter = JSValue (*)(JSContext *, JSValueConst self, int magic);
 using MagicSetter = JSValue (*)(JSContext *, JSValueConst self, JSValueConst value, int magic);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SMTPConnectionFactory. spec/scripting.md. Run in a realm the first time a script asks for it; `kit` comes from runtime.js.
+// SMTPConnectionFactory. Loaded on first use by runtime.js.
 (function (kit) {
     'use strict';
 

@@ -15,7 +15,7 @@ namespace {
 struct MapObject
 {
     MapKind kind = MapKind::Channel;
-    bool isView = false; // then `values` is what it shows
+    bool isView = false; // A read-only copy held in `values`.
     ValueMap values;
     std::vector<JSAtom> methods; // names that are methods, not keys
 };
@@ -40,7 +40,7 @@ void finalizeMap(JSRuntime *runtime, JSValue value)
     delete object;
 }
 
-// Where the values of a map of the run at hand are. One of the pointers is set, or none: the map is not there.
+// The storage of a map in the current run. No pointer is set if the map is unavailable.
 struct MapStore
 {
     const ValueMap *plain = nullptr;
@@ -79,7 +79,7 @@ MapObject *mapObject(JSContext *context, JSValueConst self)
     return static_cast<MapObject *>(JS_GetOpaque2(context, self, mapClass()));
 }
 
-// One map of the run at hand, with the values the script may still be changing.
+// Accesses one map of the current run, including its live values.
 class MapAccess
 {
 public:
@@ -99,7 +99,7 @@ public:
         return m_store.plain && m_store.plain->contains(key);
     }
 
-    // The destination's own key where a destination's name is asked for (spec/engine.md section 21).
+    // Resolves a destination name to its response map key.
     QString resolved(const QString &key) const
     {
         if (m_kind != MapKind::Response || m_isView || !m_host.run() || contains(key))
@@ -124,7 +124,7 @@ public:
         return result;
     }
 
-    // The value that was there before.
+    // Returns the previous value.
     JSValue put(const QString &key, JSValueConst value)
     {
         if (!isWritable())
@@ -141,7 +141,7 @@ public:
         if (live)
             m_host.run()->live.push_back({m_kind, key, JS_DupValue(m_context, value)});
         store(key, *converted);
-        // The maps that messages share tell nothing of what was there, as in the reference.
+        // As in OIE, the global maps do not return the previous value.
         return m_store.shared ? JS_UNDEFINED : previous.release();
     }
 
@@ -200,7 +200,7 @@ private:
     bool m_isView = false;
 };
 
-// A key as the reference compares it: a number or another object never equals the text that it prints as.
+// As in OIE, a number or object never matches a string key.
 bool isTextKey(JSValueConst key)
 {
     JavaKind kind;
@@ -297,7 +297,7 @@ JSValue mapClear(JSContext *context, JSValueConst self, int, JSValueConst *)
     return JS_UNDEFINED;
 }
 
-// [key, value, key, value …]: what runtime.js makes keySet(), values(), entrySet() and toString() from.
+// Returns alternating keys and values, from which keySet(), entrySet() and others are built.
 JSValue mapEntries(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     const MapObject *object = mapObject(context, self);
@@ -413,7 +413,7 @@ JSValue shortForm(JSContext *context, JSValueConst, int argc, JSValueConst *argv
     return map.exists() ? map.get(map.resolved(key)) : JS_NULL;
 }
 
-// $('key'): the first map that has it; '' where none has.
+// $('key'): the value from the first map that contains the key, or ''.
 JSValue anyMap(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     QString key;
@@ -525,7 +525,7 @@ void storeLiveValues(Host &host, LiveValues after)
     }
     std::vector<LiveValue> &now = host.run()->live;
     if (after == LiveValues::Keep) {
-        // What was put meanwhile is the newer.
+        // Values put during the conversion take precedence.
         std::erase_if(live, [&](const LiveValue &old) {
             const bool isReplaced = std::any_of(now.begin(), now.end(), [&](const LiveValue &entry) { return entry.map == old.map && entry.key == old.key; });
             if (isReplaced)

@@ -1,28 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The variable maps as scripts see them: channelMap.get('k'), channelMap.k, $('k') … spec/scripting.md, "Maps";
-// spec/engine.md section 21. An object of a map holds no values of its own: it reads the run's context.
-// Used by the thread that holds the runtime.
+/// \file
+/// The script objects for variable maps: `channelMap.get('k')`, `channelMap.k` and `$('k')`.
+/// Misuse, such as writing to a read-only map, throws in the script. Use only on the thread that
+/// holds the runtime. The caller owns returned values.
 
 #include "engine/script/host/host.h"
 
 namespace millrace {
 
+/// Registers the map class. Call once per context, before the other functions.
 void installMapObjects(JSContext *context);
+/// Creates an object that accesses the map `kind` of whichever run is current.
 JSValue newMapObject(JSContext *context, MapKind kind);
-// A map of another connector message, read-only, as the postprocessor reads them: a copy.
+/// Creates a read-only copy of `values`, for the maps of another connector message.
 JSValue newMapView(JSContext *context, const ValueMap &values);
 
-// Whether it is one that messages share: the global or the global channel map.
+/// Returns whether `value` is the global map or the global channel map.
 bool isSharedMap(JSValueConst value);
 
-// $ $s $co $c $r $gc $g $cfg
+/// Defines `$`, `$s`, `$co`, `$c`, `$r`, `$gc`, `$g` and `$cfg` on `target`.
 void installMapShortcuts(JSContext *context, JSValueConst target);
 
-// Puts the live values of the run into their maps as they are now, and lets go of them or keeps them for the rest of the
-// run. Never fails: what cannot be converted is kept as its text.
+/// Whether the run keeps tracking its live values after they are stored.
 enum class LiveValues { Keep, Release };
+/// Writes the current state of the run's live values to their maps. Never fails: a value that
+/// cannot be converted is stored as text.
 void storeLiveValues(Host &host, LiveValues after);
 
 } // namespace millrace

@@ -75,7 +75,7 @@ JSValue contentText(JSContext *context, const std::optional<Content> &content)
     return content ? newJavaString(context, content->data) : JS_NULL;
 }
 
-// An object with getContent() and getDataType(), as getRaw() and its like return it.
+// Creates the object that getRaw() and similar methods return.
 JSValue contentObject(JSContext *context, const std::optional<Content> &content)
 {
     if (!content)
@@ -234,7 +234,7 @@ JSValue getMessageItem(JSContext *context, JSValueConst self, int, JSValueConst 
         return JS_Call(context, host.helper(HostHelper::JavaMap), JS_UNDEFINED, 1, arguments);
     }
     case MessageItem::MergedConnectorMessage: {
-        // The source's, with the maps of all: what the run's own maps are in a postprocessor.
+        // Combines the source message with the merged maps, which are the postprocessor's own maps.
         const js::Owned source(context, m.connectorMessages.empty() ? JS_NULL : newConnectorMessageObject(context, m.connectorMessages.front()));
         JSValueConst arguments[] = {source};
         return JS_Call(context, host.helper(HostHelper::MergedMessage), JS_UNDEFINED, 1, arguments);

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// connectorMessage, and the postprocessor's message: read-only views of the message at hand. spec/engine.md section 14;
-// spec/scripting.md. A view that outlives its run throws when it is used.
-// Used by the thread that holds the runtime.
+/// \file
+/// The read-only script objects `connectorMessage` and, in postprocessors, `message`. Each refers
+/// to a message that must outlive the current run, and throws if a script uses it after that run.
+/// Use only on the thread that holds the runtime. The caller owns returned values.
 
 #include "engine/script/host/js.h"
 
@@ -12,6 +13,7 @@ namespace millrace {
 struct ConnectorMessage;
 struct Message;
 
+/// Registers the classes. Call once per context, before the other functions.
 void installMessageObjects(JSContext *context);
 JSValue newConnectorMessageObject(JSContext *context, const ConnectorMessage &message);
 JSValue newMessageObject(JSContext *context, const Message &message);

@@ -254,7 +254,7 @@ JSValue environment(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     return qEnvironmentVariableIsSet(name.constData()) ? js::newString(context, qEnvironmentVariable(name.constData())) : JS_NULL;
 }
 
-// Waits in slices, so that a stop or the time limit ends it.
+// Sleeps in short intervals so that a stop or timeout can interrupt it.
 JSValue sleep(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     double millis = 0;
@@ -329,7 +329,7 @@ JSValue scriptPlace(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     return array;
 }
 
-// noteThrow(value): the value, about to be thrown. Only Errors know where they come from.
+// noteThrow(value): records the stack and returns the value. Only Error objects carry a stack.
 JSValue noteThrow(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const JSValue value = argc > 0 ? JS_DupValue(context, argv[0]) : JS_UNDEFINED;
@@ -346,7 +346,7 @@ JSValue noteThrow(JSContext *context, JSValueConst, int argc, JSValueConst *argv
     return value;
 }
 
-// The number of the destination of that name, or -1.
+// Returns the metadata ID of the named destination, or -1.
 JSValue destinationId(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const ScriptContext *c = runContext(context);
@@ -388,7 +388,7 @@ JSValue setDestinationSet(JSContext *context, JSValueConst, int argc, JSValueCon
     int64_t length = 0;
     if (JS_ToInt64(context, &length, lengthValue) < 0)
         return JS_EXCEPTION;
-    if (length > int64_t(c->destinations.size())) // each is kept once; also a bound for odd arrays
+    if (length > int64_t(c->destinations.size())) // Also bounds sparse arrays.
         return JS_ThrowRangeError(context, "the destination set has more entries than the channel has destinations");
     ValueList kept;
     for (int64_t i = 0; i < length; ++i) {
@@ -415,11 +415,10 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (!message)
         return JS_EXCEPTION;
     const Response response = c->router(channel, JS_ToBool(context, argv[0]), std::move(*message));
-    // The stack of a nested script is measured from where it began; this one goes on here.
     return newResponseObject(context, response);
 }
 
-// alert(text): as an error of the message that alerts can answer.
+// alert(text): publishes an error event that can trigger alerts.
 JSValue alert(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const ScriptContext *c = runContext(context);

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The functions that the JavaScript files of this folder get from C++, by theme. Used by the thread that holds the runtime.
+/// \file
+/// Registers the C++ functions that the JavaScript files in this folder call through the object
+/// `native`. Those functions report failures as script exceptions. Use only on the thread that
+/// holds the runtime.
 
 #include "engine/script/host/js.h"
 #include "engine/script/script_services.h"
@@ -10,23 +13,26 @@
 
 namespace millrace {
 
+/// A function to register. `length` is its number of declared arguments.
 struct NativeFunction
 {
     const char *name;
     JSCFunction *function;
     int length;
 };
+/// Defines each of `functions` as a property of `native`.
 void addNatives(JSContext *context, JSValueConst native, const std::vector<NativeFunction> &functions);
 
-// All of them. The first are in natives.cpp: logging, routing, dates, Java's regular expressions.
+/// Adds the core functions, such as logging and routing, and all groups below.
 void addNativeFunctions(JSContext *context, JSValueConst native);
-void addCodecFunctions(JSContext *context, JSValueConst native); // Base64, digests, RTF
+void addCodecFunctions(JSContext *context, JSValueConst native); ///< Base64, digests, RTF.
 void addMailFunctions(JSContext *context, JSValueConst native);
-void addXmlFunctions(JSContext *context, JSValueConst native); // XSLT, layout
+void addXmlFunctions(JSContext *context, JSValueConst native);
 void addServiceFunctions(JSContext *context, JSValueConst native);
 void addDatabaseFunctions(JSContext *context, JSValueConst native);
 
-// A flat array: name, value, name, value … Nothing: an exception is pending.
+/// Converts a script array of alternating names and values. Returns nullopt with a pending
+/// exception on failure.
 std::optional<TextPairs> textPairsFromScript(JSContext *context, JSValueConst flat);
 
 } // namespace millrace

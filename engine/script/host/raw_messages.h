@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Messages that scripts make for a channel: RawMessage of runtime.js as the engine's. spec/channels.md, "JavaScript Reader".
-// Used by the thread that holds the runtime. Nothing: an exception is pending.
+/// \file
+/// Converts messages created by scripts to RawMessage. The functions return nullopt with a pending
+/// exception on failure. Use only on the thread that holds the runtime.
 
 #include "engine/model/message.h"
 #include "engine/script/host/host.h"
@@ -12,9 +13,10 @@
 
 namespace millrace {
 
-// `parts` is what runtime.js takes a RawMessage apart to: [content, destinations or null, source map].
+/// Converts the array `[content, destinations or null, source map]`.
 std::optional<RawMessage> rawMessageFromParts(Host &host, JSValueConst parts);
-// What the script of a JavaScript Reader returned, as messages.
+/// Converts the return value of a JavaScript Reader: one message or a list. Empty strings are
+/// skipped.
 std::optional<std::vector<RawMessage>> rawMessagesFromResult(Host &host, JSValueConst result);
 
 } // namespace millrace

@@ -45,7 +45,7 @@ JSValue ioException(JSContext *context, const QString &message)
     return throwJava(context, "java.io.IOException", message);
 }
 
-// What a read gave, unless it failed meanwhile.
+// Returns `value`, or throws if the read failed.
 JSValue checked(JSContext *context, const TextReader &reader, JSValue value)
 {
     if (!reader.failure())
@@ -113,13 +113,13 @@ JSValue reset(JSContext *context, JSValueConst self, int, JSValueConst *)
     return reader->reset() ? JS_UNDEFINED : ioException(context, QStringLiteral("Mark invalid"));
 }
 
-// ready, markSupported: always.
+// ready() and markSupported() always return true.
 JSValue yes(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     return readerOf(context, self) ? JS_TRUE : JS_EXCEPTION;
 }
 
-// The engine closes the payload; a script that does it too need not fail.
+// Does nothing, because the engine closes the stream.
 JSValue closeReader(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     return readerOf(context, self) ? JS_UNDEFINED : JS_EXCEPTION;

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// `reader` in batch scripts: a TextReader with the methods of java.io.BufferedReader. spec/datatypes.md 0.9.
-// Used by the thread that holds the runtime.
+/// \file
+/// The `reader` object of batch scripts: a TextReader with the methods of java.io.BufferedReader.
+/// Read errors throw in the script. Use only on the thread that holds the runtime.
 
 #include "engine/script/host/js.h"
 #include "engine/script/text_reader.h"
 
 namespace millrace {
 
+/// Registers the class. Call once per context.
 void installReaderObjects(JSContext *context);
 
-// Good for the run at hand; kept beyond it, it throws.
+/// Wraps `reader`, which must outlive the current run. The object throws if it is used after that
+/// run. The caller owns the returned value.
 JSValue newReaderObject(JSContext *context, TextReader &reader);
 
 } // namespace millrace

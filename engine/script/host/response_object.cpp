@@ -30,7 +30,7 @@ const ResponseClasses &responseClasses()
 struct ResponseObject
 {
     Response response;
-    bool errorIsNull = false; // a script said so; else it is a text, empty where there is none
+    bool errorIsNull = false; // The script set the error to null rather than to a string.
 };
 
 void finalizeResponse(JSRuntime *, JSValue value)
@@ -81,7 +81,7 @@ bool assignStatus(JSContext *context, MessageStatus &status, JSValueConst value)
     return true;
 }
 
-// null and undefined are an empty text.
+// null and undefined become an empty string.
 bool assignText(JSContext *context, QByteArray &text, JSValueConst value)
 {
     if (JS_IsNull(value) || JS_IsUndefined(value)) {

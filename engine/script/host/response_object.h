@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Response and Status as scripts see them. spec/engine.md sections 9 and 12; spec/scripting.md, "Maps".
-// Used by the thread that holds the runtime.
+/// \file
+/// The script classes `Response` and `Status`. Use only on the thread that holds the runtime. The
+/// `new` functions return an owned value, or JS_EXCEPTION if memory runs out.
 
 #include "engine/model/response.h"
 #include "engine/script/host/js.h"
@@ -11,18 +12,21 @@
 
 namespace millrace {
 
-// Gives the context the class Response, and the Status objects that `statusObject` hands out.
+/// Registers both classes. Call once per context, before the other functions.
 void installResponseObjects(JSContext *context);
 
+/// Creates a script object that holds a copy of `response`.
 JSValue newResponseObject(JSContext *context, const Response &response);
-// The response in `value`, else null. Valid as long as the value is.
+/// Returns the response that `value` holds, or null if it is not a Response. The pointer is valid
+/// as long as `value`.
 const Response *responseOf(JSValueConst value);
 
-// One object a status and realm, so that === holds.
+/// Creates a Status constant. Host keeps one per status so that scripts can compare with `===`.
 JSValue newStatusObject(JSContext *context, MessageStatus status);
+/// Returns the status that `value` represents, or nullopt if it is not a Status.
 std::optional<MessageStatus> statusOf(JSValueConst value);
 
-// The constructor function of Response; `new Response(status, message, statusMessage, error)`.
+/// Creates the constructor for `new Response(status, message, statusMessage, error)`.
 JSValue newResponseConstructor(JSContext *context);
 
 } // namespace millrace

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a database answers, as javax.sql.rowset.CachedRowSet shows it. spec/scripting.md. Run in a realm the first time a script
-// asks a database; `kit` comes from runtime.js.
+// Query results as a javax.sql.rowset.CachedRowSet. Loaded on the first query.
 (function (kit) {
     'use strict';
 
@@ -21,7 +20,7 @@
     class RowSet {
         #columns;
         #rows;
-        #at = -1; // the row at hand; -1 before the first, the number of rows behind the last
+        #at = -1; // The current row: -1 before the first, the row count after the last.
         #wasNull = false;
         constructor([columns, rows]) {
             this.#columns = columns;

@@ -36,7 +36,7 @@ private:
     struct Group
     {
         bool isHidden = false;
-        int charactersPerUnicode = 1; // how many stand for a \u that old readers do not know
+        int charactersPerUnicode = 1; // The number of fallback characters after a Unicode escape.
     };
 
     char here() const { return m_position < m_rtf.size() ? m_rtf[m_position] : '\0'; }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The plain text of a document in Rich Text Format, for FileUtil.rtfToPlainText. Any thread.
-
 #include <QByteArray>
 #include <QString>
 
 namespace millrace {
 
-// Each paragraph and line ends with a line break. Pictures, tables of fonts and colours and their like are left out.
+/// Extracts the text of a Rich Text Format document, for `FileUtil.rtfToPlainText()`. Paragraphs
+/// and lines end with a line feed; pictures, font tables and other metadata are omitted. Never
+/// fails: malformed input yields whatever text is found. Thread-safe.
 QString plainTextOfRtf(const QByteArray &rtf);
 
 } // namespace millrace

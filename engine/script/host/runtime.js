@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What scripts find around them, as far as it is written in JavaScript. Compiled once a pool, run once a realm.
-// `native` has the functions of natives.cpp; `base` takes the names that scripts see; `parts` are the other files by name;
-// the result is what host.cpp calls.
+// The entry point of the JavaScript part of the script API. Compiled once per pool and run once per
+// realm. `native` holds the C++ functions, `base` receives the globals, and `parts` holds the other
+// startup files. Returns the helpers that host.cpp calls.
 (function (native, base, parts) {
     'use strict';
 
-    // As they are now: a script may replace the globals.
+    // Capture the built-ins, because a script may replace the globals.
     const {Array, ArrayBuffer, BigInt, Boolean, DataView, Date, Error, Float32Array, Float64Array, Int8Array, Int16Array, Int32Array, JSON, Map, Math, Number, Object, Proxy,
         Reflect, RegExp, Set, String, Symbol, TypeError, Uint8Array, Uint16Array, Uint32Array, WeakMap} = base;
     const {XML, XMLList, Namespace, QName} = base;
     const builtIns = Object.freeze({Array, ArrayBuffer, BigInt, Boolean, DataView, Date, Error, Float32Array, Float64Array, Int8Array, Int16Array, Int32Array, JSON, Map, Math,
         Number, Object, Proxy, Reflect, RegExp, Set, String, Symbol, TypeError, Uint8Array, Uint16Array, Uint32Array, WeakMap});
 
-    // What the files share: each takes from it what those before it have put in.
+    // Shared by all runtime files. Each adds its exports for the files loaded after it.
     const kit = {native, base, builtIns};
     parts.javaValues(kit);
     parts.javaDates(kit);
@@ -32,7 +32,7 @@
     perRun('qname', () => new QName());
     perRun('regex', () => new RegExp(''));
 
-    // RegExp.$1 and its like. Only put on where a script asks for them.
+    // RegExp.$1 and related properties, installed only for scripts that use them.
     const legacyRegExp = () => {
         const exec = RegExp.prototype.exec;
         let last = null;
@@ -55,7 +55,7 @@
         property(['input', '$_'], (match) => match.input);
     };
 
-    // What is made when a script first asks for it: a file's function runs once a realm at most.
+    // Defines a global that is created on first use. Each file runs at most once per realm.
     const lazily = (name, make) => Object.defineProperty(base, name, {
         configurable: true,
         get: make,
@@ -70,7 +70,7 @@
     const java = onDemand((all) => native.part('javaClasses')({...all, attachments: attachments()}));
     kit.java = java;
     kit.javaStream = (items, isNumeric) => java().part('javaUtilMore').stream(items, isNumeric);
-    // importPackage and its like put names into the global object, until the end of the run.
+    // importPackage() and importClass() define globals that last until the end of the run.
     const {globalThis} = base;
     const imports = onDemand(() => ({
         importPackage: (...packages) => java().importInto(globalThis, packages), importClass: (...types) => java().importInto(globalThis, types),
@@ -127,7 +127,7 @@
         return '';
     };
 
-    // What `msg` or `tmp` is sent on as.
+    // Serializes `msg` or `tmp` after a transformer.
     const outgoing = (value) => {
         if (typeof value === 'object' && value !== null && !isJava(value) && kindOf(value) === '')
             return JSON.stringify(value);
@@ -151,7 +151,7 @@
         // A rule passes where its result == true; a node never does.
         passes: (result) => !isXml(result) && result == true,
         outgoing,
-        // The messages in what a JavaScript Reader returned: one, or a list. A text that is empty is no message.
+        // A JavaScript Reader returns one message or a list. Empty strings are skipped.
         rawMessages: (result) => (Array.isArray(result) && !(result instanceof JavaBytes) ? Array.from(result) : [result])
             .filter((item) => item !== null && item !== undefined)
             .map((item) => (item instanceof RawMessage || item instanceof JavaBytes ? item : isXml(item) ? item.toXMLString() : outgoing(item)))

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the script room has in JavaScript, as bytecode: runtime.js with the files it always needs, and the parts that a realm
-// loads when a script first touches them (the Java classes). Each is compiled once a pool, when it is first asked for.
-// Owned by the pool; any thread, several at once.
-
 #include <QByteArray>
 #include <QStringList>
 
@@ -13,22 +9,25 @@
 
 namespace millrace {
 
+/// Compiles the embedded JavaScript runtime to QuickJS bytecode on first use and caches it. Owned
+/// by the script pool. Thread-safe; returned references stay valid as long as this object.
 class RuntimeCode
 {
 public:
-    // Empty where it could not be compiled (memory). The bytes stay as long as this object.
+    /// Returns runtime.js and the files that every context needs. Empty if compiling runs out of
+    /// memory.
     const QByteArray &startup();
-    // Empty as well where there is no part of that name.
+    /// Returns the lazily loaded file `name`. Empty if there is no such file or compiling fails.
     const QByteArray &part(const QByteArray &name);
 
 private:
     const QByteArray &compiled(const QByteArray &name, const char *source, size_t size);
 
     std::mutex m_mutex;
-    std::map<QByteArray, QByteArray> m_bytecode; // guarded by m_mutex; entries never change
+    std::map<QByteArray, QByteArray> m_bytecode; ///< Guarded by m_mutex. Entries never change.
 };
 
-// The Java classes that scripts can use, by their qualified names, ascending.
+/// Returns the sorted, qualified names of the built-in Java classes.
 const QStringList &javaClassNames();
 
 } // namespace millrace

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The names that scripts call: logger, router, destinationSet, validate, the utilities … spec/scripting.md. Run once a realm;
-// `kit` comes from runtime.js.
+// The globals that most scripts use: logger, router, destinationSet, validate and others. Run once
+// per realm by runtime.js.
 (function (kit) {
     'use strict';
 
@@ -27,7 +27,7 @@
     };
     const isEmptyValue = (value) => value === undefined || value === null || (!isXml(value) && String(value) === '' && typeof value !== 'boolean')
         || (isXml(value) && value.toString() === '');
-    // What a Mapper or Message Builder keeps of a value: the default where it is empty; replacements work on texts.
+    // Applies the default value and string replacements of a Mapper or Message Builder step.
     function validate(value, fallback, replacements) {
         let result = value;
         if (isEmptyValue(result))
@@ -62,10 +62,11 @@
         return typeof value.length === 'number' ? value.length : 0;
     }
 
-    // What the scripts of steps and rules call (step_generator.cpp).
+    // Helpers for the code that step_generator.cpp generates.
     const markup = (value) => (isXml(value) ? value.toXMLString() : String(value));
     const __steps = Object.freeze({
-        // Makes what lies between `root` and the last of `keys`: segments and elements in XML, arrays and objects elsewhere.
+        // Creates the missing parents on the path `keys`: elements in XML, otherwise arrays and
+        // objects.
         makeParents(root, keys) {
             let here = root;
             for (let i = 0; i + 1 < keys.length; ++i) {
@@ -80,7 +81,7 @@
                     here = here[key];
                 } else {
                     if (i + 2 === keys.length)
-                        return; // the last one: assigning makes it
+                        return; // The assignment creates the last one.
                     if (here[key][next] === undefined)
                         createSegment(key, here, next);
                     here = here[key][next];
@@ -147,7 +148,7 @@
     const router = Object.freeze({routeMessage: route(false), routeMessageByChannelId: route(true)});
     const alerts = Object.freeze({sendAlert: (message) => native.alert(String(message))});
 
-    // What the rewriter's output calls besides __e4x.
+    // Helpers for the code that the E4X rewriter generates.
     const __rhino = Object.freeze({
         addTo: (object, key, value) => (object[key] = __e4x.add(object[key], value)),
         noteThrow: native.noteThrow, // throw __rhino.noteThrow((value))

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What services.js gets of the engine: data types, channels, the replacer. script_services.h.
+// Exposes the interfaces of script_services.h to services.js.
 
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
@@ -191,7 +191,7 @@ JSValue replaceValues(JSContext *context, JSValueConst, int argc, JSValueConst *
         return JS_EXCEPTION;
     if (!c->replacer)
         return notHere(context);
-    storeLiveValues(Host::of(context), LiveValues::Keep); // what the script changed in place is seen
+    storeLiveValues(Host::of(context), LiveValues::Keep); // Make in-place changes visible.
     return js::newUtf8(context, c->replacer(text));
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What reaches beyond the message at hand: SerializerFactory, ACKGenerator, ChannelUtil, DatabaseConnectionFactory, replacer.
-// spec/scripting.md; script_services.h. Run in a realm the first time a script asks for one of them; `kit` comes from runtime.js.
+// SerializerFactory, ACKGenerator, ChannelUtil, DatabaseConnectionFactory and replacer; see
+// script_services.h. Loaded on first use by runtime.js.
 (function (kit) {
     'use strict';
 
@@ -71,7 +71,7 @@
     const deployed = (idOrName) => { const found = find(idOrName); return isDeployed(found) ? found : null; };
     const names = (list) => listOf(list.map((channel) => javaString(channel.name)));
     const ids = (list) => listOf(list.map((channel) => javaString(channel.id)));
-    // A future that is over at once: the engine goes on by itself.
+    // A completed future. The operation itself continues asynchronously.
     const posted = Object.freeze({get: () => null, getQuietly: () => null, isDone: () => true, isCancelled: () => false, cancel: () => false});
     const operation = (word, pick) => (idOrName) => {
         const channel = pick(idOrName);
@@ -140,7 +140,7 @@
             return new DatabaseConnection(plainOr(driver), plainOr(address), plainOr(user), plainOr(password), []);
         },
         createConnection(...rest) { return DatabaseConnectionFactory.createDatabaseConnection(...rest); },
-        // Drivers are part of the program.
+        // Drivers are built in.
         initializeDriver() {},
     });
 

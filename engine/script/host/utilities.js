@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The utilities of the script API that are not asked for in every run: FileUtil, HashUtil, HTTPUtil, NCPDPUtil and their like.
-// spec/scripting.md. Run in a realm the first time a script asks for one of them; `kit` comes from runtime.js.
+// FileUtil, HashUtil, HTTPUtil, NCPDPUtil and other utilities. Loaded on first use by runtime.js.
 (function (kit) {
     'use strict';
 
@@ -46,7 +45,8 @@
         },
     });
 
-    // Encrypted data says how it was: "{alg=AES/GCM/NoPadding,iv=…}" in front of the Base64 text, or apart from the bytes.
+    // Encrypted data has a header such as "{alg=AES/GCM/NoPadding,iv=...}". It precedes Base64 text
+    // and is kept separately for bytes.
     const cipherName = 'AES/GCM/NoPadding';
     const encryptionError = (message) => { throw kit.javaException('com.mirth.commons.encryption.EncryptionException', message); };
     const plainBase64 = (bytes) => native.base64(bytes, 'plain', 0, true);
@@ -61,7 +61,8 @@
         return native.cipher(false, cipherName, native.encryptionKey(), native.bytesOfBase64(found[2]), bytes);
     };
     const EncryptionUtil = Object.freeze({
-        // Of a text the text; of bytes an object with getHeader() and getEncryptedData().
+        // Returns a string for a string, and an object with getHeader() and getEncryptedData() for
+        // bytes.
         encrypt(data) {
             const [header, bytes] = encrypted(bytesOf(data, 'UTF-8'));
             return native.isBytes(data) ? Object.freeze({getHeader: () => javaString(header), getEncryptedData: () => bytes}) : javaString(header + plainBase64(bytes));
@@ -94,7 +95,7 @@
     };
     const escapeXml = (part) => part.replace(/[&<>"\r]/g, (c) => ({'&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', '\r': '&#13;'}[c]));
     const xmlElement = (name, content) => '<' + name + '>' + escapeXml(content) + '</' + name + '>';
-    // The parts of a multipart body, each as its own text; what stands before the first is the preamble.
+    // Splits a multipart body into its preamble and parts.
     const multipart = (body, boundary) => {
         const mark = /[\\^$.*+?()[\]{}|]/g;
         const pieces = body.split(new RegExp('(?:^|\\r?\\n)--' + boundary.replace(mark, '\\$&') + '(?:--[^]*|[ \\t]*(?:\\r?\\n|$))'));
@@ -186,7 +187,7 @@
         ContentType[name] = javaString(mime);
     Object.freeze(ContentType);
 
-    // Java's class loaders mean nothing here: the names are there, and say so when they are used.
+    // Class loaders are not supported. The names exist only to give a clear error.
     const noLoaders = () => { throw new TypeError('Java class loaders are not supported'); };
     const ContextFactory = Object.freeze({getClassLoader: noLoaders, getIsolatedClassLoader: noLoaders});
 

@@ -16,7 +16,7 @@ namespace millrace {
 
 namespace {
 
-// Objects nested deeper than this are cut with their text.
+// Objects nested more deeply are replaced by their text.
 constexpr int maxDepth = 100;
 // Objects that share parts grow when they are written out as a tree; past this many values a put is an error.
 constexpr int maxValues = 5'000'000;
@@ -87,7 +87,7 @@ JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
     return newJavaBox(context, JavaKind::String, js::newString(context, object.text()));
 }
 
-// Inside lists and objects strings and numbers are JavaScript's own.
+// Strings and numbers inside containers are not boxed.
 JSValue nestedToScript(Host &host, const Value &value)
 {
     JSContext *context = host.context();
@@ -157,7 +157,7 @@ private:
             return std::nullopt;
         void *const object = JS_VALUE_GET_PTR(value);
         if (std::find(m_path.begin(), m_path.end(), object) != m_path.end())
-            return Value(QStringLiteral("[object Object]")); // a circle
+            return Value(QStringLiteral("[object Object]")); // A cycle.
         m_path.push_back(object);
         std::optional<Value> result = isArray ? convertArray(value, depth) : convertSpecial(value, depth);
         if (!result && !isArray && !JS_HasException(m_context))
@@ -185,7 +185,7 @@ private:
         return Value();
     }
 
-    // Dates, regular expressions, Java's maps, and what is kept as its text: objects around a primitive, errors.
+    // Converts dates, regular expressions and Java maps. Primitive wrappers and errors become text.
     std::optional<Value> convertSpecial(JSValueConst value, int depth)
     {
         const QString kind = kindOf(value);
@@ -280,7 +280,7 @@ private:
             if (item.isException())
                 return std::nullopt;
             if (JS_IsUndefined(item) || JS_IsFunction(m_context, item)) {
-                list.emplace_back(); // as JSON has it
+                list.emplace_back(); // Null, as in JSON.
                 continue;
             }
             std::optional<Value> converted = convert(item, depth + 1);
@@ -288,14 +288,15 @@ private:
                 return std::nullopt;
             list.push_back(std::move(*converted));
         }
-        // Inside others it is part of their JSON; alone it is an array, unless it came from Java.
+        // A nested array becomes part of its parent's JSON. At the top level, arrays and Java lists
+        // differ.
         const QString kind = depth > 0 ? QString() : kindOf(value);
         if (depth > 0 || kind == QLatin1String("JavaList"))
             return Value(std::move(list));
         return Value(std::shared_ptr<const ScriptObject>(std::make_shared<ScriptArray>(std::move(list))));
     }
 
-    // Inside others they are numbers, as their JSON has them.
+    // Nested byte arrays become lists of numbers, as in JSON.
     Value convertBytes(JSValueConst value, int depth)
     {
         const QByteArray bytes = bytesFromScript(m_context, value).value_or(QByteArray());
@@ -307,7 +308,7 @@ private:
         return numbers;
     }
 
-    // What runtime.js knows of an object; empty with the exception pending where asking failed.
+    // Asks runtime.js to classify an object. Returns an empty string if that throws.
     QString kindOf(JSValueConst value)
     {
         JSValueConst arguments[] = {value};
@@ -341,13 +342,13 @@ private:
         if (failed)
             return std::nullopt;
         if (depth > 0)
-            return Value(std::move(object)); // part of the JSON of what it is in
+            return Value(std::move(object)); // Part of its parent's JSON.
         return Value(std::shared_ptr<const ScriptObject>(std::make_shared<ScriptRecord>(std::move(object))));
     }
 
     Host &m_host;
     JSContext *m_context;
-    std::vector<void *> m_path; // the objects around the one at hand
+    std::vector<void *> m_path; // The ancestors of the current object.
     int m_values = 0;
 };
 
@@ -407,7 +408,7 @@ std::optional<QByteArray> bytesFromScript(JSContext *context, JSValueConst value
     const js::Owned buffer(context, JS_GetTypedArrayBuffer(context, value, &offset, &length, nullptr));
     const uint8_t *bytes = buffer.isException() ? nullptr : JS_GetArrayBuffer(context, &bufferSize, buffer);
     if (!bytes && JS_HasException(context)) {
-        JS_FreeValue(context, JS_GetException(context)); // it is no byte[]
+        JS_FreeValue(context, JS_GetException(context)); // Not a byte[].
         return std::nullopt;
     }
     return QByteArray(reinterpret_cast<const char *>(bytes) + offset, qsizetype(length));

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Values crossing between maps and scripts. spec/scripting.md, "Java values" and "Maps".
-// Used by the thread that holds the runtime.
+/// \file
+/// Converts between map values and script values. Use only on the thread that holds the runtime. A
+/// returned JSValue is owned by the caller and is JS_EXCEPTION on failure.
 
 #include "engine/model/value.h"
 #include "engine/script/host/js.h"
@@ -13,19 +14,20 @@ namespace millrace {
 
 class Host;
 
-// What a map hands to a script: strings, numbers and booleans wrapped as Java's, lists as arrays, objects as objects.
+/// Converts a map value for a script. Strings, numbers and booleans become boxed Java values.
 JSValue valueToScript(Host &host, const Value &value);
 
-// What a script puts into a map, as a map keeps it: a number is a double, undefined is the word, a date or regular
-// expression keeps its kind, anything that has no form of its own becomes its text. An exception from a toString ends in
-// nullopt with that exception pending.
+/// Converts a script value for a map. Numbers become doubles, dates and regular expressions keep
+/// their type, and values without an equivalent, including `undefined`, become text. Returns
+/// nullopt with a pending exception if the value is too large or its toString() throws.
 std::optional<Value> valueFromScript(Host &host, JSValueConst value);
 
-// A byte[] of Java's. Nothing where `value` is something else.
+/// Creates a Java `byte[]` with a copy of `bytes`.
 JSValue bytesToScript(Host &host, const QByteArray &bytes);
+/// Returns the contents of a `byte[]`, or nullopt, without throwing, for any other value.
 std::optional<QByteArray> bytesFromScript(JSContext *context, JSValueConst value);
 
-// Whether the script could still change `value` after putting it into a map.
+/// Returns whether the script can still modify `value` after putting it into a map.
 bool isLiveInMap(Host &host, JSValueConst value);
 
 } // namespace millrace

@@ -109,7 +109,7 @@ private:
         out += '>';
     }
 
-    // Text alone stays where it is; beside other nodes each child has a line.
+    // Text-only content stays inline; otherwise each child gets its own line.
     void children(const xmlNode *parent, int depth)
     {
         bool hasOthers = false;

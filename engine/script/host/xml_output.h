@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A libxml2 tree as text, laid out as Java's serializer does: the declaration without a line break behind it, four blanks a
-// level where it is indented. spec/scripting.md, "Java values". Any thread.
-
 #include <QByteArray>
 
 #include <libxml/tree.h>
 
 namespace millrace {
 
+/// The options of writeXmlTree().
 struct XmlLayout
 {
     bool indent = false;
     bool declaration = true;
-    QByteArray standalone; // "yes", "no"; empty: not said
-    QByteArray encoding = "UTF-8"; // only named: what is written is UTF-8
+    QByteArray standalone; ///< "yes" or "no"; omitted if empty.
+    QByteArray encoding = "UTF-8"; ///< Only declared; the output is always UTF-8.
 };
 
+/// Serializes `document` as Java's XML serializer does: no line break after the declaration, and
+/// four spaces per level when indenting. Cannot fail. Reentrant.
 QByteArray writeXmlTree(const xmlDoc *document, const XmlLayout &layout);
 
 } // namespace millrace

@@ -22,7 +22,7 @@ namespace millrace {
 
 namespace {
 
-// A recursion that does not end would go on for ever; real stylesheets stay far below.
+// Stops infinite recursion. Real stylesheets need far fewer operations.
 constexpr unsigned long maxOperations = 200'000'000;
 
 struct Free
@@ -36,7 +36,7 @@ struct Free
 template<typename T>
 using Owned = std::unique_ptr<T, Free>;
 
-// libxslt tells its errors to functions of the whole process; each thread has its listener.
+// libxslt has process-wide error handlers, so errors are forwarded to a per-thread listener.
 class ErrorListener
 {
 public:
@@ -99,7 +99,7 @@ Error invalid(const QString &what, const ErrorListener &errors)
     return {ErrorCode::Invalid, errors.text().isEmpty() ? what : QStringLiteral("%1: %2").arg(what, errors.text())};
 }
 
-// Entities whose text is elsewhere are not declared, so that nothing is read for them.
+// Drops external entity declarations so that they are never loaded.
 void declareEntity(void *context, const xmlChar *name, int type, const xmlChar *publicId, const xmlChar *systemId, xmlChar *content)
 {
     if (type == XML_INTERNAL_GENERAL_ENTITY || type == XML_INTERNAL_PARAMETER_ENTITY)
@@ -171,7 +171,7 @@ XmlLayout layoutFor(const XsltRequest &request, const xsltStylesheet *stylesheet
     return layout;
 }
 
-// What the transformation made, by the stylesheet's method.
+// Serializes the result with the stylesheet's output method.
 Result<QByteArray> written(const XsltRequest &request, xmlDoc *result, xsltStylesheet *stylesheet)
 {
     const xmlChar *own = nullptr;

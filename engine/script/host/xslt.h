@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// XSLT 1.0 with EXSLT, by libxslt; written out as Java's serializers do. For the XSLT step, XmlUtil.prettyPrint and
-// javax.xml.transform. spec/scripting.md, "Steps and rules" and "Java values".
-// Entities of the source are expanded, but none is loaded from outside; nothing comes from the network and nothing is
-// written. A transformation that makes more than a great many steps is ended. Any thread.
+/// \file
+/// XSLT 1.0 with EXSLT, using libxslt, with output formatted as in Java. Thread-safe.
+///
+/// External entities, network access and writing files are disabled, and a transformation is
+/// aborted after 200 million operations.
 
 #include "engine/base/result.h"
 
@@ -16,24 +17,25 @@
 
 namespace millrace {
 
-// Whether xsl:include, xsl:import and document() may read files.
+/// Whether xsl:include, xsl:import and document() may read files.
 enum class XsltFiles { Readable, Refused };
 
+/// The input of transformXml(). All text is UTF-8.
 struct XsltRequest
 {
     QByteArray source;
-    std::optional<QByteArray> stylesheet; // none: the identity, which keeps the source as it is
-    std::vector<std::pair<QByteArray, QByteArray>> parameters; // texts
-    // By javax.xml.transform.OutputKeys: "indent", "omit-xml-declaration", "standalone", "method" … They go before the
-    // stylesheet's own.
+    std::optional<QByteArray> stylesheet; ///< If unset, the identity transformation.
+    std::vector<std::pair<QByteArray, QByteArray>> parameters; ///< Names and string values.
+    /// Named as in javax.xml.transform.OutputKeys, such as "indent". They override xsl:output.
     std::vector<std::pair<QByteArray, QByteArray>> outputProperties;
     XsltFiles files = XsltFiles::Readable;
 };
 
-// UTF-8. Error: Invalid, with what the XML or the stylesheet lacks, and its line.
+/// Returns the transformed document as UTF-8. Fails with ErrorCode::Invalid, giving the problem in
+/// the source or stylesheet and its line.
 Result<QByteArray> transformXml(const XsltRequest &request);
 
-// Whether `stylesheet` is one. Error: Invalid.
+/// Compiles `stylesheet` without running it. Fails with ErrorCode::Invalid.
 Result<void> checkStylesheet(const QByteArray &stylesheet, XsltFiles files);
 
 } // namespace millrace

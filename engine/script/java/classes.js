@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Java classes that scripts use: the table of packages, and how a class is made. The classes themselves are in the files
-// beside this one, a group of packages each; a file is run when a script first touches one of its packages.
-// To add a class, write it as a JavaScript class in the file of its package and name it in the call of java.define there.
-// spec/scripting.md, "Java values" and "Java classes by qualified name".
-// Run in a realm the first time a script touches `java`, `Packages` and their like; `kit` comes from runtime.js.
+// The registry of built-in Java classes. The classes are defined with java.define() in the other
+// files of this folder, each loaded when a script first uses one of its packages. runtime.js loads
+// this file on first use of `java`, `Packages` or a similar global.
 (function (kit) {
     'use strict';
 
@@ -36,10 +34,10 @@
         javaCommonsLang: ['org.apache.commons.lang3', 'org.apache.commons.lang3.math', 'org.apache.commons.lang3.exception', 'org.apache.commons.lang3.time'],
     }).flatMap(([file, packages]) => packages.map((name) => [name, file])));
 
-    const classes = new Map(); // what scripts see, by qualified name
-    const types = new Map();   // the JavaScript class behind it
-    const names = new Map();   // of what scripts see
-    const loaded = new Map(); // what the files gave to each other
+    const classes = new Map(); // Script-visible facades by qualified name.
+    const types = new Map(); // Implementing classes by qualified name.
+    const names = new Map(); // Qualified names by facade.
+    const loaded = new Map(); // The exports of the loaded files.
     const part = (file) => {
         if (!loaded.has(file)) {
             loaded.set(file, undefined);
@@ -60,7 +58,7 @@
 
     const fail = (className, message) => { throw javaException(className, message); };
 
-    // Arguments. A text that may be null; an int, as Java's conversion from a JavaScript number makes one.
+    // Argument conversions that follow Java's rules.
     const string = (value) => (value === null || value === undefined ? null : String(value));
     const cannotConvert = (value, name) => { throw new TypeError('Cannot convert ' + String(value) + ' to ' + name); };
     const whole = (name, low, high) => (value) => {
@@ -83,7 +81,7 @@
             return new JavaBytes(Array.from(value, Number));
         return cannotConvert(value, 'byte[]');
     };
-    // As Java keeps a value in a slot of type Object.
+    // Boxes a primitive, as passing it to a Java Object parameter does.
     const boxed = (value) => {
         if (typeof value === 'string')
             return javaString(value);
@@ -93,7 +91,7 @@
             return javaBoolean(value);
         return value === undefined ? null : value;
     };
-    // A function where Java wants an object with one method.
+    // Accepts a function in place of a single-method interface.
     const callback = (value, ...methods) => {
         if (typeof value === 'function')
             return value;
@@ -104,13 +102,13 @@
         return cannotConvert(value, 'a function object');
     };
 
-    // A text that a method returns is Java's. Methods that end with _ are for the files of this folder only.
+    // Returned strings are boxed. Methods whose names end in _ are internal and are not wrapped.
     const returned = (value) => (typeof value === 'string' ? javaString(value) : value);
     const wrapped = (method) => function (...args) { return returned(method.apply(this, args)); };
     const wrapMethods = (holder, skip) => {
         for (const name of Object.getOwnPropertyNames(holder)) {
             const method = Object.getOwnPropertyDescriptor(holder, name).value;
-            if (typeof method !== 'function' || skip.includes(name) || name.endsWith('_')) // one of ours
+            if (typeof method !== 'function' || skip.includes(name) || name.endsWith('_'))
                 continue;
             if (name === 'toString' && !Object.hasOwn(holder, Symbol.toPrimitive))
                 define(holder, {[Symbol.toPrimitive]() { return method.call(this); }});
@@ -140,7 +138,7 @@
     };
     const originalLength = new Map();
 
-    // What scripts see of a class: called with or without new, its statics, and its name.
+    // Creates the script-visible class object, which can be called with or without `new`.
     const facade = (name, construct, statics, isInstance) => {
         const type = function (...args) {
             if (!construct)
@@ -171,10 +169,10 @@
     };
     const classesOfTypes = new Map(); // facade by type, for a class inside another
 
-    // Makes JavaScript classes Java's: {'java.util.Random': class …}. A class may have
-    //   static implements = ['java.util.List']   interfaces it is an instance of
-    //   static construct = (…) => value          what `new` gives, where that is no object of the class; null: nothing
-    //   static isInstance = (value) => boolean   for values that are not objects of the class
+    // Registers JavaScript classes under Java names. Optional static members:
+    // - `implements` lists the interfaces for instanceof.
+    // - `construct` replaces the constructor; null forbids construction.
+    // - `isInstance` recognizes values that are not objects of the class.
     const defineClasses = (table) => {
         for (const [name, type] of Object.entries(table)) {
             const prototype = type.prototype;
@@ -288,7 +286,7 @@
         }
     };
 
-    // java.util is a package; java.util.Nope is one as well, until it is used.
+    // As in Rhino, an unknown name such as java.util.Nope acts as a package until it is used.
     const packageNames = new Set(Array.from(files.keys()).flatMap((name) => name.split('.').map((part, i, all) => all.slice(0, i + 1).join('.'))));
     const known = (name) => {
         if (name === '' || packageNames.has(name) || !/(^|\.)[A-Z]/.test(name))
@@ -337,7 +335,7 @@
         const className = nameOf(imported);
         return className === '' ? cannotConvert(imported, 'a Java package or class') : [[className.slice(className.lastIndexOf('.') + 1), imported]];
     };
-    // Names of the global object until the end of the run. What is there stays: importPackage(java.lang) does not replace String.
+    // Defines globals for this run without replacing existing ones, such as String.
     const importInto = (global, things) => {
         for (const thing of things) {
             for (const [name, type] of importsOf(thing)) {
@@ -395,7 +393,8 @@
                 if (typeof key !== 'object' || isJava(key))
                     return HashMap().add(key, value);
                 const made = HashMap(key), toText = () => String(key);
-                return typeof key.entrySet === 'function' ? made : define(made, {toString: toText, [Symbol.toPrimitive]: toText}); // it prints as the object it stands for
+                // Prints as the object that it wraps.
+                return typeof key.entrySet === 'function' ? made : define(made, {toString: toText, [Symbol.toPrimitive]: toText});
             },
         }),
     };

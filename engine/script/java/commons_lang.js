@@ -9,7 +9,7 @@
 
     const absent = (value) => value === null || value === undefined;
     const text = (value) => (absent(value) ? null : String(value));
-    // A function of texts that gives null for null.
+    // Wraps a string function so that it returns null for null.
     const onText = (f) => (value, ...rest) => (absent(value) ? null : f(String(value), ...rest));
     const isEmpty = (value) => absent(value) || String(value) === '';
     const isBlank = (value) => absent(value) || /^[\s\x1c-\x1f]*$/.test(String(value));
@@ -83,7 +83,7 @@
         join(first, ...rest) {
             if (absent(first))
                 return null;
-            // One thing to walk, then the separator; else the parts themselves.
+            // The arguments are either an iterable and a separator, or the items themselves.
             return typeof first === 'object' && !native.isJava(first) && typeof first[kit.builtIns.Symbol.iterator] === 'function' ? joined(first, rest[0], rest[1], rest[2]) : [first, ...rest].map(itemText).join('');
         },
         joinWith: (separator, ...items) => joined(items, separator), stripAccents: onText((value) => value.normalize('NFD').replace(/\p{Mn}/gu, '')), difference: (a, b) => { let i = 0; while (i < String(a).length && String(a)[i] === String(b)[i]) ++i; return String(b).slice(i); },
@@ -118,7 +118,7 @@
         createBigDecimal: (value) => (absent(value) ? null : java.use('java.math.BigDecimal')(value)),
     });
 
-    // Arrays stay of their kind.
+    // Creates an array of the same type.
     const alike = (array, items) => (kit.builtIns.ArrayBuffer.isView(array) ? new array.constructor(items) : java.array(items));
     class ArrayUtils { static construct = null; }
     define(ArrayUtils, {

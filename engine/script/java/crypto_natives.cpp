@@ -61,7 +61,7 @@ JSValue hmac(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return bytesToScript(Host::of(context), result);
 }
 
-constexpr int tagBytes = 16; // of GCM, behind the text as Java has it
+constexpr int tagBytes = 16; // The GCM tag, which Java appends to the ciphertext.
 
 struct CipherRequest
 {
@@ -77,7 +77,7 @@ QByteArray opensslName(const CipherRequest &request)
     return (request.algorithm == "DESEDE" ? "DES-EDE3-" : "DES-") + request.mode;
 }
 
-// Empty with the class of Java's exception in `error` where it fails.
+// On failure, returns nullopt and sets `error` to the Java exception class.
 std::optional<QByteArray> runCipher(const CipherRequest &request, const char *&error)
 {
     error = "java.security.InvalidKeyException";
@@ -170,7 +170,7 @@ JSValue base64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return js::newUtf8(context, lines);
 }
 
-// bytesOfBase64(text): both alphabets; what is none of them is passed over.
+// bytesOfBase64(text): accepts both alphabets and skips other characters.
 JSValue bytesOfBase64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     auto text = NativeArguments(context, argc, argv).utf8(0);

@@ -209,7 +209,8 @@
             document.appendChild(built(tree, document));
         return document;
     };
-    // As markup; for XPath without the default namespaces of a document that does not know of namespaces.
+    // Serializes a node. `plain` omits default namespaces, for XPath on a namespace-unaware
+    // document.
     const written = (node, plain = false) => {
         switch (node.type) {
         case types.DOCUMENT: case types.DOCUMENT_FRAGMENT: return node.children.map((child) => written(child, plain)).join('');
@@ -226,7 +227,7 @@
         default: return '<?' + node.name + ' ' + node.value + '?>';
         }
     };
-    // The declaration of an element's namespace where none above says it: it was made by createElementNS.
+    // Declares the namespace of an element from createElementNS() unless an ancestor does.
     const declarationOf = (node, plain) => {
         const prefix = node.name.includes(':') ? node.name.slice(0, node.name.indexOf(':')) : '';
         const name = prefix === '' ? 'xmlns' : 'xmlns:' + prefix;
@@ -299,7 +300,8 @@
         getNode() { return this.node; }
     }
 
-    // XPath: on the markup of the document; what it finds is told by the element's place among all elements.
+    // XPath runs on the serialized document. Results identify elements by their index in document
+    // order.
     class XPathConstants {
         static construct = null;
         static NUMBER = 'NUMBER';
@@ -397,7 +399,7 @@
                 wrappers.set(this.node, this);
         }
         #elements() { return this.node.children.filter((child) => child.type === types.ELEMENT); }
-        // Without a namespace, names are of none.
+        // Without a namespace argument, matches only names in no namespace.
         #matches(node, name, namespace) { return local(node.name) === String(name) && (node.namespace || '') === (namespace === undefined ? '' : String(namespace.getURI())); }
         getName() { return local(this.node.name); }
         getQualifiedName() { return this.node.name; }

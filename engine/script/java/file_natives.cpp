@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Paths and open files. Functions that fail return -errno, which io.js and nio.js make the exception of their package of.
+// File system access. Failures return -errno, which io.js and nio.js turn into exceptions.
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/script/java/run_resources.h"
@@ -22,9 +22,9 @@ namespace millrace {
 namespace {
 
 constexpr int pieceBytes = 1 << 20; // read or written at once
-constexpr int pollMillis = 50;      // between two looks at whether the script is to end
+constexpr int pollMillis = 50; // How often to check Host::shouldStop().
 
-// Waits until `fd` can be read or written; regular files always can. False: the script is to end, an exception is pending.
+// Waits until `fd` is ready. Returns false with a pending exception if the script is stopped.
 bool waitFor(JSContext *context, int fd, short events)
 {
     pollfd waiting{fd, events, 0};
@@ -158,7 +158,7 @@ void append(JSContext *context, JSValueConst array, uint32_t index, JSValue valu
     JS_DefinePropertyValueUint32(context, array, index, value, JS_PROP_C_W_E);
 }
 
-// fileInfo(path): [kind, size, modified, readable, writable, executable], or null where there is nothing.
+// fileInfo(path): [kind, size, modified, readable, writable, executable], or null if not found.
 JSValue fileInfo(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto path = NativeArguments(context, argc, argv).path(0);
@@ -183,7 +183,7 @@ std::optional<QByteArrayList> namesIn(const QByteArray &path)
     if (!folder)
         return std::nullopt;
     QByteArrayList names;
-    while (const dirent *entry = ::readdir(folder.get())) { // each reads a stream of its own
+    while (const dirent *entry = ::readdir(folder.get())) { // Thread-safe on separate streams.
         if (qstrcmp(entry->d_name, ".") != 0 && qstrcmp(entry->d_name, "..") != 0)
             names.append(entry->d_name);
     }
@@ -191,7 +191,7 @@ std::optional<QByteArrayList> namesIn(const QByteArray &path)
     return names;
 }
 
-// listFolder(path): names in order, or null where it is no folder.
+// listFolder(path): the sorted names, or null if it is not a folder.
 JSValue listFolder(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto path = NativeArguments(context, argc, argv).path(0);
@@ -207,7 +207,7 @@ JSValue listFolder(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     return result;
 }
 
-// One path in, one system call.
+// Applies a system call to the path argument.
 template<typename Call>
 JSValue onPath(JSContext *context, int argc, JSValueConst *argv, Call call)
 {
@@ -248,7 +248,7 @@ JSValue setFileTime(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     return errnoResult(context, ::utimensat(AT_FDCWD, path->constData(), times, 0));
 }
 
-// copyFile(from, to, replace): a file, or a folder without what is in it.
+// copyFile(from, to, replace): a folder is copied without its contents.
 JSValue copyFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
@@ -286,7 +286,7 @@ JSValue canonicalPath(JSContext *context, JSValueConst, int argc, JSValueConst *
     const auto path = NativeArguments(context, argc, argv).path(0);
     if (!path)
         return JS_EXCEPTION;
-    QByteArrayList names; // of what is there, as a stack
+    QByteArrayList names;
     QByteArray result;
     for (const QByteArray &name : path->split('/')) {
         if (name == "..")

@@ -20,7 +20,7 @@
             return '0.' + '0'.repeat(-shift - 1) + whole + fraction;
         return whole + fraction.padEnd(shift, '0').slice(0, shift) + (fraction.length > shift ? '.' + fraction.slice(shift) : '');
     };
-    // `text`, digits with a point, to `places` behind it.
+    // Rounds the decimal string `text` to `places` fraction digits.
     const rounded = (text, places) => {
         const [whole, fraction = ''] = text.split('.');
         let scaled = BigInt(whole + fraction.padEnd(places, '0').slice(0, places));
@@ -38,7 +38,7 @@
     const isBig = (value, name) => value !== null && typeof value === 'object' && java.known(name) && value instanceof java.use(name);
     const wrongType = (conversion, value) => fail('java.util.IllegalFormatConversionException', conversion + ' != ' + classNameOf(value));
 
-    // With sign, grouping and padding as the flags say; `negative` tells the sign that `digits` leaves out.
+    // Applies the sign, grouping and padding flags to the unsigned `digits`.
     const signed = (digits, negative, flags, width) => {
         const body = flags.includes(',') ? grouped(digits) : digits;
         const prefix = negative ? (flags.includes('(') ? '(' : '-') : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';

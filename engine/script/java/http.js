@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The names of Apache HttpClient 4 that channels use. A request is made by http_natives.cpp; its answer is whole in memory when
-// execute returns. See classes.js.
+// The commonly used classes of Apache HttpClient 4, on http_natives.cpp. execute() reads the whole
+// response into memory. See classes.js.
 (function (kit) {
     'use strict';
 
@@ -114,7 +114,7 @@
         static consumeQuietly() {}
     }
 
-    // Headers of a request or an answer
+    // The headers of a request or response.
     class Message {
         static construct = null;
         constructor() { define(this, {headers: []}); }
@@ -195,7 +195,7 @@
         clear() { this.#all = []; }
     }
 
-    // Builders keep what they are told in `settings`.
+    // Creates a builder class that records its arguments in `settings`.
     const builder = (methods, build) => class {
         static construct = null;
         constructor(settings = {}) { define(this, {settings}); }
@@ -238,7 +238,7 @@
             const uri = host !== null && !/^[a-z]+:/i.test(request.uri) ? String(host) + request.uri : request.uri;
             if (uri === null || !/^https?:\/\/[^\/?#]/i.test(uri))
                 fail('org.apache.http.client.ClientProtocolException', 'URI does not specify a valid host name: ' + uri);
-            use('java.net.URI')(uri); // throws for one that is none
+            use('java.net.URI')(uri); // Throws if the URI is invalid.
             const config = request.config || this.settings.defaultRequestConfig || null;
             const get = (name) => (config === null ? undefined : config.settings[name]);
             if (get('proxy'))
@@ -252,13 +252,13 @@
             if (entity !== null && entity.type !== null && !has('content-type'))
                 headers.push('Content-Type: ' + entity.type);
             else if (entity !== null && !has('content-type'))
-                headers.push('Content-Type:'); // else curl names one
+                headers.push('Content-Type:'); // Suppresses libcurl's default.
             if (entity !== null && entity.encoding !== null)
                 headers.push('Content-Encoding: ' + entity.encoding);
             headers.push('Expect:');
             const [lines, body] = native.httpRequest({
                 method: String(request.getMethod()), url: uri, headers, body: entity === null ? null : java.bytes(entity.content),
-                // As Java does, only where it is asked for again by the same method.
+                // As in Java, only GET and HEAD follow redirects.
                 followsRedirects: ['GET', 'HEAD'].includes(String(request.getMethod())) && get('redirectsEnabled') !== false && !this.settings.disableRedirectHandling,
                 trustsAll: Boolean(trustsAll(this.settings)), connectTimeout: Number(get('connectTimeout') || 0), readTimeout: Number(get('socketTimeout') || 0),
                 user: credentials === null ? null : credentials.getUserName(), password: credentials === null ? null : credentials.getPassword(),
@@ -269,7 +269,7 @@
         getConnectionManager() { return {shutdown() {}}; }
         close() {}
     }
-    // SSLContextBuilder with a TrustStrategy that takes all is how channels talk to servers with certificates of their own.
+    // Channels accept self-signed certificates through a TrustStrategy that trusts everything.
     const trustsAll = (settings) => [settings.sSLSocketFactory, settings.sSLContext].some((value) => value && value.trustsAll);
     class SSLContext {
         static construct = null;

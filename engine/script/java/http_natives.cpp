@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// HTTP requests of scripts, by libcurl: for Apache HttpClient's names (http.js) and java.net.HttpURLConnection (net.js).
-// A request ends when the script is to end; its answer is as large as the script's memory allows at most.
+// HTTP requests for Apache HttpClient (http.js) and HttpURLConnection (net.js). A request is
+// aborted if the script is stopped or the response exceeds its memory limit.
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 
@@ -28,8 +28,8 @@ struct Request
 struct Answer
 {
     QByteArray body;
-    QByteArrayList headers; // of the last answer: its status line, then a line each
-    size_t most = 0;        // of the body
+    QByteArrayList headers; // The status line and headers of the last response.
+    size_t most = 0; // The maximum body size.
     bool isTooLarge = false;
 };
 
@@ -49,7 +49,7 @@ size_t takeHeader(char *data, size_t size, size_t count, void *target)
     const QByteArray line = QByteArray(data, qsizetype(size * count)).trimmed();
     if (line.startsWith("HTTP/")) {
         answer->headers.clear();
-        answer->body.clear(); // of a redirection
+        answer->body.clear(); // Discard the body of a redirect.
     }
     if (!line.isEmpty())
         answer->headers.append(line);
@@ -91,7 +91,8 @@ void prepare(CURL *easy, const Request &request, const curl_slist *headers, Answ
     curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "http,https");
     curl_easy_setopt(easy, CURLOPT_REDIR_PROTOCOLS_STR, "http,https");
     curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(easy, CURLOPT_USERAGENT, "Apache-HttpClient/4.5 (Java)"); // what servers know these scripts by
+    // Servers may expect the user agent that these scripts send under OIE.
+    curl_easy_setopt(easy, CURLOPT_USERAGENT, "Apache-HttpClient/4.5 (Java)");
     curl_easy_setopt(easy, CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
     curl_easy_setopt(easy, CURLOPT_FOLLOWLOCATION, request.followsRedirects ? 1L : 0L);
     curl_easy_setopt(easy, CURLOPT_MAXREDIRS, 50L);
@@ -109,7 +110,7 @@ void prepare(CURL *easy, const Request &request, const curl_slist *headers, Answ
     curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, request.method.constData());
     if (request.connectMillis > 0)
         curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS, request.connectMillis);
-    if (request.readMillis > 0) { // Java's is between two packets
+    if (request.readMillis > 0) { // Java's read timeout applies between packets.
         curl_easy_setopt(easy, CURLOPT_LOW_SPEED_LIMIT, 1L);
         curl_easy_setopt(easy, CURLOPT_LOW_SPEED_TIME, std::max(1L, request.readMillis / 1000));
     }
@@ -124,7 +125,7 @@ void prepare(CURL *easy, const Request &request, const curl_slist *headers, Answ
     }
 }
 
-// Runs it in small steps. Nothing where the script is to end.
+// Returns nullopt if the script is stopped.
 std::optional<CURLcode> perform(CURL *easy, const Host &host)
 {
     const std::unique_ptr<CURLM, CURLMcode (*)(CURLM *)> multi(curl_multi_init(), curl_multi_cleanup);
@@ -147,7 +148,7 @@ std::optional<CURLcode> perform(CURL *easy, const Host &host)
     return result;
 }
 
-// Reads the request object of http.js. Nothing with an exception pending.
+// Converts the request object of http.js. Returns nullopt with a pending exception on failure.
 std::optional<Request> requestFrom(JSContext *context, JSValueConst object)
 {
     Request request;

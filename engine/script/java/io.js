@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// java.io and java.nio.charset. Files are handles of the run (files.cpp), which are closed at its end at the latest.
-// See classes.js.
+// java.io and java.nio.charset. Open files (file_natives.cpp) are closed when the run ends. See
+// classes.js.
 (function (kit) {
     'use strict';
 
@@ -80,7 +80,7 @@
 
     // Paths
 
-    // As java.io.File keeps it: no doubled slash, none at the end.
+    // Removes duplicate and trailing slashes, as java.io.File does.
     const normal = (path) => String(path).replace(/\/+/g, '/').replace(/(.)\/$/, '$1');
     const pathOf = (file) => (file !== null && typeof file === 'object' && typeof file.getPath === 'function' ? String(file.getPath()) : normal(file));
     const inFolder = (folder, name) => (folder === '' ? '/' + name : folder.endsWith('/') ? folder + name : folder + '/' + name);
@@ -88,7 +88,8 @@
     const accepts = (filter) => {
         if (filter === undefined || filter === null)
             return () => true;
-        // A FilenameFilter takes folder and name, a FileFilter a file; a function is told apart by what it takes.
+        // A FilenameFilter takes two arguments and a FileFilter one, so functions are distinguished
+        // by arity.
         const accept = call(filter, 'accept');
         const takesName = typeof filter === 'function' ? filter.length >= 2 : java.implementsInterface(filter, 'java.io.FilenameFilter') || filter.accept.length >= 2;
         return (folder, name) => (takesName ? accept(folder, java.text(name)) : accept(new File(folder, name)));
@@ -173,13 +174,13 @@
         static separatorChar = 47;
     }
 
-    // Streams of bytes. A class gives take(n): up to n bytes, or null at the end.
+    // Byte streams. Subclasses implement take(n), which returns up to n bytes, or null at the end.
 
     class InputStream {
         static implements = ['java.lang.AutoCloseable'];
         static construct = null;
         #pushed = null;
-        // For readers and IOUtils: what comes next, whatever its length.
+        // Returns the next chunk, for readers and IOUtils.
         static next(stream, limit) {
             if (stream instanceof InputStream)
                 return stream.piece(limit);
@@ -277,7 +278,6 @@
             return {input: () => new HandleOutputStream(input), output: () => new HandleInputStream(output), error: () => new HandleInputStream(error)};
         }
     }
-    // One that reads from another.
     class FilterInputStream extends InputStream {
         static construct = (...args) => new FilterInputStream(...args);
         #source;
@@ -377,7 +377,8 @@
         printf(pattern, ...args) { this.print(java.use('java.lang.String').format(pattern, ...args)); return this; }
     }
 
-    // Streams of text. A class gives takeText(n): some text, about n long, or null at the end.
+    // Character streams. Subclasses implement takeText(n), which returns about n characters, or
+    // null at the end.
 
     class Reader {
         static implements = ['java.lang.AutoCloseable'];

@@ -54,7 +54,7 @@ JSValue valueOf(JSContext *context, JSValueConst self, int, JSValueConst *)
     return JS_DupValue(context, primitive);
 }
 
-// The text of a box: "5.0" of a Double.
+// Formats as Java does, for example "5.0" for a Double.
 JSValue boxedText(JSContext *context, JavaKind kind, JSValueConst primitive)
 {
     double number = 0;
@@ -63,7 +63,7 @@ JSValue boxedText(JSContext *context, JavaKind kind, JSValueConst primitive)
     return JS_ToString(context, primitive);
 }
 
-// A String of Java's, as any method of Java's returns it.
+// Returns a boxed string, like every Java method.
 JSValue toString(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     JavaKind kind;
@@ -73,7 +73,7 @@ JSValue toString(JSContext *context, JSValueConst self, int, JSValueConst *)
     return kind == JavaKind::String ? JS_DupValue(context, self) : newJavaBox(context, JavaKind::String, boxedText(context, kind, primitive));
 }
 
-// What JavaScript makes of it: String(x) is the text, x + '' and x == y go by the primitive.
+// String(x) gives the Java text, whereas x + '' and x == y use the primitive.
 JSValue toPrimitive(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
 {
     JavaKind kind;

@@ -1,24 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Strings, numbers and booleans as Java hands them to scripts: objects that wrap a primitive. typeof says 'object', == is
-// true and === false (spec/scripting.md, "Java values"). Their methods come from host/runtime.js.
-// Used by the thread that holds the runtime.
+/// \file
+/// Boxed Java strings, numbers and booleans. As in Rhino, `typeof` gives "object", and a box equals
+/// its primitive under `==` but not `===`. The methods are defined in java_values.js. Use only on
+/// the thread that holds the runtime.
 
 #include "engine/script/host/js.h"
 
 namespace millrace {
 
+/// The java.lang class of a box.
 enum class JavaKind { String, Double, Integer, Long, Boolean };
 inline constexpr int javaKindCount = 5;
 
-// Registers the classes with the context's runtime, and gives the context a prototype object for each.
+/// Registers the classes and their prototypes. Call once per context, before the other functions.
 void installJavaBoxes(JSContext *context);
 
-// Takes `primitive` over: a string, number or boolean.
+/// Boxes `primitive`, taking ownership of it. Returns an owned value, or JS_EXCEPTION if memory
+/// runs out.
 JSValue newJavaBox(JSContext *context, JavaKind kind, JSValue primitive);
-// Whether `value` is one; then `kind` and `primitive` (borrowed) are set.
+/// Returns whether `value` is a box. If so, sets `kind` and the borrowed `primitive`.
 bool javaBox(JSValueConst value, JavaKind &kind, JSValueConst &primitive);
+/// Returns an owned reference to the prototype for `kind`.
 JSValue javaBoxPrototype(JSContext *context, JavaKind kind);
 
 /// Returns a new java.lang.String with the UTF-8 `text`. The caller owns the value.

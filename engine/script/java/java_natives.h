@@ -1,24 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The functions that the Java classes (the .js files of this folder) get from C++, by theme. Used by the thread that holds the
-// runtime. Those that can take long ask Host::shouldStop; those that reach outside ask mayAccess (host/access.h).
+/// \file
+/// Registers the C++ functions behind the built-in Java classes (the JavaScript files in this
+/// folder) on the object `native`. Use only on the thread that holds the runtime.
+///
+/// The registered functions report failures as Java exceptions or, for file operations, as a
+/// negated errno. They poll Host::shouldStop() during long operations and call checkAccess() before
+/// using files, the network or processes.
 
 #include "engine/script/host/js.h"
 
 namespace millrace {
 
-// All of them.
+/// Adds all groups below.
 void addJavaFunctions(JSContext *context, JSValueConst native);
 
-void addSystemNatives(JSContext *context, JSValueConst native);  // environment, memory, threads, character sets
-void addZoneNatives(JSContext *context, JSValueConst native);    // time zones
-void addRegexNatives(JSContext *context, JSValueConst native);   // what Matcher needs beyond java_regex
-void addFileNatives(JSContext *context, JSValueConst native);    // paths and open files
-void addProcessNatives(JSContext *context, JSValueConst native); // other programs
-void addZipNatives(JSContext *context, JSValueConst native);     // deflate, checksums
-void addCryptoNatives(JSContext *context, JSValueConst native);  // digests, MACs, ciphers, Base64
-void addXmlNatives(JSContext *context, JSValueConst native);     // parsing, XPath, schemas, XSLT
+void addSystemNatives(JSContext *context, JSValueConst native);
+void addZoneNatives(JSContext *context, JSValueConst native);
+void addRegexNatives(JSContext *context, JSValueConst native);
+void addFileNatives(JSContext *context, JSValueConst native);
+void addProcessNatives(JSContext *context, JSValueConst native);
+void addZipNatives(JSContext *context, JSValueConst native);
+void addCryptoNatives(JSContext *context, JSValueConst native);
+void addXmlNatives(JSContext *context, JSValueConst native);
 void addHttpNatives(JSContext *context, JSValueConst native);
 
 } // namespace millrace

@@ -15,7 +15,7 @@
 
     const numberFormat = (message) => fail('java.lang.NumberFormatException', message);
     const digitsOf = (radix) => '0-' + (radix > 9 ? '9' : radix - 1) + (radix > 10 ? 'a-' + (radix - 1).toString(radix) + 'A-' + (radix - 1).toString(radix).toUpperCase() : '');
-    // A whole number as a BigInt, which every Java type of one is within.
+    // Parses an integer as a BigInt, which can hold every Java integer type.
     const parseWhole = (text, radix, low, high) => {
         if (text === null || text === undefined)
             numberFormat('Cannot parse null string: null');
@@ -43,7 +43,7 @@
             numberFormat('For input string: "' + digits + '"');
         return Number(digits.replace(/[dDfF]$/, ''));
     };
-    // long from a JavaScript number, as text: its largest is not one of JavaScript's.
+    // Long.MAX_VALUE has no exact JavaScript number, so it needs special handling.
     const exact = (value) => {
         const number = Math.trunc(Number(value));
         return number >= 9223372036854775807 ? 9223372036854775807n : BigInt(number);
@@ -158,7 +158,7 @@
         static TYPE = primitive({char: JavaChars}, 'char');
     }
 
-    // Texts
+    // Strings
 
     const textOfChars = (chars) => Array.from(chars, (code) => String.fromCharCode(code)).join('');
     const newString = (value, ...rest) => {
@@ -181,7 +181,7 @@
         static copyValueOf(value) { return textOfChars(value); }
         static join(separator, ...parts) { return joined(separator, parts); }
         static format(pattern, ...args) {
-            // A Locale first: the texts are English in any.
+            // A leading Locale is skipped; the output is always English.
             if (pattern !== null && typeof pattern === 'object' && !isJava(pattern) && typeof pattern.getLanguage === 'function')
                 return format(args[0], args.slice(1));
             return format(pattern, args);
@@ -192,7 +192,7 @@
         }});
     }
 
-    // The text is kept in pieces until it is asked for: appending is not to copy it.
+    // Keeps the text in pieces so that appending does not copy it.
     class StringBuilder {
         static implements = ['java.lang.CharSequence', 'java.lang.Appendable'];
         #pieces = [];
@@ -379,7 +379,7 @@
         static set(array, index, value) { array[index] = value; }
     }
 
-    // Processes. They are reached through file handles of the run (files.cpp), and end with it at the latest when it is halted.
+    // Processes (process_natives.cpp). They are killed if the run is halted.
     const words = (command) => (java.isString(command) ? String(command).trim().split(/\s+/) : Array.from(command, String));
     const started = (command, environment, directory, merge) => {
         const id = native.startProcess(command, environment, directory, merge);

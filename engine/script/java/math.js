@@ -55,7 +55,7 @@
         return String(text)[0] === '-' ? -value : value;
     };
 
-    // Comes before the Java methods: as a number in arithmetic, as digits in text.
+    // Converts to a number in arithmetic and to exact digits in strings.
     const toPrimitive = (text) => function (hint) { return hint === 'string' ? text(this) : Number(text(this)); };
 
     class BigInteger {
@@ -135,7 +135,7 @@
     }
     define(BigInteger.prototype, {[Symbol.toPrimitive]: toPrimitive((value) => BigInteger.of(value).toString())});
 
-    // All binary digits of a double are decimal ones.
+    // Every double has an exact decimal expansion.
     const exactDouble = (number) => {
         if (!Number.isFinite(number))
             fail('java.lang.NumberFormatException', 'Infinite or NaN');
@@ -216,7 +216,7 @@
             if (second instanceof MathContext && second.digits > 0) {
                 const extra = second.digits + 3 + digitCount(by.#value) - digitCount(this.#value);
                 const shift = Math.max(0, extra);
-                // One more digit that tells whether something is left keeps the rounding right.
+                // An extra digit records a nonzero remainder so that rounding is correct.
                 const shifted = this.#value * power(shift);
                 const quotient = shifted / by.#value * 10n + (shifted % by.#value === 0n ? 0n : (shifted < 0n) === (by.#value < 0n) ? 1n : -1n);
                 const result = new BigDecimal(quotient, this.#scale - by.#scale + shift + 1).round(second);
@@ -229,7 +229,8 @@
                 const shift = scale - this.#scale + by.#scale;
                 return new BigDecimal(shift >= 0 ? divided(this.#value * power(shift), by.#value, mode) : divided(this.#value, by.#value * power(-shift), mode), scale);
             }
-            // Exact: what the divisor has of 2 and 5 can be divided out, anything else never ends.
+            // The quotient terminates only if the reduced divisor has no prime factors other than 2
+            // and 5.
             const preferred = this.#scale - by.#scale;
             let rest = absolute(by.#value), digits = 0;
             for (const factor of [2n, 5n]) {

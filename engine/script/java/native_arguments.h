@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reading the arguments of native functions. Each gives nothing, or false, with an exception pending.
-// Used by the thread that holds the runtime.
-
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
@@ -15,6 +12,9 @@
 
 namespace millrace {
 
+/// Typed access to the arguments of a native function, valid during that call and on its thread. A
+/// missing argument reads as `undefined`. A failed conversion returns nullopt with a pending
+/// exception, and the caller must then return JS_EXCEPTION.
 class NativeArguments
 {
 public:
@@ -45,7 +45,7 @@ public:
             JS_ThrowTypeError(m_context, "a byte array is expected");
         return result;
     }
-    // A path that the script may use.
+    /// Returns the argument as a UTF-8 path. Fails if the script may not access files.
     std::optional<QByteArray> path(int index) const
     {
         const std::optional<QByteArray> result = utf8(index);
@@ -60,7 +60,7 @@ private:
     JSValueConst *m_argv;
 };
 
-// As the natives tell of failed system calls: 0, or -errno.
+/// Converts the return value of a system call to 0 on success or to the negated errno.
 inline JSValue errnoResult(JSContext *context, int result)
 {
     return JS_NewInt32(context, result < 0 ? -errno : 0);

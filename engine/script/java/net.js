@@ -160,7 +160,7 @@
     class HttpURLConnection {
         static construct = null;
         #request;
-        #headers = new Map(); // by small letters: [name, value]
+        #headers = new Map(); // Maps lowercase names to [name, value].
         #out = null;
         #answer = null;
         constructor(url) { this.#request = {method: 'GET', url, followsRedirects: true, trustsAll: false, connectTimeout: 0, readTimeout: 0, doesOutput: false}; }

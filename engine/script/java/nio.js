@@ -14,7 +14,7 @@
         'java.nio.file.AccessDeniedException': 'java.nio.file.FileSystemException', 'java.nio.file.InvalidPathException': 'java.lang.IllegalArgumentException',
     });
     const errors = {2: 'NoSuchFileException', 13: 'AccessDeniedException', 17: 'FileAlreadyExistsException', 39: 'DirectoryNotEmptyException'};
-    // Of a number that a native function gave: not negative, or -errno.
+    // Throws if a native function returned -errno.
     const checked = (result, path) => {
         if (result >= 0)
             return result;
@@ -74,7 +74,7 @@
         return wanted.includes('APPEND') ? 'append' : wanted.includes('CREATE_NEW') ? 'new'
             : wanted.length > 0 && !wanted.includes('CREATE') ? (wanted.includes('TRUNCATE_EXISTING') ? 'existing' : 'update') : 'write';
     };
-    // An option is no character set.
+    // Takes the optional leading Charset from the options.
     const charsetOf = (options) => (options.length > 0 && java.isA(options[0], 'java.nio.charset.Charset') ? options.shift() : 'UTF-8');
     const writeTo = (path, bytes, options) => {
         const handle = checked(native.openFile(textOf(path), modeFor(options)), textOf(path));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Other programs: Runtime.exec and ProcessBuilder. Each is started by a process in between that waits for it and tells how it
-// ended, so that the engine has no children to look after and a program may outlive the run that started it.
+// Runtime.exec() and ProcessBuilder. An intermediate process starts each program and reports its
+// exit status, so the engine has no children to reap and a program can outlive the run.
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/script/java/run_resources.h"
@@ -55,13 +55,13 @@ std::vector<char *> pointers(std::vector<QByteArray> &texts)
     return result;
 }
 
-// All that the new processes need, made before they are: between fork and exec only simple calls are allowed.
+// Prepared in advance, because only async-signal-safe calls are allowed between fork and exec.
 struct Launch
 {
     std::vector<char *> command, environment;
     const char *directory = nullptr;
     bool mergesErrors = false;
-    int input = -1, output = -1, error = -1; // the program's ends
+    int input = -1, output = -1, error = -1; // The child's pipe ends.
     int status = -1;                         // takes the program's id, then its exit status
     int failure = -1;                        // takes errno where it cannot be started; closed by exec
 };
@@ -87,7 +87,7 @@ struct Launch
     ::_exit(127);
 }
 
-// The process in between. It keeps nothing open but the way back: not the engine's files, and not the program's pipes.
+// The intermediate process. It closes every descriptor except the status pipe.
 [[noreturn]] void waitForProgram(const Launch &launch)
 {
     const pid_t program = ::_Fork();
@@ -200,7 +200,7 @@ JSValue processHandles(JSContext *context, JSValueConst, int argc, JSValueConst 
     return result;
 }
 
-// waitForProcess(id, milliseconds): its exit status, or null where it runs still; -1: as long as it takes.
+// waitForProcess(id, milliseconds): the exit status, or null on timeout. -1 waits indefinitely.
 JSValue waitForProcess(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);

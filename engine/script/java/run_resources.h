@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What a run of a script has open: file descriptors, and the processes it started. Scripts know them by numbers; what a
-// script leaves open is closed at the end of its run. Used by the thread that holds the runtime.
-
 #include <QString>
 
 #include <map>
@@ -14,7 +11,7 @@
 
 namespace millrace {
 
-// A file descriptor, closed at the end of its scope.
+/// Owns a file descriptor and closes it on destruction. Move-only.
 class Descriptor
 {
 public:
@@ -38,31 +35,38 @@ private:
     int m_fd;
 };
 
+/// A process started by a script.
 struct RunProcess
 {
-    pid_t group = 0;      // of the program and what it starts
-    Descriptor status;    // its exit status comes through here, from the process that waits for it
-    int input = 0, output = 0, error = 0; // handles
+    pid_t group = 0; ///< The process group, which includes its children.
+    Descriptor status; ///< A pipe that delivers the exit status.
+    int input = 0, output = 0, error = 0; ///< RunResources handles of the standard streams.
     std::optional<int> exitStatus;
 };
 
+/// Owns the files and processes that a script run has opened, so that none leak when it ends.
+/// Scripts refer to them by integer handles. Use only on the thread that holds the runtime.
 class RunResources
 {
 public:
     static constexpr int maxOpen = 500;
 
-    // The handle, or nothing where a run has too many of them.
+    /// Takes `descriptor` and returns its handle. Closes it and returns nullopt if maxOpen are
+    /// already open.
     std::optional<int> add(Descriptor descriptor);
-    // The descriptor behind a handle, or -1.
+    /// Returns the descriptor for `handle`, or -1 if the handle is unknown or closed.
     int descriptor(int handle) const;
     void close(int handle) { m_descriptors.erase(handle); }
 
+    /// Takes `process` and returns its ID.
     int addProcess(RunProcess process);
+    /// Returns the process with `id`, or null if there is none.
     RunProcess *process(int id);
     bool hasPrograms() const { return !m_processes.empty(); }
 
-    // At the end of a run. A program that is still running goes on, as Java's do, unless the run was stopped.
+    /// What happens to running processes. As in Java, they outlive a run that ends normally.
     enum class Programs { GoOn, Kill };
+    /// Closes all handles. Called at the end of each run.
     void closeAll(Programs programs);
 
 private:

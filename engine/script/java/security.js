@@ -14,7 +14,7 @@
         'javax.crypto.AEADBadTagException': 'javax.crypto.BadPaddingException',
     });
 
-    // What update() was given.
+    // Accumulates the data passed to update().
     class Collected {
         static construct = null;
         #pieces = java.use('java.io.ByteArrayOutputStream')();
@@ -35,7 +35,7 @@
         #algorithm;
         constructor(algorithm) { super(); this.#algorithm = algorithm; }
         static getInstance(algorithm) {
-            native.digest(String(algorithm), new JavaBytes(0)); // throws for one that is not known
+            native.digest(String(algorithm), new JavaBytes(0)); // Throws for an unknown algorithm.
             return new MessageDigest(String(algorithm));
         }
         static isEqual(a, b) { return a.length === b.length && Array.from(a).every((byte, i) => byte === b[i]); }

@@ -16,7 +16,7 @@
         LONGVARCHAR: -1, DATE: 91, TIME: 92, TIMESTAMP: 93, BINARY: -2, VARBINARY: -3, LONGVARBINARY: -4, NULL: 0, OTHER: 1111, JAVA_OBJECT: 2000,
         ARRAY: 2003, BLOB: 2004, CLOB: 2005, BOOLEAN: 16, NVARCHAR: -9, NCHAR: -15, TIMESTAMP_WITH_TIMEZONE: 2014};
 
-    // A parameter of a given type; what is not named here goes as it is.
+    // Conversions for typed parameters. Other types are passed unchanged.
     const text = (value) => String(value);
     const converters = new kit.builtIns.Map([
         [[Types.TINYINT, Types.SMALLINT, Types.INTEGER], (value) => javaInteger(int(value))],
@@ -200,7 +200,7 @@
     java.define({
         'java.sql.DriverManager': DriverManager, 'java.sql.Connection': Connection, 'java.sql.Statement': Statement, 'java.sql.PreparedStatement': PreparedStatement,
         'java.sql.ResultSet': ResultSet, 'java.sql.Types': Object.assign(class { static construct = null; }, Types), 'java.sql.Timestamp': Timestamp, 'java.sql.Date': SqlDate,
-        // Named by Class.forName or registerDriver; the drivers are part of the program.
+        // Placeholders for Class.forName() and registerDriver(); the drivers are built in.
         'org.postgresql.Driver': class {}, 'org.sqlite.JDBC': class {}, 'org.postgresql.util.PGobject': PGobject,
     });
 })

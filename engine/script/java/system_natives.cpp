@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What java.lang.System, Runtime and Thread tell, and the names of character sets.
+// Native functions for java.lang.System, Runtime and Thread.
 #include "engine/base/thread_name.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// java.text: formats of dates and numbers, with English texts. See classes.js; dates are read in host/java_dates.js.
+// java.text: date and number formats, in English. See classes.js.
 (function (kit) {
     'use strict';
 
@@ -69,7 +69,7 @@
         static FULL = 0;
     }
 
-    // One half of a pattern: "#,##0.00" with what stands around it.
+    // Parses the positive or negative subpattern, including its prefix and suffix.
     const halfPattern = (text, whole) => {
         const found = /^((?:[^#0,.']|'[^']*')*)([#,]*[0,]*)(?:\.(0*)(#*))?(E0+)?((?:[^#0,.']|'[^']*')*)$/.exec(text);
         if (!found)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// java.time. See classes.js; what a zone's offset is, the engine knows (zone_natives.cpp); formats are in time_format.js.
-// A date is kept as days since 1970, a time as nanoseconds of the day.
+// java.time. Dates are stored as days since 1970 and times as nanoseconds of the day. Zone offsets
+// come from zone_natives.cpp and formats from time_format.js. See classes.js.
 (function (kit) {
     'use strict';
 
@@ -60,7 +60,7 @@
             wrong(day === 29 ? "Invalid date 'February 29' as '" + year + "' is not a leap year" : "Invalid date '" + months[month - 1] + ' ' + day + "'");
         return epochDay(year, month, day);
     };
-    // Months away, the day cut to the month's length.
+    // Adds months, clamping the day to the length of the month.
     const plusMonths = (day, count) => {
         const [year, month, date] = dateParts(day);
         const total = year * 12 + month - 1 + count, newYear = floorDiv(total, 12), newMonth = floorMod(total, 12) + 1;
@@ -73,7 +73,7 @@
     class UnitMembers {
         #size;
         constructor(size) { this.#size = size; }
-        // With the wall clock where both have one, else on the line of time.
+        // Uses local time if both values have it, otherwise instants.
         between(from, to) { return java.type('java.time.LocalDateTime').until(from, to, this.#size); }
         isDateBased() { return this.#size < 0 || this.#size >= dayNanos; }
         getDuration() { return Duration.of(Math.abs(this.#size)); }
@@ -86,8 +86,8 @@
     java.enumeration('java.time.format.TextStyle', ['FULL', 'FULL_STANDALONE', 'SHORT', 'SHORT_STANDALONE', 'NARROW', 'NARROW_STANDALONE']);
     java.enumeration('java.time.format.FormatStyle', ['FULL', 'LONG', 'MEDIUM', 'SHORT']);
 
-    // What the classes have in common. A class has `day` (days since 1970), `nano` (of the day), `offset` (seconds) and `zone`,
-    // null where it has none, and makes one of its kind with other values by with_(day, nano).
+    // Shared behavior. Each class has `day`, `nano`, `offset` (seconds) and `zone`, null if not
+    // applicable, and with_(day, nano) to create a modified copy.
     const get = {
         YEAR: (t) => dateParts(t.day)[0], YEAR_OF_ERA: (t) => dateParts(t.day)[0], MONTH_OF_YEAR: (t) => dateParts(t.day)[1], DAY_OF_MONTH: (t) => dateParts(t.day)[2],
         DAY_OF_YEAR: (t) => t.day - epochDay(dateParts(t.day)[0], 1, 1) + 1, DAY_OF_WEEK: (t) => floorMod(t.day + 3, 7) + 1, EPOCH_DAY: (t) => t.day,
@@ -125,7 +125,7 @@
                 return this.with_(plusMonths(this.day, count * -size), this.nano);
             if (size >= dayNanos)
                 return this.with_(this.day + count * (size / dayNanos), this.nano);
-            // In days and what is left of one, so that the numbers stay exact.
+            // Split into days and a remainder to stay within exact integers.
             const perDay = dayNanos / size, whole = Math.trunc(count / perDay);
             const nano = this.nano + (count - whole * perDay) * size, carried = Math.floor(nano / dayNanos);
             return this.with_(this.day === null ? null : this.day + whole + carried, nano - carried * dayNanos, true);
@@ -297,7 +297,7 @@
             }
             return Number(LocalDateTime.nanosBetween(from, end, size < dayNanos) / BigInt(size));
         }
-        // On the line of time where asked for and both are on it, else by the wall clock.
+        // Compares instants if `onLine` is set and both have one, otherwise local times.
         static nanosBetween(from, to, onLine) {
             const seconds = (t) => (onLine && t.offset !== null ? secondsOf(t) : (t.day || 0) * 86400 + Math.floor((t.nano || 0) / 1e9));
             return BigInt(seconds(to) - seconds(from)) * 1000000000n + BigInt((to.nano || 0) % 1e9 - (from.nano || 0) % 1e9);
@@ -405,7 +405,7 @@
 
     class ZonedDateTime extends Temporal {
         static implements = ['java.time.temporal.Temporal', 'java.lang.Comparable'];
-        // Time units move along the line of time, dates along the wall clock.
+        // Time units are added to the instant, date units to the local date.
         with_(day, nano, onLine) {
             if (onLine)
                 return ZonedDateTime.at(day * 86400 + Math.floor(nano / 1e9) - this.offset, floorMod(nano, 1e9), this.zone);

@@ -137,7 +137,7 @@
         return elements;
     };
 
-    // The elements of the ISO formats that patterns cannot say.
+    // Elements of the ISO formats that patterns cannot express.
     const isoDate = {regex: '([+-]?\\d{4,9})-(\\d{2})-(\\d{2})', print: (t) => (field(t, 'YEAR'), dateText(t.day)), readAll(parts, f) { [f.year, f.month, f.date] = parts.map(Number); }, groups: 3};
     const isoTime = {
         regex: '(\\d{2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d{0,9}))?)?', groups: 4,
@@ -222,7 +222,7 @@
         return elements.map((part) => part.regex).join('') + ')?'.repeat(Math.max(0, depth));
     };
     const unreadable = (text, why) => fail('java.time.format.DateTimeParseException', "Text '" + text + "' could not be parsed" + why);
-    // From what was read to day, nano, offset and zone.
+    // Resolves parsed fields to day, nano, offset and zone.
     const resolved = (f, strict, text) => {
         const result = {offset: f.offset, zone: f.zone};
         try {

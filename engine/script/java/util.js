@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// java.util: collections, dates, and the small classes around them. See classes.js; the lists are in host/java_values.js.
+// The collections of java.util. See classes.js; the basic list is in host/java_values.js.
 (function (kit) {
     'use strict';
 
@@ -9,8 +9,8 @@
     const {Array, Map, Math, Number, Object, Proxy, Reflect, String, Symbol} = kit.builtIns;
     const {fail, int} = java;
 
-    // What a map or set tells keys apart by: 5 and Double 5.0 are one key, Integer 5 another; objects that Java compares by
-    // value go by their text.
+    // Returns the identity of a map key. 5 and Double 5.0 are equal, but Integer 5 differs. Objects
+    // that Java compares by value are identified by their text.
     const keyOf = (key) => {
         if (typeof key === 'string')
             return 's' + key;
@@ -29,7 +29,7 @@
     };
     const isIdentity = (equals) => equals === Object.getPrototypeOf(new (java.type('java.lang.Object'))()).equals;
 
-    // Java's own order of a hash table: by bucket, within one in the order of coming.
+    // Reproduces Java's hash table order: by bucket, then by insertion.
     const byBucket = (entries, capacity) => entries.map(([key, value]) => {
         const hash = hashOf(key);
         return [(hash ^ hash >>> 16) & (capacity - 1), [key, value]];
@@ -226,7 +226,7 @@
         }
         items() { return Array.from(this.table.values()).sort(this.order); }
         add(value) {
-            for (const [, item] of this.table) { // says so where the two cannot be compared
+            for (const [, item] of this.table) { // Throws if the values are not comparable.
                 this.order(boxed(value), item);
                 break;
             }

@@ -8,7 +8,7 @@
     const {Array, Math, Number, Object, String, Symbol} = kit.builtIns;
     const {fail, int, long} = java;
 
-    // Streams, over an array; each step is done when it is named.
+    // Streams are backed by an array and evaluated eagerly.
     class Stream {
         static implements = ['java.util.stream.IntStream', 'java.util.stream.BaseStream'];
         static construct = null;
@@ -142,7 +142,7 @@
         constructor(pattern, flags) {
             this.#pattern = pattern;
             this.#flags = flags;
-            native.regexMatches('', this.embedded()); // throws for one that is wrong
+            native.regexMatches('', this.embedded()); // Throws if the pattern is invalid.
         }
         static compile(pattern, flags) { return new Pattern(String(pattern), flags === undefined ? 0 : int(flags)); }
         static matches(pattern, text) { return native.regexMatches(String(text), String(pattern)); }
@@ -169,7 +169,7 @@
         static construct = null;
         #pattern;
         #text;
-        #found = null; // [start, end] of each group; names are asked for by the native function
+        #found = null; // The [start, end] of each group.
         #from = 0;
         #appended = 0;
         constructor(pattern, text) { this.#pattern = pattern; this.#text = text; }

@@ -9,7 +9,6 @@
     const {Array, BigInt, Date, Math, Number, Object, String} = kit.builtIns;
     const {fail, int} = java;
 
-    // Dates. What a calendar's fields are is the zone's to say.
     class Uuid {
         #text;
         constructor(text) { this.#text = text; }
@@ -46,7 +45,8 @@
             const offset = /^GMT([+-])(\d{1,2}):?(\d{2})?$/.exec(name);
             if (offset)
                 return new TimeZone('GMT' + offset[1] + offset[2].padStart(2, '0') + ':' + (offset[3] || '00'));
-            return new TimeZone(native.zoneExists(name) ? name : 'GMT'); // Java knows no error here
+            // Java also falls back to GMT.
+            return new TimeZone(native.zoneExists(name) ? name : 'GMT');
         }
         static getDefault() { return new TimeZone(native.localZone()); }
         static getAvailableIDs() { return java.array(native.zoneIds().map(javaString)); }

@@ -22,7 +22,7 @@
         return native.textOfBytes(bytes, name);
     };
     const fileText = (path) => contentOf(use('java.io.FileInputStream')(String(path).replace(/^file:(\/\/)?/, '')));
-    // The text of a Source, an InputSource, a stream, reader or file; what cannot be read is an I/O exception of its own.
+    // Reads a Source, InputSource, stream, reader or file. Throws an I/O exception on failure.
     const textOf = (source) => {
         if (source === null || source === undefined)
             fail('java.lang.IllegalArgumentException', 'Source cannot be null');
@@ -185,7 +185,7 @@
         #path;
         constructor(text, path) { this.#text = text; this.#path = path; }
         check() { native.checkSchema(this.#text, this.#path); }
-        // What is wrong with a document: [line, message] each.
+        // Returns the validation errors as [line, message] pairs.
         problems(xml) { return native.validateXml(this.#text, this.#path, xml); }
         newValidator() { return new Validator(this); }
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// libxml2 and libxslt for xml.js and dom.js: parsing, XPath, schemas, transformations. What a script gives them is as large as
-// its memory limit allows at most; entities are not loaded from outside, and nothing comes from the network.
+// Parsing, XPath, schema validation and XSLT for xml.js and dom.js. Input size is bounded by the
+// script's memory limit. External entities and network access are disabled.
 #include "engine/script/host/xslt.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
@@ -20,7 +20,7 @@ namespace millrace {
 namespace {
 
 constexpr unsigned long maxXPathSteps = 50'000'000; // an expression that takes more is ended
-constexpr size_t treeFactor = 8;                    // what a tree takes, in bytes of its text
+constexpr size_t treeFactor = 8; // Estimated tree size per byte of XML.
 
 struct Free
 {
@@ -52,7 +52,7 @@ void addProblem(void *problems, ErrorPointer error)
         list->push_back({error->line, QByteArray(error->message).trimmed()});
 }
 
-// libxml2 keeps where its errors go per thread.
+// libxml2's error handler is per thread.
 class ErrorScope
 {
 public:
@@ -75,7 +75,7 @@ const xmlChar *xml(const QByteArray &text)
     return reinterpret_cast<const xmlChar *>(text.constData());
 }
 
-// Entities whose text is elsewhere are not declared, so that nothing is read for them.
+// Drops external entity declarations so that they are never loaded.
 void declareEntity(void *context, const xmlChar *name, int type, const xmlChar *publicId, const xmlChar *systemId, xmlChar *content)
 {
     if (type == XML_INTERNAL_GENERAL_ENTITY || type == XML_INTERNAL_PARAMETER_ENTITY)
@@ -100,7 +100,7 @@ JSValue throwParseError(JSContext *context, const Problems &problems)
     return throwJava(context, "org.xml.sax.SAXParseException", QStringLiteral("lineNumber: %1; %2").arg(first.line).arg(QString::fromUtf8(first.message)));
 }
 
-// A text that libxml2 may take: its tree must fit into what memory the script has left.
+// Reads an XML argument. Fails if its tree would not fit in the script's remaining memory.
 std::optional<QByteArray> xmlArgument(JSContext *context, const NativeArguments &arguments, int index)
 {
     std::optional<QByteArray> text = arguments.utf8(index);
@@ -213,8 +213,8 @@ std::vector<xmlNode *> elementsOf(xmlDoc *document)
     return elements;
 }
 
-// Where a node stands: ['element', its number], ['attribute', number, name], ['child', number, which of the children that are
-// no elements], ['document', -1].
+// Locates a node as ['element', number], ['attribute', number, name], ['child', number, index among
+// non-element children] or ['document', -1].
 JSValue placeOf(JSContext *context, xmlNode *node, const std::vector<xmlNode *> &elements)
 {
     const xmlNode *element = node->type == XML_ELEMENT_NODE ? node : node->parent;
@@ -338,8 +338,8 @@ JSValue checkSchema(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     return schemaFrom(context, NativeArguments(context, argc, argv)) ? JS_UNDEFINED : JS_EXCEPTION;
 }
 
-// libxml2's stream validation would read the text by the character set that it declares, but it is UTF-8: a document without the
-// declaration. Its place stays, so that lines are counted as they are.
+// Blanks out the XML declaration, preserving line numbers. Stream validation would otherwise decode
+// the UTF-8 text with the declared encoding.
 QByteArray withoutDeclaration(QByteArray text)
 {
     const qsizetype start = text.startsWith("\xef\xbb\xbf") ? 3 : 0;
@@ -353,7 +353,7 @@ QByteArray withoutDeclaration(QByteArray text)
     return text;
 }
 
-// Hands a text out bit by bit, until the script is to end: validation has no other place to ask.
+// Feeds the validator in chunks, which is the only opportunity to check for a stop.
 struct TextInPieces
 {
     const QByteArray &text;
@@ -374,7 +374,7 @@ int readPiece(void *source, char *buffer, int size)
     return int(length);
 }
 
-// validateXml(schema, path or null, document): [line, message, whether it is no XML at all] of what is wrong with it.
+// validateXml(schema, path or null, document): a list of [line, message, isMalformed].
 JSValue validateXml(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);

@@ -26,7 +26,7 @@
         getValue() { return this.#value; }
         reset() { this.#value = start; }
     };
-    // A stream over what comes out of `source`, made when it is first read.
+    // Creates a stream class that decompresses its source on the first read.
     const inflating = (format) => class extends InputStream {
         static construct = (source) => new this(source);
         #source;
@@ -39,7 +39,7 @@
                     inflated = new ByteArrayInputStream(native.inflate(allOf(source), 0, format)[0]);
                 return inflated.take(limit);
             };
-            if (format === 'gzip') { // tells at once of what is none
+            if (format === 'gzip') { // Java checks the gzip header in the constructor.
                 const all = allOf(source);
                 if (all.length < 2 || (all[0] & 0xff) !== 0x1f || (all[1] & 0xff) !== 0x8b)
                     fail(all.length === 0 ? 'java.io.EOFException' : 'java.util.zip.ZipException', all.length === 0 ? null : 'Not in GZIP format');
@@ -112,7 +112,7 @@
             else
                 fail('java.util.zip.ZipException', 'unsupported compression method ' + method);
             this.#at = start + used;
-            if (flags & 8) // sizes behind the data, with or without a mark before them
+            if (flags & 8) // A data descriptor follows, with an optional signature.
                 this.#at += this.#at + 16 <= this.#all.length && data.getUint32(this.#at, true) === 0x08074b50 ? 16 : 12;
             entry.setSize(content.length);
             this.#entry = new ByteArrayInputStream(content);

@@ -10,7 +10,7 @@
 
 namespace millrace {
 
-// "GMT+02:00" and its like have no entry in the database.
+// Offsets such as "GMT+02:00" are not in the zone database.
 QTimeZone zoneNamed(const QByteArray &name)
 {
     if (name == "UTC" || name == "GMT" || name == "Z" || name == "UT")
@@ -19,12 +19,13 @@ QTimeZone zoneNamed(const QByteArray &name)
         return QTimeZone("UTC" + name.mid(3));
     if (name == QTimeZone::systemTimeZoneId())
         return QTimeZone::systemTimeZone();
-    return QTimeZone::isTimeZoneIdAvailable(name) ? QTimeZone(name) : QTimeZone(); // it takes POSIX rules for names too
+    // Check first, because QTimeZone would also accept a POSIX rule.
+    return QTimeZone::isTimeZoneIdAvailable(name) ? QTimeZone(name) : QTimeZone();
 }
 
 namespace {
 
-// The zone and time that a function is about.
+// The zone and time arguments of a function.
 struct ZoneTime
 {
     QTimeZone zone;
@@ -72,8 +73,8 @@ JSValue zoneStandardOffset(JSContext *context, JSValueConst, int argc, JSValueCo
     return at ? JS_NewInt32(context, at->zone.standardTimeOffset(at->time)) : JS_EXCEPTION;
 }
 
-// zoneInstant(zone, wall clock as if it were UTC): the time. In a gap the clock's change is added, where it is twice the first
-// counts, as in Java.
+// zoneInstant(zone, local time as if it were UTC): the instant. As in Java, a time in a gap moves
+// forward by the gap's length, and an ambiguous time uses the earlier instant.
 JSValue zoneInstant(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto wall = zoneTime(NativeArguments(context, argc, argv));

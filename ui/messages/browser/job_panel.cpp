@@ -33,10 +33,10 @@ constexpr int destinationRows = 3; // more are scrolled
 constexpr double widestName = 200;
 constexpr size_t mostNames = 6; // in a sentence
 
-// What is chosen in the rows, by id.
+// Button IDs of the radio groups.
 enum Which { Selected, Matching };
-enum How { NewMessages, Overwrite };    // of a new run
-enum What { WholeMessages, OneContent }; // of an export
+enum How { NewMessages, Overwrite }; // Reprocessing.
+enum What { WholeMessages, OneContent }; // Export.
 
 QString asFileName(QString name)
 {
@@ -126,7 +126,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelConfig &channel
     addButtons();
     describe();
     show();
-    // Where one goes on by key: the start, but for what cannot be undone.
+    // The start button gets the focus only if the job is not destructive.
     if (m_path)
         m_path->setFocus(Qt::OtherFocusReason);
     else if (job == Job::Delete)
@@ -140,7 +140,7 @@ void JobPanel::addRow(const QString &label, QWidget *widget)
     const int row = m_rows->rowCount();
     m_rows->addWidget(widget, row, 1);
     if (label.isEmpty())
-        return; // an empty one would hold the row's height where the widget is hidden
+        return; // An empty label would keep the row's height when the widget is hidden.
     auto *name = new QLabel(label);
     name->setForegroundRole(QPalette::PlaceholderText);
     name->setBuddy(widget);
@@ -186,7 +186,7 @@ void JobPanel::addReprocess()
     m_how = addChoices(tr("As"), QStringLiteral("how"), {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
     if (m_channel.destinations.empty())
         return;
-    // In columns that scroll where there are many: the panel must not take the messages' room, nor push the page wider.
+    // Many destinations scroll, so that the panel neither crowds out the table nor widens the page.
     auto *boxes = new QWidget;
     auto *layout = new QGridLayout(boxes);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -272,7 +272,7 @@ void JobPanel::addExport()
     m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + QStringLiteral(".messages")));
     connect(m_how, &QButtonGroup::idToggled, this, [this, one](int id, bool isChecked) {
         one->setVisible(m_how->checkedId() == OneContent);
-        if (isChecked) // a file's name is no good for a folder
+        if (isChecked) // Files and folders need different default names.
             m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + (id == OneContent ? QString() : QStringLiteral(".messages"))));
     });
 }
@@ -346,7 +346,7 @@ QString JobPanel::destinationsText() const
 
 void JobPanel::describe()
 {
-    if (!m_start) // a row is still being made
+    if (!m_start) // The form is still being built.
         return;
     m_start->setEnabled(true);
     switch (m_job) {

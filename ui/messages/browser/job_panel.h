@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The plan of a job on messages, asked in place above the table: which messages, what is done with them, what that means, and
-// one button that says so. It decides nothing: what was chosen goes out as the engine's requests. Window thread only.
-// spec/gui.md section 5.3, "Actions".
-
 #include "engine/model/channel_config.h"
 #include "engine/model/message_jobs.h"
 
@@ -20,29 +16,39 @@ class QPushButton;
 
 namespace millrace::ui {
 
-// What a job may work on when the panel is opened.
+/// The messages that a job can apply to, captured when the panel opens.
 struct JobScope
 {
     std::vector<MessageId> selected;
-    MessageQuery matching; // what the table shows
-    QString filter;        // the line that says so; empty: all messages
-    int found = 0;         // so many match, as far as is known …
-    bool isCounted = false; // … and no more
-    bool isRunning = false; // the channel is deployed and not stopped
+    MessageQuery matching; ///< The table's query.
+    QString filter; ///< The filter text of `matching`; empty for all messages.
+    int found = 0; ///< The number of matches found so far.
+    bool isCounted = false; ///< Whether `found` is the final count.
+    bool isRunning = false; ///< Whether the channel is deployed and not stopped.
 };
 
+/// An inline form in which the user sets up and confirms a job that reprocesses, deletes, exports
+/// or imports messages.
+///
+/// The panel runs nothing: it emits a request and closes. MessageActions runs the job and reports
+/// its errors. The start button is disabled while the form is incomplete. UI thread only.
 class JobPanel : public QFrame
 {
     Q_OBJECT
 
 public:
+    /// The kind of job that the form sets up.
     enum class Job { Reprocess, Delete, Export, Import };
 
     explicit JobPanel(QWidget *parent = nullptr);
 
+    /// Rebuilds the form for `job` and shows it.
     void open(Job job, const JobScope &scope, const ChannelConfig &channel);
-    void setFiles(const QStringList &files); // of an import
-    void setPath(const QString &path);       // of an export
+    /// Sets the files to import.
+    void setFiles(const QStringList &files);
+    /// Sets the file or folder to export to.
+    void setPath(const QString &path);
+    /// Hides the panel and emits dismissed().
     void dismiss();
 
 Q_SIGNALS:
@@ -51,7 +57,8 @@ Q_SIGNALS:
     void deleteAllWanted(const millrace::DeleteAllRequest &request);
     void exportWanted(const millrace::ExportRequest &request);
     void importWanted(const QStringList &files);
-    void browseWanted(millrace::ui::JobPanel::Job job, bool isFolder); // asks for a file or a folder: setPath(), setFiles()
+    /// The user wants a file dialog. Reply with setPath() or setFiles().
+    void browseWanted(millrace::ui::JobPanel::Job job, bool isFolder);
     void dismissed();
 
 protected:
@@ -59,7 +66,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    // A row of choices, one of which holds; the group's ids count from 0.
+    /// Adds a row of radio buttons whose IDs count from 0.
     QButtonGroup *addChoices(const QString &label, const QString &objectName, const QStringList &choices);
     void addRow(const QString &label, QWidget *widget);
     void addScope();
@@ -77,7 +84,7 @@ private:
     QString describeImport();
     void start();
     bool worksOnSelection() const;
-    QString messagesText() const; // "3 messages", "All messages that match"
+    QString messagesText() const; ///< For example "3 messages".
     MessageSelection selection() const;
     std::vector<MetaDataId> chosenDestinations() const;
     QString destinationsText() const;
@@ -86,7 +93,7 @@ private:
     JobScope m_scope;
     ChannelConfig m_channel;
     QStringList m_files;
-    QWidget *m_body = nullptr; // all below; made anew when the panel opens
+    QWidget *m_body = nullptr; ///< Owns the widgets below; rebuilt by open().
     QGridLayout *m_rows = nullptr;
     QButtonGroup *m_which = nullptr;
     QButtonGroup *m_how = nullptr;

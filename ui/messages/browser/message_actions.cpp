@@ -101,7 +101,8 @@ void MessageActions::run(const QString &running, const QFuture<Result<T>> &job, 
     m_bar->show(MessageBar::Kind::Info, running, tr("The job continues if you close this page."), {{tr("Cancel"), [job] { QFuture<Result<T>>(job).cancel(); }}});
     auto *progress = new QFutureWatcher<Result<T>>(this);
     connect(progress, &QFutureWatcherBase::progressValueChanged, this, [this, progress, running](int value) {
-        if (progress->progressMaximum() > 0 && m_bar->text().startsWith(running)) // it may say something else by now
+        // The bar may show another message by now.
+        if (progress->progressMaximum() > 0 && m_bar->text().startsWith(running))
             m_bar->setLead(tr("%1 %2 %").arg(running).arg(value * 100LL / progress->progressMaximum()));
     });
     connect(progress, &QFutureWatcherBase::finished, progress, &QObject::deleteLater);
@@ -162,7 +163,8 @@ void MessageActions::reprocess(const ReprocessRequest &request)
         runAgain(request, {});
         return;
     }
-    // The new ones are those with these originals behind what is the newest now: an earlier run made some as well.
+    // Earlier runs may have created messages from the same originals, so the link also requires an
+    // ID above the current newest.
     const auto [first, last] = std::minmax_element(ids->begin(), ids->end());
     const QString originals = *first == *last ? QString::number(*first) : QStringLiteral("%1..%2").arg(*first).arg(*last);
     MessageQuery newest;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What one may do with the messages of a browser: actions with keys, the panel that asks what exactly, the engine's jobs, and a
-// bar that tells what came of them. Window thread only; the jobs run in the engine. spec/gui.md section 5.3, "Actions".
-
 #include "ui/messages/browser/job_panel.h"
 
 #include <QAction>
@@ -21,15 +18,21 @@ namespace millrace::ui {
 
 class MessageBar;
 
+/// The Message Browser's commands: reprocess, resend, export, import and delete.
+///
+/// A command opens panel() for confirmation and then starts a job in the engine, which continues
+/// even if the browser is closed. Progress, results and errors appear in bar(). UI thread only.
 class MessageActions : public QObject
 {
     Q_OBJECT
 
 public:
+    /// Identifies one of the actions.
     enum class Command { Reprocess, Resend, Export, Import, Delete };
     static constexpr int commandCount = int(Command::Delete) + 1;
 
-    // `browser` owns the actions, which work while the focus is in it. `scope` tells what they may work on.
+    /// Creates the actions, whose shortcuts work while the focus is within `browser`, their owner.
+    /// `scope` is called to learn which messages a command can apply to.
     MessageActions(Engine &engine, const ChannelId &channel, std::function<JobScope()> scope, QWidget *browser);
 
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
@@ -37,27 +40,30 @@ public:
     JobPanel *panel() const { return m_panel; }
     MessageBar *bar() const { return m_bar; }
     void setChannel(const ChannelConfig &channel) { m_channel = channel; }
-    // Which of them can do something now.
+    /// Whether the browser is showing a message.
     enum class Message { None, Shown };
+    /// Enables the actions that currently apply.
     void update(Message message);
 
 Q_SIGNALS:
+    /// The user wants to edit the displayed message and send it as a new one.
     void resendWanted();
-    // The messages changed: what is shown has to be read anew.
+    /// A job may have changed messages, so the browser should reload.
     void done();
-    // Shows the messages that a new run made, or that came in.
+    /// The user wants to see the messages that a job created; `terms` select them.
     void filterWanted(const QString &terms);
 
 private:
     void addAction(Command command, const QString &text, const QString &iconName, const QKeySequence &key, const QString &what);
     void trigger(Command command);
     void browse(JobPanel::Job job, bool isFolder);
-    // Tells that it runs, and then what came of it; `whenCancelled`: what is left of it then.
+    /// Shows the progress and result of `job`. `whenCancelled` explains the state after canceling.
     template<typename T>
     void run(const QString &running, const QFuture<Result<T>> &job, std::function<void(const T &)> succeeded,
              const QString &whenCancelled = tr("Completed changes are not undone."));
     void reprocess(const ReprocessRequest &request);
-    void runAgain(const ReprocessRequest &request, const QString &newOnes); // `newOnes`: the terms that find them; empty: no link
+    /// `newOnes` holds the filter terms for the new messages. If it is empty, no link is offered.
+    void runAgain(const ReprocessRequest &request, const QString &newOnes);
     void deleteMessages(const DeleteRequest &request);
     void deleteAll(const DeleteAllRequest &request);
     void exportMessages(const ExportRequest &request);

@@ -158,14 +158,14 @@ void MessageBrowser::connectActions()
     m_panes->tools()->addTool(more);
     m_panes->tools()->addTool(reprocess);
     for (QAction *action : m_panes->tools()->hitActions())
-        addAction(action); // from the table and the filter line too
+        addAction(action); // Makes the shortcuts work in the table and filter too.
 
     connect(m_actions, &MessageActions::resendWanted, this, [this] {
         const ConnectorMessage *source = m_panes->message() ? findConnector(*m_panes->message(), sourceMetaDataId) : nullptr;
         if (!source || !source->raw)
             return;
         ValueMap sourceMap = source->sourceMap;
-        sourceMap.remove(MapKey::destinationSet); // which destinations get it is decided anew
+        sourceMap.remove(MapKey::destinationSet); // The new message chooses its own destinations.
         Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap);
     });
     connect(m_panes, &MessagePanes::placeRequested, this, [this](const ErrorPlace &place) { Q_EMIT scriptPlaceRequested(m_channelId, place); });
@@ -237,7 +237,7 @@ QWidget *MessageBrowser::buildTable()
     m_emptyText->setObjectName(QStringLiteral("emptyText"));
     m_emptyText->setWordWrap(true);
     m_emptyText->setTextFormat(Qt::PlainText);
-    m_emptyText->setContentsMargins(scaled(4, this), 0, 0, 0); // as the link's
+    m_emptyText->setContentsMargins(scaled(4, this), 0, 0, 0); // Aligns with the link.
     m_emptyAction = new LinkButton({});
     m_emptyAction->setObjectName(QStringLiteral("emptyAction"));
     empty->addWidget(m_emptyText);
@@ -281,7 +281,7 @@ void MessageBrowser::connectTable()
                            count == 1 ? tr("1 new message") : tr("%1 new messages").arg(grouped(count)), {},
                            {{tr("Show"), [this] { m_model->showWaiting(); }}});
     });
-    // What is shown may have moved on: a queued message was sent, say.
+    // The displayed message may have changed, for example from queued to sent.
     connect(m_model, &QAbstractItemModel::dataChanged, this, [this](const QModelIndex &first, const QModelIndex &last) {
         const QModelIndex shown = m_model->indexOf(m_shown);
         const bool isWithin =
@@ -326,7 +326,7 @@ void MessageBrowser::runFilter()
         return;
     m_failedBar->dismiss();
     m_selectFirst = true;
-    m_wanted = 0; // a message that is on its way may not be among what is found
+    m_wanted = 0; // A message that is still loading may not match the new filter.
     m_ranLine = m_filterLine->text().trimmed();
     m_model->setQuery(filter.query(m_channelId));
     m_panes->setSearch({filter.conditions.contents, filter.conditions.connectors});
@@ -361,10 +361,10 @@ void MessageBrowser::rowsArrived()
             m_table->setCurrentIndex(row);
             m_table->scrollTo(row);
         } else if (!m_model->isLoading()) {
-            // It is shown all the same: the next refresh must not lead to another.
+            // The message is shown even without a row, so the next refresh must not select another.
             m_selectFirst = false;
             const MessageId id = std::exchange(m_toSelect, 0);
-            if (m_ranLine.isEmpty()) { // a filter of one's own stays
+            if (m_ranLine.isEmpty()) { // Keep the user's filter.
                 m_filterLine->setText(idTerm(id));
                 runFilter();
             }
@@ -446,7 +446,7 @@ void MessageBrowser::setFilter(const std::vector<MessageStatus> &statuses, std::
 void MessageBrowser::setFilterText(const QString &line)
 {
     m_filterLine->setText(line);
-    if (!m_filterLine->text().isEmpty()) // emptying runs by itself
+    if (!m_filterLine->text().isEmpty()) // Clearing the text has already run the filter.
         runFilter();
     if (const std::vector<MetaDataId> connectors = m_filterLine->filter().conditions.connectors; connectors.size() == 1)
         m_panes->setDestination(connectors.front());
@@ -459,7 +459,7 @@ QString MessageBrowser::filterText() const
 
 void MessageBrowser::loadMessage(MessageId id)
 {
-    // One at a time: a person who walks the rows quickly wants the last one, not all of them.
+    // Load one message at a time, so that moving quickly through the rows skips those in between.
     m_wanted = id;
     if (m_isLoadingMessage)
         return;
@@ -480,7 +480,7 @@ void MessageBrowser::loadMessage(MessageId id)
         [this] { m_isLoadingMessage = false; });
 }
 
-// What is shown may have changed; one that is on its way comes all the same.
+// Reloads the displayed message without superseding a pending load.
 void MessageBrowser::loadAgain()
 {
     if (m_shown && !m_isLoadingMessage)

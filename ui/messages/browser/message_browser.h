@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The Message Browser of one channel: filter line, table of messages, and below it one message at every stage side by
-// side. Opens on the newest messages, no search run; follows the channel live. Never waits for the engine: pages and
-// messages come as futures, and answers that came too late are dropped. Window thread only. spec/gui.md section 5.3;
-// style, screen 6.
-
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
@@ -37,6 +32,12 @@ class MessageTableView;
 class SearchBar;
 class StatusLegend;
 
+/// The Message Browser of one channel: a filter, a live table of messages, and the stages of the
+/// selected message side by side.
+///
+/// Messages load asynchronously, and superseded replies are ignored. A failed query or a deleted
+/// channel is reported in a message bar; a message that cannot be loaded is reported in the panes.
+/// The engine must outlive the browser. UI thread only.
 class MessageBrowser : public QWidget
 {
     Q_OBJECT
@@ -46,27 +47,30 @@ public:
     ~MessageBrowser() override;
 
     const ChannelId &channelId() const { return m_channelId; }
-    // Selects the message and shows it; where it is not among the rows, the filter becomes id:….
+    /// Shows a message and selects its row. If the row is not loaded and no filter is set, the
+    /// table is filtered by that ID.
     void showMessage(MessageId id);
-    // Filters by statuses, at one connector where given, and runs it. Nothing for both clears the filter.
+    /// Filters by `statuses`, at `connector` if given. Passing neither clears the filter.
     void setFilter(const std::vector<MessageStatus> &statuses, std::optional<MetaDataId> connector);
+    /// Sets the filter text and runs it.
     void setFilterText(const QString &line);
     QString filterText() const;
 
     MessageTableView *table() const { return m_table; }
     MessagePanes *panes() const { return m_panes; }
-    // The message in the panes; 0: none.
+    /// Returns the ID of the message in the panes, or 0 if there is none.
     MessageId shownMessage() const { return m_shown; }
 
     MessageActions *messageActions() const { return m_actions; }
 
 Q_SIGNALS:
-    void shownChanged(); // another message is in the panes
-    // Edit and send as a new message.
+    /// shownMessage() changed.
+    void shownChanged();
+    /// The user wants to edit `content` and send it as a new message.
     void resendRequested(const QString &channelId, const QByteArray &content, const millrace::ValueMap &sourceMap);
-    // The rule or step that an error names, at its line.
+    /// The user wants to open the script line that an error refers to.
     void scriptPlaceRequested(const QString &channelId, const millrace::ui::ErrorPlace &place);
-    // What the channel keeps of its messages: another mode would keep what a pane lacks.
+    /// The user wants to open the channel's message storage settings.
     void storageRequested(const QString &channelId);
 
 protected:
@@ -97,21 +101,21 @@ private:
     const ChannelId m_channelId;
     ChannelConfig m_channel;
     MessageId m_shown = 0;
-    MessageId m_wanted = 0;   // the one that was asked for last; an answer for another is dropped
-    MessageId m_toSelect = 0; // when its row comes
+    MessageId m_wanted = 0; ///< The latest request; other replies are ignored.
+    MessageId m_toSelect = 0; ///< Selected when its row arrives.
     bool m_isLoadingMessage = false;
-    bool m_shownIsFinal = false; // nothing more will happen to it
-    bool m_selectFirst = false;  // a filter was run: something of its result is to be shown
-    bool m_shownFailed = false;  // the panes tell why it could not be read
+    bool m_shownIsFinal = false; ///< The displayed message will not change again.
+    bool m_selectFirst = false; ///< Select the first result of the filter just run.
+    bool m_shownFailed = false; ///< The panes show a load error.
     bool m_refreshWaits = false;
 
     bool m_tellsProgress = false;
-    QString m_ranLine; // the filter that the table shows
+    QString m_ranLine; ///< The filter that the table shows.
 
     SearchBar *m_searchBar;
     FilterLine *m_filterLine;
     MessageActions *m_actions;
-    QTimer *m_slowSearch = nullptr; // after a moment the search is worth a word
+    QTimer *m_slowSearch = nullptr; ///< Delays the progress display.
     MessageBar *m_newBar = nullptr;
     MessageBar *m_failedBar = nullptr;
     QStackedWidget *m_tableStack = nullptr;
@@ -123,8 +127,9 @@ private:
     StatusLegend *m_legend = nullptr;
     MessagePanes *m_panes = nullptr;
     QSplitter *m_splitter = nullptr;
-    QTimer *m_refreshPause; // at most four refreshes a second
-    QThreadPool m_conversions; // the last to be made: its end waits for work that reads the engine
+    QTimer *m_refreshPause; ///< Limits refreshes to four per second.
+    /// Declared last so that it is destroyed first, which waits for work that uses the engine.
+    QThreadPool m_conversions;
 };
 
 } // namespace millrace::ui

@@ -34,7 +34,7 @@ QVariant MessageTableModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole:
         return child ? connectorText(*message, *child, index.column()) : messageText(*message, index.column());
-    case Qt::EditRole: // what copying gives: a number without its blanks
+    case Qt::EditRole: // Used for copying, so numbers have no group separators.
         if (kind == Column::Id && !child)
             return qlonglong(message->messageId);
         if (kind == Column::Size && !child && message->rawSize >= 0)

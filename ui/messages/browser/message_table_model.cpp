@@ -12,16 +12,17 @@ namespace millrace::ui {
 namespace {
 
 constexpr int pageSize = 200;
-constexpr int mostRefreshPages = 10;   // more new messages than that at once: start over at the newest
-constexpr int mostSummaries = 10000;   // kept; beyond that those far from what is looked at go
+constexpr int mostRefreshPages = 10; // With more new pages, reload from the newest.
+constexpr int mostSummaries = 10000; // Beyond this, summaries far from the viewport are evicted.
 constexpr int nearRows = 2500;         // on either side
-constexpr size_t mostLiveRows = 3000;  // QTreeView lays all of them out with each that comes
-constexpr size_t rowsAfterDrop = 2750; // what was wanted before one refresh is among them after it, too
+constexpr size_t mostLiveRows = 3000; // QTreeView lays out all rows on each insertion.
+constexpr size_t rowsAfterDrop = 2750; // Enough to keep the rows in use across a refresh.
 constexpr int mostWantedRow = 500;
-constexpr MessageId firstSlice = 1000; // ids a search looks at in one go, to begin with
+constexpr MessageId firstSlice = 1000; // The initial number of IDs per search slice.
 constexpr MessageId leastSlice = 50;
 constexpr int sliceMillis = 200;
-constexpr MessageId stillUnderWay = 1000; // the newest ids: may come to match though they did not when first looked at
+// The newest messages may still change and start to match.
+constexpr MessageId stillUnderWay = 1000;
 
 } // namespace
 
@@ -45,7 +46,7 @@ void MessageTableModel::setMetaDataColumns(std::vector<MetaDataColumn> columns)
 
 void MessageTableModel::ask(const MessageQuery &query, std::function<void(const Result<MessagePage> &)> answer) const
 {
-    auto *self = const_cast<MessageTableModel *>(this); // the context only; answers arrive on this thread
+    auto *self = const_cast<MessageTableModel *>(this); // Used only as the callback's context.
     whenReady(
         self, m_loader(query),
         [self, generation = m_generation, answer = std::move(answer)](const Result<MessagePage> &page) {
@@ -135,7 +136,7 @@ void MessageTableModel::loadOlderPage()
     });
 }
 
-// Where a search begins, and where it ends if dates bound it.
+// Finds the ID range that the search must scan.
 void MessageTableModel::findNewest()
 {
     MessageQuery query;
@@ -174,7 +175,7 @@ void MessageTableModel::takeSlice(const Result<MessagePage> &page, MessageId low
         endOlder(page, false);
         return;
     }
-    // A slice should take about a moment: long enough to get on, short enough to be stopped.
+    // Adapt the slice size: large enough for throughput, small enough to cancel promptly.
     if (m_sliceTime.elapsed() < sliceMillis / 2)
         m_slice *= 2;
     else if (m_sliceTime.elapsed() > sliceMillis * 2)
@@ -258,7 +259,7 @@ void MessageTableModel::loadAround(int row) const
     const MessageId low = m_rows[size_t(last)].id;
     query.before = high;
     query.since = low;
-    if (m_query.isSearch()) { // between its rows there may be millions of others
+    if (m_query.isSearch()) { // Millions of IDs may lie between two results.
         for (int i = first; i <= last; ++i)
             query.ids.push_back(m_rows[size_t(i)].id);
     }
@@ -299,7 +300,7 @@ bool MessageTableModel::isFull() const
     return m_rows.size() >= mostLiveRows;
 }
 
-// Of a search no rows go: it has been through their ids and would not find them again.
+// Search results are never dropped, because their IDs would not be scanned again.
 void MessageTableModel::dropOldest()
 {
     if (m_live == Live::Off || !isFull() || m_lastWantedRow > mostWantedRow || m_query.isSearch())
@@ -317,14 +318,15 @@ void MessageTableModel::refresh(int visibleRow, int lastWantedRow)
     m_lastWantedRow = lastWantedRow;
     const bool mustWait = isFull() && (m_query.isSearch() || lastWantedRow > mostWantedRow);
     beginHead(m_live == Live::On && !mustWait ? Head::TakeIn : Head::Count);
-    const int firstToRead = m_query.isSearch() ? 0 : pageSize; // the head is read anew anyway, but for a search
+    // The first page is reloaded anyway, except in a search.
+    const int firstToRead = m_query.isSearch() ? 0 : pageSize;
     if (m_live == Live::On && visibleRow >= firstToRead && visibleRow < int(m_rows.size()))
         loadAround(visibleRow);
 }
 
 void MessageTableModel::beginHead(Head purpose)
 {
-    m_takeInNext = m_takeInNext || purpose == Head::TakeIn; // while another look is under way, say
+    m_takeInNext = m_takeInNext || purpose == Head::TakeIn; // Remembered if a load is in progress.
     if (m_headLoading || m_olderLoading) {
         m_refreshAgain = true;
         return;
@@ -341,8 +343,8 @@ void MessageTableModel::loadHead(std::optional<MessageId> before)
     MessageQuery query = m_query;
     if (before)
         query.before = before;
-    // A search, or the count of what waits, looks at new messages only; else the newest page is read again, as its
-    // messages may have moved on.
+    // Searching and counting read only new messages. Otherwise the newest page is reloaded, because
+    // its statuses may have changed.
     if (m_purpose == Head::Count || m_query.isSearch())
         query.since = std::max({m_headKnown + 1, m_searchTop, m_lowest, m_newestSeen - stillUnderWay});
     else if (m_lowest > 1)
@@ -384,7 +386,7 @@ void MessageTableModel::takeHead(const Result<MessagePage> &page)
                                    : 0,
                   std::numeric_limits<MessageId>::max());
         m_more = more;
-        if (std::exchange(m_waiting, 0) != 0) // they waited for a place in a full table
+        if (std::exchange(m_waiting, 0) != 0) // They were held back by a full table.
             Q_EMIT waitingCountChanged();
         dropOldest();
         Q_EMIT pageLoaded();
@@ -397,7 +399,7 @@ void MessageTableModel::takeHead(const Result<MessagePage> &page)
 void MessageTableModel::reconcile(std::vector<MessageSummary> messages, MessageId low, MessageId high)
 {
     removeMissing(messages, low, high);
-    std::vector<Row> fresh; // neighbours, to be inserted at one place
+    std::vector<Row> fresh; // Adjacent rows, inserted together.
     size_t place = 0;
     for (MessageSummary &message : messages) {
         const MessageId id = message.messageId;
@@ -420,7 +422,7 @@ void MessageTableModel::reconcile(std::vector<MessageSummary> messages, MessageI
     insertMessageRows(place, std::move(fresh));
 }
 
-// Rows that match no longer: their status left the filter, or they were removed.
+// Removes the rows of messages that were deleted or no longer match.
 void MessageTableModel::removeMissing(const std::vector<MessageSummary> &messages, MessageId low, MessageId high)
 {
     for (size_t i = m_rows.size(); i-- > 0;) {

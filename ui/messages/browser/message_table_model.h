@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The rows of the Message Browser: messages newest first, each with its connectors as children. Pages older rows in
-// by key as the view scrolls, keeps the summaries near what is looked at and only the ids of the rest, and takes new
-// messages in at the top while live. Never blocks: pages come as futures; answers to an older query are dropped. What
-// no index answers (MessageQuery::isSearch) goes through the ids in slices, so that hits appear as they are found, it
-// can be stopped, and other reads get their turn between. Window thread only. design.md section 6, decision 7.
-
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message_query.h"
@@ -21,14 +15,24 @@
 
 namespace millrace::ui {
 
+/// The Message Browser's rows: messages, newest first, with their connectors as children.
+///
+/// Older pages load asynchronously as the view scrolls, and new messages are inserted at the top in
+/// live mode. Rows far from the viewport keep only their ID and are reloaded on demand. A query
+/// that no index can answer (MessageQuery::isSearch()) scans IDs in slices, so that it shows
+/// results early, can be canceled and does not starve other reads.
+///
+/// A failed load emits loadFailed() and keeps the existing rows. Replies to a previous query are
+/// ignored. UI thread only.
 class MessageTableModel : public QAbstractItemModel
 {
     Q_OBJECT
 
 public:
-    // Where pages come from: Engine::findMessages. Called on the window's thread, must return at once.
+    /// Starts loading a page. It is called on the UI thread and must not block.
     using Loader = std::function<QFuture<Result<MessagePage>>(const MessageQuery &)>;
 
+    /// The kinds of column. MetaData occurs once per custom metadata column.
     enum class Column { Id,
                         Received,
                         MetaData,
@@ -37,54 +41,60 @@ public:
                         Time,
                         Size,
                         Note };
+    /// Whether new messages are inserted (On) or only counted (Off).
     enum class Live { Off,
                       On };
+    /// Additional roles of data().
     enum Role {
-        MessageIdRole = Qt::UserRole + 1, // qlonglong
-        MetaDataIdRole,                   // int; -1 on a message's own row
-        IsErrorRole,                      // the note tells of an error
+        MessageIdRole = Qt::UserRole + 1, ///< qlonglong.
+        MetaDataIdRole, ///< int; -1 on a message row.
+        IsErrorRole, ///< bool: whether the note describes an error.
     };
 
     MessageTableModel(Loader loader, std::vector<MetaDataColumn> metaDataColumns, QObject *parent = nullptr);
     ~MessageTableModel() override;
 
-    // The channel's custom columns changed; forgets all rows.
+    /// Sets the custom metadata columns and discards all rows.
     void setMetaDataColumns(std::vector<MetaDataColumn> columns);
     const std::vector<MetaDataColumn> &metaDataColumns() const { return m_metaDataColumns; }
-    // Forgets all rows and asks for the first page.
+    /// Discards all rows and loads the first page of `query`.
     void setQuery(const MessageQuery &query);
     const MessageQuery &query() const { return m_query; }
-    // Gives up the page that is being loaded; the rows there are stay.
+    /// Cancels the current load and keeps the existing rows.
     void cancel();
     bool isLoading() const { return m_olderLoading; }
     bool hasOlder() const { return m_more; }
-    // How much of a search is done; 100 when there is none to do.
+    /// Returns the progress of the search, or 100 if there is none.
     int searchedPercent() const;
 
-    // Whether texts in custom columns and notes are hidden: they may tell who a patient is.
+    /// Whether text in metadata columns and notes, which may identify a patient, is masked.
     enum class Texts { Shown, Masked };
     void setTexts(Texts texts);
 
     void setLive(Live live);
     Live live() const { return m_live; }
-    // Something changed in the channel: takes new and changed messages in, or counts the new ones where live is off.
-    // `visible`: the row on top of the view, whose neighbourhood is refreshed too. At most one refresh runs at a time.
-    // What came in over hours would make the view slow: of more than 3,000 rows the oldest go, to be fetched again. Where
-    // `lastWanted`, the last row that somebody looks at or has selected, is among those, the new ones wait as if live was off.
+    /// Loads new and changed messages, or only counts new ones if live mode is off. Rows near
+    /// `visibleRow`, the top row of the view, are reloaded too. One refresh runs at a time.
+    ///
+    /// Beyond 3,000 rows the oldest are dropped to keep the view fast. If that would endanger
+    /// `lastWantedRow`, the last visible or selected row, new messages are only counted.
     void refresh(int visibleRow = 0, int lastWantedRow = 0);
-    // New messages that wait to be shown.
+    /// Returns the number of new messages that were counted but not inserted.
     int waitingCount() const { return m_waiting; }
+    /// Inserts the messages counted by waitingCount().
     void showWaiting();
 
     Column kindOf(int column) const;
     int columnOf(Column kind) const;
-    // The message of a row or of its connector row; null while its summary is away.
+    /// Returns the message of a message or connector row, or null while it is not loaded.
     const MessageSummary *summary(const QModelIndex &index) const;
-    // The connector of a child row, else null.
+    /// Returns the connector of a child row, or null for other rows.
     const ConnectorSummary *connector(const QModelIndex &index) const;
+    /// Returns the row of a message, or an invalid index if it has none.
     QModelIndex indexOf(MessageId id) const;
-    // What the loaded rows have in a custom column, the commonest first, at most fifty.
+    /// Returns up to 50 values of a metadata column in the loaded rows, most frequent first.
     QStringList valuesOf(const QString &column) const;
+    /// Returns the message ID of a row. `row` must be in [0, rowCount()).
     MessageId idAt(int row) const { return m_rows[size_t(row)].id; }
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
@@ -100,18 +110,19 @@ public:
 Q_SIGNALS:
     void loadingChanged();
     void searchProgressed();
-    // A page of the query is in, or there was nothing (then the table is empty).
+    /// A page finished loading. It may have been empty.
     void pageLoaded();
     void loadFailed(const QString &message);
     void waitingCountChanged();
 
 private:
-    static constexpr quintptr messageRow = 0; // internalId of a message; its connectors carry the message's id
+    /// The internalId() of message rows. Connector rows use their message's ID.
+    static constexpr quintptr messageRow = 0;
 
     struct Row
     {
         MessageId id = 0;
-        std::unique_ptr<MessageSummary> summary; // null: dropped to save memory, asked for again when looked at
+        std::unique_ptr<MessageSummary> summary; ///< Null if evicted; reloaded on demand.
     };
 
     void loadOlder();
@@ -122,13 +133,14 @@ private:
     void endOlder(const Result<MessagePage> &page, bool more);
     void askOlder(const MessageQuery &query, std::function<void(const Result<MessagePage> &)> answer);
     void appendOlder(const std::vector<MessageSummary> &messages);
+    /// The purpose of loading the newest messages: to insert or to count them.
     enum class Head { TakeIn,
-                      Count }; // what a look at the newest messages is for
+                      Count };
     void beginHead(Head purpose);
     void loadHead(std::optional<MessageId> before);
     void takeHead(const Result<MessagePage> &page);
     void loadAround(int row) const;
-    // Makes the rows with ids in [low, high) what `messages` says: inserts, updates and removes.
+    /// Inserts, updates and removes rows so that the IDs in [low, high) match `messages`.
     void reconcile(std::vector<MessageSummary> messages, MessageId low, MessageId high);
     void removeMissing(const std::vector<MessageSummary> &messages, MessageId low, MessageId high);
     void updateRow(int row, MessageSummary message);
@@ -136,7 +148,7 @@ private:
     void dropFarSummaries(int row);
     bool isFull() const;
     void dropOldest();
-    int rowOf(MessageId id) const; // -1: none
+    int rowOf(MessageId id) const; ///< Returns -1 if there is none.
     QVariant messageText(const MessageSummary &message, int column) const;
     QVariant connectorText(const MessageSummary &message, const ConnectorSummary &connector, int column) const;
     void ask(const MessageQuery &query, std::function<void(const Result<MessagePage> &)> answer) const;
@@ -144,32 +156,32 @@ private:
     const Loader m_loader;
     std::vector<MetaDataColumn> m_metaDataColumns;
     MessageQuery m_query;
-    std::vector<Row> m_rows; // descending id
+    std::vector<Row> m_rows; ///< By descending ID.
     bool m_more = false;
     bool m_olderLoading = false;
     bool m_headLoading = false;
     bool m_refreshAgain = false;
-    bool m_takeInNext = false; // what waits was asked for
+    bool m_takeInNext = false; ///< The next refresh inserts the waiting messages.
     int m_visibleRow = 0;
     int m_lastWantedRow = 0;
-    MessageId m_lowest = 1; // no older message can match
-    // A search: ids from m_searchAt on are done.
+    MessageId m_lowest = 1; ///< No older message can match.
+    // Search state. IDs from m_searchAt upward have been scanned.
     MessageId m_searchTop = 0;
     MessageId m_searchAt = 0;
     MessageId m_slice = 0;
     int m_foundInLoad = 0;
     QElapsedTimer m_sliceTime;
-    std::vector<MessageSummary> m_head; // gathered by the refresh that runs
+    std::vector<MessageSummary> m_head; ///< Collected by the current refresh.
     Head m_purpose = Head::TakeIn;
-    MessageId m_newestSeen = 0; // by the last refresh
-    MessageId m_headKnown = 0;  // the newest id when it began
+    MessageId m_newestSeen = 0; ///< As of the last refresh.
+    MessageId m_headKnown = 0; ///< The newest ID when the refresh began.
     Live m_live = Live::On;
     Texts m_texts = Texts::Shown;
     int m_waiting = 0;
     mutable bool m_aroundLoading = false;
     mutable int m_aroundWanted = -1;
     int m_loadedCount = 0;
-    int m_generation = 0; // answers to an older generation are dropped
+    int m_generation = 0; ///< Identifies stale replies.
     QFuture<Result<MessagePage>> m_older;
 };
 

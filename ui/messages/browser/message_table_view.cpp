@@ -26,7 +26,7 @@ namespace {
 
 using Column = MessageTableModel::Column;
 
-// The destinations of a row as chips: what is painted, and which connector each chip is.
+// The destination chips of a row, with the connector of each.
 struct Chips
 {
     ChainChips chains;
@@ -119,7 +119,7 @@ protected:
     }
 };
 
-// The first column's title stands over its texts, not over the arrows.
+// Aligns the first column's title with its text instead of the expand arrows.
 class Header : public QHeaderView
 {
 public:
@@ -249,7 +249,7 @@ void MessageTableView::currentChanged(const QModelIndex &current, const QModelIn
     QTreeView::currentChanged(current, previous);
     const MessageId id = currentMessage();
     if (id == 0)
-        m_current = 0; // choosing the same message again is a choice
+        m_current = 0; // Selecting the same message again must emit the signal.
     else if (id != std::exchange(m_current, id))
         Q_EMIT currentMessageChanged(id);
     if (current.isValid() && current.parent().isValid())
@@ -259,12 +259,12 @@ void MessageTableView::currentChanged(const QModelIndex &current, const QModelIn
 void MessageTableView::reset()
 {
     QTreeView::reset();
-    m_current = 0; // the selection model tells nobody
+    m_current = 0; // The selection model emits nothing on reset.
 }
 
 void MessageTableView::rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end)
 {
-    // A message that leaves the filter while it is read: no other one may take its place in the panes.
+    // If the current message stops matching the filter, the panes must not switch to another.
     QModelIndex current = currentIndex();
     if (current.parent().isValid())
         current = current.parent();
@@ -384,7 +384,7 @@ void MessageTableView::addFilterAction(QMenu *menu, const QString &text, const Q
     action->setData(terms);
 }
 
-// What the cell says as a term of the filter line, and its opposite.
+// Adds actions that filter for and exclude the cell's value.
 void MessageTableView::addFilterActions(QMenu *menu, const QModelIndex &index, const ConnectorSummary *connector)
 {
     menu->addSeparator();

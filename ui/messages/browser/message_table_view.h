@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The table of messages: chips painted by a delegate, copying, and a steady view while rows come in at the top. The
-// model is a MessageTableModel.
-
 #include "ui/messages/browser/message_table_model.h"
 
 #include <QTreeView>
@@ -12,6 +9,11 @@ class QMenu;
 
 namespace millrace::ui {
 
+/// The Message Browser's table. It paints status chips, offers copy and filter actions, and keeps
+/// its scroll position while rows are inserted at the top.
+///
+/// The model must be a MessageTableModel, which is not owned and reports load errors itself. UI
+/// thread only.
 class MessageTableView : public QTreeView
 {
     Q_OBJECT
@@ -23,20 +25,21 @@ public:
     void reset() override;
     MessageTableModel *messages() const { return m_messages; }
     void setChannel(const ChannelConfig &channel) { m_channel = channel; }
-    // For the browser's own, below what the table offers.
+    /// Appends `actions` to the context menu. They are not owned.
     void setActions(const QList<QAction *> &actions) { m_actions = actions; }
-    // The messages whose rows, or connectors' rows, are selected, ascending.
+    /// Returns the sorted IDs of the messages whose own or connector rows are selected.
     std::vector<MessageId> selectedMessages() const;
-    // The message of the current row; 0: none.
+    /// Returns the message ID of the current row, or 0 if there is none.
     MessageId currentMessage() const;
     int firstVisibleRow() const;
-    int lastWantedRow() const; // in sight or selected
+    /// Returns the last row that is visible or selected.
+    int lastWantedRow() const;
 
 Q_SIGNALS:
     void currentMessageChanged(millrace::MessageId id);
-    // A chip or a connector's row was chosen.
+    /// The user chose a status chip or a connector row.
     void connectorChosen(millrace::MessageId id, millrace::MetaDataId connector);
-    // From the context menu: these terms are to be in the filter line (withFilterTerms).
+    /// The user wants `terms` merged into the filter (see withFilterTerms()).
     void filterWanted(const QString &terms);
 
 protected:
@@ -53,7 +56,7 @@ private:
     void copyCell() const;
     void copyRows() const;
     void copyId() const;
-    // The connector whose chip is at `position`; null: none.
+    /// Returns the connector whose chip is at `position`, or null.
     const ConnectorSummary *chipAt(const QPoint &position) const;
     void addFilterActions(QMenu *menu, const QModelIndex &index, const ConnectorSummary *connector);
     void addFilterAction(QMenu *menu, const QString &text, const QString &terms);

@@ -20,7 +20,7 @@ const QString pageName = QStringLiteral("messages");
 const QString filterSpot = QStringLiteral("filter");
 const QString messageSpot = QStringLiteral("message");
 
-// An error counts rules and steps; their editor knows them by sequence number.
+// Errors identify a step by its index, but the editor uses its sequence number.
 Place stepPlace(const ChannelConfig &channel, const ErrorPlace &place)
 {
     const ConnectorConfig *connector = channel.connector(place.connector);
@@ -40,7 +40,8 @@ Place stepPlace(const ChannelConfig &channel, const ErrorPlace &place)
              elements[size_t(place.element)].sequenceNumber, QString::number(place.line)}};
 }
 
-// Errors of the global scripts read as those of the channel's own: they are meant where the channel has none.
+// Errors in global scripts look like those in channel scripts. Assume the global script if the
+// channel has none.
 Place channelScriptPlace(const ChannelConfig &channel, const QString &name, const QString &script, int line)
 {
     if (countsAsNoScript(script))
@@ -48,7 +49,7 @@ Place channelScriptPlace(const ChannelConfig &channel, const QString &name, cons
     return {QStringLiteral("channel"), channel.id, {QStringLiteral("scripts"), name, QString::number(line)}};
 }
 
-// Where the script of an error is edited, at its line; null: it is there no more.
+// Returns the editor target for an error, or a null target if the script no longer exists.
 Place scriptPlace(const Engine &engine, const ChannelId &id, const ErrorPlace &place)
 {
     const Result<ChannelConfig> channel = engine.channelConfig(id);

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The page "messages" of a channel: its Message Browser. Spots, in pairs: {"filter", line} runs that filter line,
-// {"message", id} shows that message; none is the browser as it stands. Window thread only. spec/gui.md section 5.3.
-
 #include "engine/base/ids.h"
 #include "engine/model/message_status.h"
 #include "ui/core/page.h"
@@ -20,14 +17,20 @@ namespace millrace::ui {
 class ChannelList;
 class MessageBrowser;
 
+/// Returns the target that opens a channel's Message Browser in its current state.
 Place messagesPlace(const ChannelId &channel);
+/// Returns the target that shows one message.
 Place messagePlace(const ChannelId &channel, MessageId message);
-// Those that have one of the statuses, at one connector where given.
+/// Returns the target that filters by `statuses`, at `connector` if given.
 Place messagesPlace(const Engine &engine, const ChannelId &channel, const std::vector<MessageStatus> &statuses,
                     std::optional<MetaDataId> connector);
-// The same for one who knows the connector's name.
+/// Returns the target that filters by `status` at a connector whose name the caller knows.
 Place messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector, const QString &connectorName);
 
+/// The page that hosts a channel's MessageBrowser, which displays any errors.
+///
+/// goTo() accepts key/value pairs: {"filter", text} runs a filter and {"message", id} shows a
+/// message. The constructor's references must outlive the page. UI thread only.
 class MessagesPage : public Page
 {
     Q_OBJECT
@@ -48,7 +51,7 @@ private:
     const ChannelList &m_channels;
     MessageBrowser *m_browser;
     QString m_name;
-    MessageId m_wanted = 0; // asked for and not here yet
+    MessageId m_wanted = 0; ///< Requested but not yet loaded.
 };
 
 } // namespace millrace::ui

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One line that explains the chips, and which destinations the brackets of a row stand for. Can be hidden.
-
 #include "engine/model/channel_config.h"
 
 #include <QWidget>
@@ -11,6 +9,8 @@ namespace millrace::ui {
 
 class ElidedLabel;
 
+/// A one-line legend of the message table's status chips and the channel's destination chains. It
+/// has no failure modes. UI thread only.
 class StatusLegend : public QWidget
 {
     Q_OBJECT
@@ -20,6 +20,7 @@ public:
     void setChannel(const ChannelConfig &channel);
 
 Q_SIGNALS:
+    /// The user wants the legend hidden. The owner hides it.
     void hideWanted();
 
 private:

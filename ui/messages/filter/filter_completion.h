@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What may come next in the filter line: words, columns, and their values. Pure function; any thread.
-
 #include "engine/model/channel_config.h"
 
 #include <QString>
@@ -13,22 +11,26 @@
 
 namespace millrace::ui {
 
+/// One completion for the message filter.
 struct FilterChoice
 {
-    QString text; // as it is put into the line
+    QString text; ///< Exactly as it is inserted.
     QString help;
 };
 
+/// The completions at a caret position.
 struct FilterChoices
 {
-    int start = 0; // in the line: what is typed from here on is replaced
+    int start = 0; ///< A completion replaces the text from this offset to the caret.
     std::vector<FilterChoice> choices;
 };
 
-// Values seen in a custom metadata column.
+/// Returns known values of a custom metadata column.
 using ColumnValues = std::function<QStringList(const QString &column)>;
 
-// `before`: the line up to the caret. What begins as typed comes before what has it inside.
+/// Returns the keywords, column names or values that can complete `before`, the filter text up to
+/// the caret. Prefix matches come before substring matches. The list is empty if nothing fits.
+/// Thread-safe if `valuesOf` is.
 FilterChoices filterChoices(const QString &before, const ChannelConfig &channel, const ColumnValues &valuesOf);
 
 } // namespace millrace::ui

@@ -23,7 +23,7 @@ namespace {
 
 constexpr int helpRole = Qt::UserRole;
 
-// The choice, and what it means beside it.
+// Paints a completion with its help text.
 class ChoiceDelegate : public SmallRowDelegate
 {
 public:
@@ -98,7 +98,7 @@ void FilterLine::read()
 
 void FilterLine::colour()
 {
-    // A line edit has no layout of its own to colour; formats reach it the way an input method's do.
+    // QLineEdit does not expose its layout, so formats are sent as input method attributes.
     const Tokens &tokens = Tokens::of(palette());
     QList<QInputMethodEvent::Attribute> attributes;
     for (const FilterWord &word : m_words) {
@@ -131,7 +131,7 @@ void FilterLine::paintEvent(QPaintEvent *event)
     const bool isValid = m_problem.isEmpty();
     const QColor ink = Tokens::of(palette())[isValid ? Token::Good : Token::Error];
     const int side = scaled(14, this);
-    const int right = width() - scaled(34, this); // the cross to clear has its place
+    const int right = width() - scaled(34, this); // Leave space for the clear button.
     QPainter painter(this);
     painter.setFont(font());
     painter.setPen(ink);
@@ -188,7 +188,7 @@ void FilterLine::keyPressEvent(QKeyEvent *event)
     const bool isOpen = m_completer->popup()->isVisible();
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (isEnter && isOpen && m_completer->popup()->currentIndex().isValid()) {
-        event->ignore(); // the list's own Enter takes the choice
+        event->ignore(); // The completer handles Enter.
         return;
     }
     if (isEnter) {

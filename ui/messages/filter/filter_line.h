@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The filter line: coloured words, wrong ones underlined as one types, a mark that says whether it is valid, completion of words
-// and values. Enter runs it; Ctrl+Space or Down shows what may come next. The grammar is message_filter.h's.
-
 #include "ui/messages/filter/filter_completion.h"
 #include "ui/messages/filter/message_filter.h"
 #include "ui/widgets/filter_edit.h"
@@ -13,6 +10,11 @@ class QStandardItemModel;
 
 namespace millrace::ui {
 
+/// The Message Browser's filter input, with highlighting and completion (Ctrl+Space or Down).
+/// message_filter.h describes the syntax.
+///
+/// Invalid terms are underlined while the user types and reported by problemChanged(); an invalid
+/// filter is not run. UI thread only.
 class FilterLine : public FilterEdit
 {
     Q_OBJECT
@@ -20,17 +22,20 @@ class FilterLine : public FilterEdit
 public:
     explicit FilterLine(QWidget *parent = nullptr);
 
+    /// Sets the channel whose connectors and metadata columns the filter may name.
     void setChannel(const ChannelConfig &channel);
+    /// Sets the source of completions for metadata column values.
     void setColumnValues(ColumnValues valuesOf) { m_valuesOf = std::move(valuesOf); }
-    // As of now: "2h" moves on.
+    /// Parses the text. Relative times such as "2h" are resolved at each call.
     MessageFilter filter() const { return parseMessageFilter(text(), m_channel); }
-    // withFilterTerms(), and runs the line.
+    /// Merges `terms` into the text, as withFilterTerms() does, and runs the filter.
     void addTerms(const QString &terms);
 
 Q_SIGNALS:
-    // Enter on a valid line, or the line was emptied.
+    /// The user pressed Enter on a valid filter or cleared the text.
     void run();
-    void problemChanged(const QString &problem); // empty: none
+    /// The first error in the filter changed. `problem` is empty if the filter is valid.
+    void problemChanged(const QString &problem);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -40,7 +45,8 @@ protected:
 private:
     void read();
     void colour();
-    enum class Ask { Typed, Wanted }; // Wanted: also where nothing is typed yet
+    /// Wanted is an explicit request, which also completes an empty prefix.
+    enum class Ask { Typed, Wanted };
     void complete(Ask ask);
     void insertCompletion(const QString &completion);
 

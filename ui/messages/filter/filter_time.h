@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Points in time as people type them into the filter line. Local time. Pure functions; any thread.
+/// \file
+/// Parses the dates and times of the message filter, in local time. The functions are thread-safe.
 
 #include "engine/base/ids.h"
 
@@ -12,7 +13,8 @@
 
 namespace millrace::ui {
 
-// What was written covers a time: a day, a minute. `end` is not part of it; the same as `start` for a moment ("2h").
+/// The half-open interval that an expression covers, such as a whole day or minute. For an instant
+/// such as "2h", `end` equals `start`.
 struct TimeSpan
 {
     Timestamp start = 0;
@@ -21,10 +23,11 @@ struct TimeSpan
     bool operator==(const TimeSpan &) const = default;
 };
 
-// today, yesterday, now, 2026, 2026-11, 2026-11-30, "2026-11-30 10:15", 10:15 (today), 10:15:30.250, and 30s, 15m, 2h, 7d, 4w
-// (ago). Nothing where it is none of these.
+/// Parses today, yesterday, now, 2026, 2026-11, 2026-11-30, "2026-11-30 10:15", a time of today
+/// (10:15, 10:15:30.250), or a duration before `now` (30s, 15m, 2h, 7d, 4w). Returns nullopt for
+/// anything else.
 std::optional<TimeSpan> readTimeSpan(const QString &text, const QDateTime &now);
-// "today, yesterday, 2026-11-30, …": for the sentence that says what is allowed.
+/// Returns examples of the accepted forms, for error messages.
 QString timeSpanExamples();
 
 } // namespace millrace::ui

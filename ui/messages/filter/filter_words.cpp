@@ -30,7 +30,7 @@ bool mayBeInKey(QChar c)
     return c.isLetterOrNumber() || c == QLatin1Char('_') || c == QLatin1Char('.');
 }
 
-// Reads "-key:" at `at`; leaves `at` behind it, or where it was.
+// Reads "-key:" and advances `at` past it. Leaves `at` unchanged if there is no key.
 void readKey(const QString &line, int &at, FilterTerm &term)
 {
     int end = at;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The words of the Message Browser's filter line and how a line falls into terms. What they mean is message_filter.h's.
-// Pure functions; any thread.
+/// \file
+/// The keywords and tokenizer of the message filter. Any text can be tokenized; message_filter.h
+/// interprets and validates the terms. The functions are thread-safe.
 
 #include "engine/model/content_type.h"
 
@@ -12,47 +13,52 @@
 
 namespace millrace::ui {
 
+/// The message property that a keyword tests.
 enum class FilterKey { Status, Connector, After, Before, On, Id, Original, Import, Attempts, Has, Processed, Content };
 
+/// A built-in key of the filter, such as "status" or "raw".
 struct FilterKeyword
 {
-    const char *name; // as typed, before the colon
+    const char *name; ///< Without the colon.
     FilterKey key;
-    std::vector<ContentType> types; // of Content; empty: all
-    const char *help;               // to be translated in the context "MessageFilter"
+    std::vector<ContentType> types; ///< For FilterKey::Content. Empty means all.
+    const char *help; ///< Untranslated; helpText() translates it.
 
     QString word() const { return QString::fromLatin1(name); }
     QString helpText() const;
 };
 
+/// Returns all keywords.
 const std::vector<FilterKeyword> &filterKeywords();
-const FilterKeyword *filterKeyword(const QString &name); // in any case of letters; null: none
-// The word that looks into this content: "raw", "sent".
+/// Looks up a keyword case-insensitively. Returns null if there is none.
+const FilterKeyword *filterKeyword(const QString &name);
+/// Returns the keyword that searches content of `type`, such as "raw".
 QString contentWord(ContentType type);
 
+/// The operator between key and value. None marks free text.
 enum class FilterOperator { None, Colon, Equal, ExactlyEqual, NotEqual, Less, LessOrEqual, Greater, GreaterOrEqual, Matches, MatchesNot };
 
-// A term of the line: -key:value, column>=value, word.
+/// One term of a filter, such as `-key:value`, `column>=value` or free text.
 struct FilterTerm
 {
-    int start = 0; // in the line, in UTF-16 units
+    int start = 0; ///< In UTF-16 code units.
     int length = 0;
-    int keyLength = 0; // with - and operator; 0: a free word
+    int keyLength = 0; ///< Includes the minus sign and operator; 0 for free text.
     bool isNegated = false;
-    QString key; // as typed; empty: a free word
+    QString key; ///< As typed; empty for free text.
     FilterOperator op = FilterOperator::None;
-    QString value; // without quotes
+    QString value; ///< Without quotes.
     bool isQuoted = false;
 };
 
-// A key is a name and an operator behind it, outside quotes. A blank ends a term, except inside quotes, where "" is a quote; a
-// quote that is not closed reaches to the end.
+/// Splits `line` into terms at spaces outside quotes. Within quotes, "" is a literal quote. An
+/// unclosed quote extends to the end of the line.
 std::vector<FilterTerm> splitFilter(const QString &line);
 
-// The value as it has to be typed: in quotes where it has blanks or quotes.
+/// Returns `value`, quoted if it contains spaces or quotes.
 QString quotedFilterValue(const QString &value);
-// The line with the terms added, each in the place of one with the same key and operator where there is one; a term without a
-// value ("connector:") only takes that one out.
+/// Returns `line` with `terms` added. Each replaces an existing term with the same key and
+/// operator. A term without a value, such as "connector:", only removes the existing one.
 QString withFilterTerms(const QString &line, const QString &terms);
 
 } // namespace millrace::ui

@@ -20,7 +20,7 @@ struct MessageFilterTr
     Q_DECLARE_TR_FUNCTIONS(MessageFilter)
 };
 
-constexpr qsizetype longestTerm = 80; // of a text that a menu puts into the line
+constexpr qsizetype longestTerm = 80; // For terms created by menu actions.
 
 template<typename T>
 void addOnce(std::vector<T> &list, const T &value)
@@ -29,7 +29,7 @@ void addOnce(std::vector<T> &list, const T &value)
         list.push_back(value);
 }
 
-// Reads term after term into the query. What is wrong is a sentence: what, then what is allowed.
+// Adds terms to the query. Error messages state the problem and then what is allowed.
 class Reader
 {
 public:
@@ -313,7 +313,7 @@ private:
         return {};
     }
 
-    // A day is a span: later than it means behind its end.
+    // A day is an interval, so "later" means after its end.
     QString readTime(ColumnCondition &condition) const
     {
         using Comparison = ColumnCondition::Comparison;
@@ -350,7 +350,8 @@ private:
     const FilterTerm *m_term = nullptr;
 };
 
-// "and", "or" and "not" beside a term are no text that somebody looks for; between plain words they are.
+// Next to a keyed term, "and", "or" and "not" are mistaken operators. Between plain words they are
+// search text.
 QString connectiveProblem(const std::vector<FilterTerm> &terms, size_t at)
 {
     const auto hasKey = [&terms](size_t index) { return index < terms.size() && !terms[index].key.isEmpty(); };
@@ -389,7 +390,7 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
 {
     MessageFilter filter;
     Reader reader(channel, now, filter.conditions);
-    bool goesOn = false; // plain words behind each other are one text
+    bool goesOn = false; // Consecutive plain words form one phrase.
     const std::vector<FilterTerm> terms = splitFilter(line);
     for (size_t at = 0; at < terms.size(); ++at) {
         const FilterTerm &term = terms[at];

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The browser's filter line as a value: what a person typed, word by word, and what it asks the store for. All terms have to
-// be true of a message; letters count alike in both cases unless said otherwise.
-//   status:E,Q  status:error       a connector has one of these (letters or words)
-//   connector:"D2 Lab",3           statuses, attempts, errors, columns and contents are looked at there only (names or numbers)
-//   after:today  before:2026-11-30  on:yesterday  after:2h       when it was received (filter_time.h)
-//   id:120  id:100..200  id>=100   the same for original:, import: (ids of messages it was made from) and attempts:
-//   has:error  has:attachment  processed:no
-//   raw:smith  sent:"a b"  text:…  or free words: found in that content, or in any
-//   raw~"OBX\|5"                   a regular expression (PCRE); ^ and $ at each line, (?-i) for exact case
-//   mrn=123  mrn=12*  mrn==Abc  weight>=70  admitted=today  mrn~"^1"    custom metadata columns; == for exact case; mrn= has no value
-//   -status:F  -raw:x  -word  mrn!=1  raw!~x                            not so
-// Implements spec/gui.md section 5.3, the filter line. Pure functions; any thread.
+/// \file
+/// Parses the Message Browser's filter into a MessageQuery. A message must match all terms.
+/// Matching ignores case unless noted. The functions are thread-safe.
+///
+/// - `status:E,Q`, `status:error`: a connector has one of these statuses.
+/// - `connector:"D2 Lab",3`: limits the other terms to these connectors.
+/// - `after:2h`, `before:2026-11-30`, `on:today`: the received date (see filter_time.h).
+/// - `id:120`, `id:100..200`, `id>=100`: likewise `original`, `import` and `attempts`.
+/// - `has:error`, `has:attachment`, `processed:no`.
+/// - `raw:smith`, `sent:"a b"`: text in that content. `text:` and free text search all content.
+/// - `raw~"OBX\|5"`: a PCRE pattern. ^ and $ match at each line; (?-i) makes case matter.
+/// - `mrn=12*`, `weight>=70`, `mrn~"^1"`: custom metadata columns.
+/// - `mrn==Abc` is case-sensitive, and `mrn=` matches a missing value.
+/// - `-status:F`, `-word`, `mrn!=1`, `raw!~x`: negation.
 
 #include "engine/model/channel_config.h"
 #include "engine/model/message_query.h"
@@ -24,44 +26,50 @@
 
 namespace millrace::ui {
 
+/// A range of the filter text, for highlighting and error marks.
 struct FilterWord
 {
     enum class Kind { Key,
                       Value,
                       Text };
-    int start = 0; // in the line, in UTF-16 units
+    int start = 0; ///< In UTF-16 code units.
     int length = 0;
     Kind kind = Kind::Text;
-    QString problem; // empty: the word is valid
+    QString problem; ///< The error message; empty if the range is valid.
 };
 
+/// A parsed filter. Check isValid() before using its query.
 struct MessageFilter
 {
-    MessageQuery conditions; // of no channel yet
+    MessageQuery conditions; ///< Without a channel ID.
     std::vector<FilterWord> words;
 
     bool isEmpty() const { return words.empty(); }
     bool isValid() const { return problem().isEmpty(); }
-    QString problem() const; // the first word's that has one
+    /// Returns the first error message, or an empty string.
+    QString problem() const;
+    /// Returns `conditions` as a query on `channel`.
     MessageQuery query(const ChannelId &channel) const;
 };
 
+/// Parses `line`, resolving connector and column names in `channel` and relative times against
+/// `now`. Errors are recorded in the result's `words`.
 MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &channel,
                                  const QDateTime &now = QDateTime::currentDateTime());
 
-// The name of a column as a key: what no key may have is an underscore there.
+/// Returns the filter key for a metadata column. Characters not allowed in keys become underscores.
 QString columnKey(const QString &column);
 
-// The line that asks for these statuses at that connector; nothing for both is an empty line.
+/// Returns the filter text for `statuses` at `connector`. It is empty if neither is given.
 QString messageFilterLine(const std::vector<MessageStatus> &statuses, std::optional<MetaDataId> connector,
                           const ChannelConfig &channel);
 QString messageFilterLine(const std::vector<MessageStatus> &statuses, std::optional<MetaDataId> connector, const QString &connectorName);
-// connector:"D2 Lab"; by number where it has no name
+/// Returns a term such as `connector:"D2 Lab"`, using the ID if the connector has no name.
 QString connectorTerm(MetaDataId connector, const QString &name);
 QString connectorTerm(MetaDataId connector, const ChannelConfig &channel);
-// mrn="a b", weight=5; mrn!=… for Absent.
+/// Returns a term such as `mrn="a b"`, or `mrn!="a b"` for Wanted::Absent.
 QString columnTerm(const MetaDataColumn &column, const Value &value, Wanted wanted);
-// raw:"a b": the first line of a text in a content.
+/// Returns a term such as `raw:"a b"` for the keyword `word` and the first line of `text`.
 QString contentTerm(const QString &word, const QString &text, Wanted wanted);
 
 } // namespace millrace::ui

@@ -15,7 +15,7 @@ QString keyOf(const ChannelId &channel)
     return QStringLiteral("messages/%1/searches").arg(channel);
 }
 
-// Name and line in turns: a map would take names apart at slashes.
+// Stored as alternating names and filters, because QSettings splits keys at slashes.
 void write(const ChannelId &channel, const std::vector<SavedSearch> &searches)
 {
     QStringList list;

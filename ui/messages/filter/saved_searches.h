@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Filter lines that a person keeps, channel by channel, in the window's settings. Window thread only.
+/// \file
+/// Stores the user's named message filters per channel in QSettings. Filters are not validated, and
+/// errors in writing the settings are not reported. UI thread only.
 
 #include "engine/base/ids.h"
 
@@ -11,6 +13,7 @@
 
 namespace millrace::ui {
 
+/// A named filter. `line` has the syntax described in message_filter.h.
 struct SavedSearch
 {
     QString name;
@@ -19,9 +22,11 @@ struct SavedSearch
     bool operator==(const SavedSearch &) const = default;
 };
 
-std::vector<SavedSearch> savedSearches(const ChannelId &channel); // by name
-// Takes the place of one with that name.
+/// Returns the channel's saved searches, sorted by name.
+std::vector<SavedSearch> savedSearches(const ChannelId &channel);
+/// Saves `search`, replacing any with the same name.
 void saveSearch(const ChannelId &channel, const SavedSearch &search);
+/// Removes the search called `name`, if there is one.
 void removeSavedSearch(const ChannelId &channel, const QString &name);
 
 } // namespace millrace::ui

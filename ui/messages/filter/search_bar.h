@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The top of the Message Browser: the filter line with what is wrong with it below, saved searches, live, and how far a search
-// is. Window thread only. style, screen 6.
-
 #include "engine/base/ids.h"
 
 #include <QWidget>
@@ -20,6 +17,8 @@ namespace millrace::ui {
 class FilterLine;
 class LinkButton;
 
+/// The top of the Message Browser: the filter input, saved searches, the Live toggle and search
+/// progress. It runs no queries. Filter syntax errors appear below the input. UI thread only.
 class SearchBar : public QWidget
 {
     Q_OBJECT
@@ -28,12 +27,12 @@ public:
     explicit SearchBar(const ChannelId &channel, QWidget *parent = nullptr);
 
     FilterLine *line() const { return m_line; }
-    // A search that runs and can be stopped; `percent` of the messages are looked at, -1: not known.
+    /// Shows progress and a cancel link. `percent` is -1 if unknown.
     void showProgress(const QString &text, int percent);
-    // What came of it; empty: nothing to say.
+    /// Replaces the progress display with `text`, which may be empty.
     void showResult(const QString &text);
     bool isLive() const;
-    // The row in which a search is given a name, for the line as it is.
+    /// Opens the row in which the user names and saves the current filter.
     void beginSaving();
 
 Q_SIGNALS:
@@ -56,7 +55,7 @@ private:
     LinkButton *m_cancel;
     QLabel *m_problem;
     QLineEdit *m_name = nullptr;
-    QWidget *m_saveRow; // has the name
+    QWidget *m_saveRow; ///< Holds m_name.
 };
 
 } // namespace millrace::ui

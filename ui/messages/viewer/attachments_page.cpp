@@ -58,7 +58,8 @@ AttachmentsPage::AttachmentsPage(QWidget *parent)
     m_picture->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_picture->setAccessibleName(tr("Image"));
     m_pictureArea->setWidget(m_picture);
-    m_pdf->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // its row of buttons does not widen the window
+    // Keeps its buttons from widening the window.
+    m_pdf->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
     m_pictureArea->setFrameShape(QFrame::NoFrame);
     m_pictureArea->setBackgroundRole(QPalette::Base);
     for (QWidget *page : std::initializer_list<QWidget *>{m_notice, m_text, m_pictureArea, m_pdf})
@@ -99,7 +100,7 @@ void AttachmentsPage::setAttachments(MessageId message, const std::vector<Attach
 {
     const auto isSame = [](const AttachmentInfo &a, const AttachmentInfo &b) { return a.id == b.id && a.size == b.size; };
     if (message != 0 && message == m_message && std::equal(attachments.begin(), attachments.end(), m_attachments.begin(), m_attachments.end(), isSame))
-        return; // what is chosen stays
+        return; // Keep the selection.
     m_message = message;
     m_attachments = attachments;
     m_wanted.clear();
@@ -137,7 +138,7 @@ void AttachmentsPage::choose()
 void AttachmentsPage::showContent(MessageId message, const QString &id, const Result<Attachment> &attachment)
 {
     if (message != m_message || id != m_wanted)
-        return; // another one was chosen meanwhile
+        return; // The selection has changed.
     if (!attachment) {
         showNotice(tr("Could not read the attachment: %1").arg(attachment.error().message));
         return;

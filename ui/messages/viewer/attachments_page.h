@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A message's attachments: a list, the chosen one as text, picture or PDF below it, and saving. Contents are asked for when they are
-// looked at; they come back by showContent(). Window thread only.
-
 #include "engine/base/result.h"
 #include "engine/model/message.h"
 
@@ -26,6 +23,11 @@ class MessageBar;
 class PatientMask;
 class PdfView;
 
+/// Lists a message's attachments and previews the selected one as text, an image or a PDF.
+///
+/// The page loads nothing itself: it emits contentRequested() and expects showContent() in reply. A
+/// load error replaces the preview (see notice()); a save error appears in a message bar. UI thread
+/// only.
 class AttachmentsPage : public QWidget
 {
     Q_OBJECT
@@ -34,16 +36,18 @@ public:
     explicit AttachmentsPage(QWidget *parent = nullptr);
 
     void setAttachments(MessageId message, const std::vector<AttachmentInfo> &attachments);
-    // The answer for the attachment of this id; dropped where another one was chosen meanwhile.
+    /// Delivers the reply to contentRequested(). It is ignored if the selection has changed since.
     void showContent(MessageId message, const QString &id, const Result<Attachment> &attachment);
-    void setMask(std::shared_ptr<const PatientMask> mask); // null: nothing is hidden
-    // Writes the chosen one to a file a person chooses, or to `fileName`.
+    /// Masks patient data in text previews and withholds images and PDFs. Null turns masking off.
+    void setMask(std::shared_ptr<const PatientMask> mask);
+    /// Saves the selected attachment to `fileName`, or asks for a file name if that is empty.
     void save(const QString &fileName = {});
     QTreeWidget *list() const { return m_list; }
     ContentText *text() const { return m_text; }
     QLabel *picture() const { return m_picture; }
     PdfView *pdf() const { return m_pdf; }
-    QString notice() const; // in place of the content; empty when it is shown
+    /// Returns the text shown instead of a preview, or an empty string if there is a preview.
+    QString notice() const;
 
 Q_SIGNALS:
     void contentWanted(millrace::MessageId message, const QString &id);
@@ -62,8 +66,8 @@ private:
     std::vector<AttachmentInfo> m_attachments;
     QString m_wanted;
     std::optional<Attachment> m_shown;
-    bool m_unfolds = false; // embedded base64 is shown as it is
-    int m_generation = 0;   // a text that was decoded for an earlier choice is dropped
+    bool m_unfolds = false; ///< Whether embedded Base64 is expanded.
+    int m_generation = 0; ///< Identifies stale background results.
     QPixmap m_pixmap;
     std::shared_ptr<const PatientMask> m_mask;
     QTreeWidget *m_list;

@@ -35,14 +35,14 @@ FoldedContent foldBase64(const QByteArray &content)
         return {content, {}};
     qsizetype copied = 0;
     for (qsizetype at = 0; at < content.size();) {
-        // Looks at every 64 KB first: a run that long covers one of these places.
+        // Probe every 64 KiB: any run that is long enough must cover a probe.
         const qsizetype probe = at + shortestRun - 1;
         if (probe >= content.size())
             break;
         qsizetype start = probe;
         while (start >= at && base64Letters[size_t(uchar(content[start]))])
             --start;
-        if (start >= at) { // something else within
+        if (start >= at) { // The run is interrupted.
             at = start + 1;
             continue;
         }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Embedded documents in a content: runs of base64 over 64 KB, which nobody reads and which make lines that are slow to draw. The
-// text pane shows a short sign in their place. spec/gui.md section 5.9, "Message text pane". Pure functions; any thread.
+/// \file
+/// Replaces long Base64 runs (usually embedded documents) with short placeholders, because such
+/// lines are unreadable and slow to draw. The functions are thread-safe.
 
 #include <QByteArray>
 #include <QString>
@@ -11,20 +12,23 @@
 
 namespace millrace::ui {
 
+/// A Base64 run that was replaced.
 struct FoldedRun
 {
-    QString sign;     // "‹base64, 3.2 MB, 9f3a›": different contents have different signs
-    QByteArray hidden; // what it stands for, as it is in the content
+    QString sign; ///< Size and checksum, such as "‹base64, 3.2 MB, 9f3a›".
+    QByteArray hidden; ///< The original Base64 text.
 };
 
+/// Content whose long Base64 runs were replaced.
 struct FoldedContent
 {
-    QByteArray bytes; // with the signs
-    std::vector<FoldedRun> runs; // in their order
+    QByteArray bytes; ///< The content with placeholders.
+    std::vector<FoldedRun> runs; ///< In content order.
 };
 
+/// Folds every unbroken run of at least 64 KiB of Base64 characters. Cannot fail.
 FoldedContent foldBase64(const QByteArray &content);
-// What the run encodes; empty where it is no base64 after all.
+/// Returns the decoded bytes of `run`, or an empty array if it is not valid Base64.
 QByteArray decodedRun(const FoldedRun &run);
 
 } // namespace millrace::ui

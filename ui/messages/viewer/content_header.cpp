@@ -46,7 +46,7 @@ protected:
     }
 };
 
-// The stage's name with the arrow of its menu; gives way where the pane is narrow.
+// The stage's name with a menu arrow. It is elided in a narrow pane.
 class TitleButton : public QToolButton
 {
 public:
@@ -63,10 +63,10 @@ protected:
         QStylePainter painter(this);
         QStyleOptionToolButton option;
         initStyleOption(&option);
-        option.features &= ~QStyleOptionToolButton::HasMenu; // the arrow is drawn behind the text
+        option.features &= ~QStyleOptionToolButton::HasMenu; // The arrow is drawn after the text.
         QString text = std::exchange(option.text, QString());
         const int room = width() - scaled(24, this);
-        if (fontMetrics().horizontalAdvance(text) > room) // the stage says more than the connector
+        if (fontMetrics().horizontalAdvance(text) > room) // Drop the connector's name first.
             text = fontMetrics().elidedText(text.section(QStringLiteral(" · "), -1), Qt::ElideRight, room);
         painter.drawComplexControl(QStyle::CC_ToolButton, option);
         const Tokens &tokens = Tokens::of(palette());
@@ -145,7 +145,8 @@ QString ContentHeader::title() const
 void ContentHeader::setType(const QString &text, const QString &toolTip)
 {
     m_type->setText(text);
-    m_type->setToolTip(text.isEmpty() ? toolTip : QStringLiteral("%1 · %2").arg(text, toolTip)); // where the type is cut
+    // The label may be elided.
+    m_type->setToolTip(text.isEmpty() ? toolTip : QStringLiteral("%1 · %2").arg(text, toolTip));
 }
 
 void ContentHeader::fillMenu()

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The line above a content pane: its number, the stage it shows, which a menu chooses, its data type, and how it is shown. Window
-// thread only. style, screen 6.
-
 #include "engine/model/channel_config.h"
 #include "ui/messages/viewer/stage_content.h"
 
@@ -18,6 +15,9 @@ namespace millrace::ui {
 
 class SegmentedSwitch;
 
+/// The title bar of a ContentPane: pane number, stage menu, data type and view switch.
+///
+/// It only displays values and emits the user's choices, so nothing can fail. UI thread only.
 class ContentHeader : public QWidget
 {
     Q_OBJECT
@@ -25,16 +25,21 @@ class ContentHeader : public QWidget
 public:
     explicit ContentHeader(QWidget *parent = nullptr);
 
+    /// Sets the channel whose connectors the stage menu lists.
     void setChannel(const ChannelConfig &channel);
     void setNumber(int number);
     void setStage(StageKey stage);
-    QString title() const; // "D2 Lab · Sent"
+    /// Returns the stage's title, such as "D2 Lab · Sent".
+    QString title() const;
+    /// Sets the data type label.
     void setType(const QString &text, const QString &toolTip = {});
-    // What the menu offers beside the stages.
+    /// Sets whether the menu lets the user close the pane.
     void setClosable(bool isClosable) { m_isClosable = isClosable; }
+    /// Sets whether the menu lets the user save the content.
     void setSavable(bool isSavable) { m_isSavable = isSavable; }
     QToolButton *titleButton() const { return m_title; }
-    SegmentedSwitch *views() const { return m_views; } // text, tree, hex
+    /// Returns the view switch. Its segments are in the order of ContentPane::View.
+    SegmentedSwitch *views() const { return m_views; }
 
 Q_SIGNALS:
     void stageChosen(millrace::ui::StageKey stage);

@@ -23,7 +23,7 @@ struct ContentMenuTr
     Q_DECLARE_TR_FUNCTIONS(ContentMenu)
 };
 
-// In quotes and with escapes, for scripts and tests.
+// Returns a quoted and escaped literal, for pasting into scripts.
 QString jsonString(const QByteArray &utf8)
 {
     const QByteArray array = QJsonDocument(QJsonArray{QString::fromUtf8(utf8)}).toJson(QJsonDocument::Compact);
@@ -35,7 +35,7 @@ void copyText(const QString &text)
     QApplication::clipboard()->setText(text);
 }
 
-// Those whose messages are no XML themselves, while scripts see XML.
+// Returns whether the data type converts its messages to XML for scripts.
 bool hasXmlForm(const DataTypeConfig &dataType)
 {
     static const QStringList names{QStringLiteral("HL7V2"), QStringLiteral("EDI/X12"), QStringLiteral("EDI"),
@@ -43,7 +43,7 @@ bool hasXmlForm(const DataTypeConfig &dataType)
     return names.contains(dataType.name);
 }
 
-// As XML, or from XML as it would go out, by the data type and its settings.
+// Adds the action that copies a message as XML, or XML as a message.
 void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
 {
     if (!content.isText || !content.dataType || !hasXmlForm(*content.dataType) || (content.kind == TextKind::Xml) != content.isScriptsForm)
@@ -59,7 +59,7 @@ void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
             const auto hidden = [mask = content.mask](const QByteArray &bytes) { return mask ? mask->hidden(bytes) : bytes; };
             Result<QByteArray> made = convert(*content.dataType, hidden(content.bytes));
             if (made)
-                return Result<QByteArray>(hidden(*made)); // a value may be written otherwise there
+                return Result<QByteArray>(hidden(*made)); // Conversion may unescape a value.
             return Result<QByteArray>(Error{made.error().code, content.mask ? content.mask->hidden(made.error().message) : made.error().message});
         };
         const auto show = [content, name](const Result<QByteArray> &made) {

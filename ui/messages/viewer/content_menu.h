@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What one can do with a content, as entries of a menu: copies of it in several forms, and the filter line's terms for what is
-// chosen in it. Window thread only.
+/// \file
+/// Builds the context menu of a content pane: copy and filter actions. UI thread only.
 
 #include "engine/base/result.h"
 #include "ui/messages/viewer/content_text.h"
@@ -19,33 +19,38 @@ namespace millrace::ui {
 
 class PatientMask;
 
-// What the engine makes of a content and a data type: what scripts see, and the way back (Engine::serialized, deserialized).
+/// The engine's conversions between a message and its serialized form, which scripts see.
 struct Conversions
 {
     using Convert = std::function<Result<QByteArray>(const DataTypeConfig &, const QByteArray &)>;
     Convert serialized;
     Convert deserialized;
-    QThreadPool *pool = nullptr; // for large contents; ends before the engine does
+    /// Converts large content. Must finish before the engine is destroyed.
+    QThreadPool *pool = nullptr;
 };
 
+/// The content that the "Copy content as" menu works on.
 struct CopiedContent
 {
     QByteArray bytes;
     bool isText = true;
     TextKind kind = TextKind::Plain;
-    std::shared_ptr<const PatientMask> mask; // copies do not tell either
-    // For the other form, where it has one.
+    std::shared_ptr<const PatientMask> mask; ///< Applied to every copy. May be null.
+    /// Needed to copy the content as XML, or XML as a message. Without it, neither is offered.
     std::optional<DataTypeConfig> dataType = {};
-    bool isScriptsForm = false;
+    bool isScriptsForm = false; ///< Whether `bytes` is already the serialized form.
     Conversions conversions = {};
-    std::function<void(const QString &lead, const QString &reason)> failed = {}; // it could not be made
+    /// Called on the UI thread if a conversion fails. Required when `conversions` is set.
+    std::function<void(const QString &lead, const QString &reason)> failed = {};
 };
 
-// "Copy content as": each form is worked out when it is chosen, beside the window's thread where the content is large.
+/// Adds the "Copy content as" submenu. Each format is computed when it is chosen, in the background
+/// for large content. Nothing is copied if `context` is destroyed first.
 void addCopies(QMenu &menu, QObject *context, const CopiedContent &content);
-// Selected text, and the value and the path of the field under the caret.
+/// Adds actions that copy the selection, and the value and path of the field at the caret.
 void addTextCopies(QMenu &menu, ContentText *text);
-// Only those with, or without, what is selected, else the field under the caret; `chosen` is given the terms.
+/// Adds actions that filter for or exclude the selected text or, without a selection, the field at
+/// the caret. They call `chosen` with the filter terms. Adds nothing if there is no such text.
 void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage, const std::function<void(const QString &)> &chosen);
 
 } // namespace millrace::ui

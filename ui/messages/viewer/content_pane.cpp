@@ -32,7 +32,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype shownAtFirst = 1 << 20; // bytes of a large content
+constexpr qsizetype shownAtFirst = 1 << 20;
 
 DisplayText shownText(const FoldedContent &content, TextKind kind, Indent indent, const PatientMask *mask)
 {
@@ -212,7 +212,7 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
     const QByteArray &data = stage.content->data;
     const bool isLater = data.size() > doneAtOnce;
     if (isLater)
-        setNotice({}); // what another message had must not stand here meanwhile
+        setNotice({}); // Do not show the previous message meanwhile.
     m_isReading = isLater;
     nowOrAside(
         this, data.size(), [data] { return std::make_shared<std::optional<SentProperties>>(readSentProperties(data)); },
@@ -250,7 +250,7 @@ void ContentPane::showResponse(Response response)
     m_responsePanel->setResponse(response);
 }
 
-// A subject, a file's name or a query may tell who the patient is as well.
+// A subject, file name or query can also identify the patient.
 void ContentPane::showSent(SentProperties sent)
 {
     if (m_mask) {
@@ -290,7 +290,7 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
         setView(view);
 }
 
-// There is a content, with nothing in it: another message's notice must not stay.
+// Empty content needs its own notice, or the previous message's would remain.
 void ContentPane::showEmpty()
 {
     switch (m_stage.type) {
@@ -311,11 +311,11 @@ void ContentPane::showText()
         shown.bytes = startOfText(shown.bytes, shownAtFirst).toByteArray();
     m_shown = shown.bytes.size();
     m_hitsBehind = 0;
-    ++m_hitsGeneration; // what is being found is of the text before
+    ++m_hitsGeneration; // A running search refers to the previous text.
     tellWhatIsShown();
     const bool isLater = m_shown > doneAtOnce;
     m_isReading = isLater;
-    if (isLater && !m_showAll) // the last message's text must not stand under this one's title
+    if (isLater && !m_showAll) // Do not show the previous message under this title.
         m_text->setEmpty();
     nowOrAside(
         this, m_shown,
@@ -332,7 +332,6 @@ void ContentPane::showText()
         });
 }
 
-// A large content is shown in part until one wants it all.
 void ContentPane::tellWhatIsShown()
 {
     const qsizetype all = m_folded.bytes.size();
@@ -377,7 +376,7 @@ void ContentPane::findHits()
     nowOrAside(
         this, m_folded.bytes.size(),
         [search = m_search, stage = m_stage, text = m_text->content(), bytes = m_folded.bytes, shown = m_shown, isMasked = bool(m_mask)] {
-            // What is masked must not be told by whether it is found.
+            // A hit count would reveal masked values.
             return Found{search->hits(text, stage), isMasked ? 0 : search->hitsBehind(bytes, shown, stage)};
         },
         [this, generation](const Found &found) {
@@ -398,7 +397,6 @@ void ContentPane::showHit(size_t number)
     m_text->showRange(hit.start, hit.end);
 }
 
-// An embedded document.
 void ContentPane::offerFold(int fold)
 {
     offerEmbedded(m_text->content().folds[size_t(fold)].hidden, *m_bar, [this] {
@@ -407,7 +405,7 @@ void ContentPane::offerFold(int fold)
     });
 }
 
-// Bytes are looked at now and then: they are masked only for that.
+// The hex view is rarely used, so its bytes are masked on demand.
 void ContentPane::fillHex()
 {
     m_hexIsFilled = view() == View::Hex;
@@ -465,9 +463,9 @@ void ContentPane::showInTree(int position)
 void ContentPane::setView(View view)
 {
     if (m_header->views()->current() != int(view))
-        m_header->views()->setCurrent(int(view)); // comes back here
+        m_header->views()->setCurrent(int(view)); // Calls setView() again.
     if (m_bytes.isEmpty())
-        return; // the notice says why
+        return; // The notice stays visible.
     setPage(view == View::Text       ? static_cast<QWidget *>(m_text)
                 : view == View::Tree ? static_cast<QWidget *>(m_tree)
                                      : m_hex);

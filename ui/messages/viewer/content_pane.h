@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// One pane of the Message Browser: a content of one connector as text, tree or bytes, with what belongs to it above
-// (where it was sent, the answer's status), or the reason why there is none.
-
 #include "ui/messages/viewer/content_search.h"
 #include "ui/messages/viewer/content_text.h"
 #include "ui/messages/viewer/sent_properties.h"
@@ -29,65 +26,83 @@ class SentPanel;
 class ResponsePanel;
 struct Conversions;
 
+/// One pane of the Message Browser. Shows one stage of a message as text, a tree or hex, with the
+/// destination address or response status above it.
+///
+/// Any bytes can be shown: malformed content stays viewable and binary content appears as hex.
+/// Large content is prepared in the background and cut at 1 MiB until the user asks for the rest.
+/// Missing content is replaced by the reason (see notice()); save and copy errors appear in a
+/// message bar. UI thread only.
 class ContentPane : public QFrame
 {
     Q_OBJECT
 
 public:
+    /// How the content is presented.
     enum class View { Text,
                       Tree,
                       Hex };
+    /// Whether this is the pane that commands apply to.
     enum class Active { No,
                         Yes };
+    /// Whether the user may close the pane.
     enum class Closable { No,
                           Yes };
 
     explicit ContentPane(QWidget *parent = nullptr);
 
     void setChannel(const ChannelConfig &channel);
-    void setConversions(const Conversions *conversions) { m_conversions = conversions; } // for copies in another form
+    /// Sets the conversions for "Copy content as". They must outlive the pane.
+    void setConversions(const Conversions *conversions) { m_conversions = conversions; }
     void setNumber(int number);
     void setActive(Active active);
     void setClosable(Closable closable);
     void setStage(StageKey stage);
     StageKey stage() const { return m_stage; }
-    // What the stage holds for the message that is shown; without a mask nothing is hidden.
+    /// Shows `content`, with patient data hidden if `mask` is not null.
     void setContent(const StageContent &content, std::shared_ptr<const PatientMask> mask = {});
-    // No message: says why.
+    /// Clears the content and shows `text` instead.
     void setNotice(const QString &text);
 
-    // Whether a content that is not stored leads to what the channel keeps.
+    /// Sets whether the notice for content that was not stored links to the storage settings.
     void setStorageLink(bool isWanted) { m_hasStorageLink = isWanted; }
     void setIndent(Indent indent);
     void setLineEnds(ContentText::LineEnds lineEnds);
     void setView(View view);
     View view() const;
 
-    // Marks the field in the text and, where that is what is seen, in the tree.
+    /// Highlights an HL7 field in the text and in the tree, if visible. nullopt clears the
+    /// highlight.
     void markField(const std::optional<FieldPath> &path, ContentText::FieldMark mark);
-    // Marks what the search finds; those behind the part that is shown are told of. Null: nothing is searched for.
+    /// Highlights the hits of `search`. Null clears them.
     void setSearch(std::shared_ptr<const ContentSearch> search);
-    // Selects the hit, in the text if bytes are seen.
+    /// Selects a hit, leaving the hex view if necessary. `number` must be an index of
+    /// text()->hits().
     void showHit(size_t number);
+    /// Returns the number of hits beyond the displayed part. It is 0 while masking is on.
     size_t hitsBehind() const { return m_hitsBehind; }
-    // A large content is being worked out on another thread: what is shown is not it yet.
+    /// Returns whether content is being prepared in the background. contentArrived() follows.
     bool isReading() const { return m_isReading; }
     ContentText *text() const { return m_text; }
-    // The sentence shown in place of a content; empty when there is a content.
+    /// Returns the text shown instead of content, or an empty string if content is shown.
     QString notice() const;
-    // What the pane is about: the payload of Sent, the message of a response, else the content.
+    /// Returns the unmasked bytes on display: the payload of Sent, the message of a response, or
+    /// else the stage's content.
     const QByteArray &bytes() const { return m_bytes; }
     void focusContent();
-    // Writes the bytes to a file a person chooses, or to `fileName`.
+    /// Saves the content to `fileName`, or asks for a file name if that is empty.
     void saveAs(const QString &fileName = {});
 
 Q_SIGNALS:
     void stageChosen(millrace::ui::StageKey stage);
     void closeWanted();
     void caretMoved();
-    void storageRequested(); // to look at what the channel keeps
-    void filterWanted(const QString &terms); // are to be in the filter line
-    void contentArrived(); // decoded on another thread, it is shown now
+    /// The user wants to open the channel's message storage settings.
+    void storageRequested();
+    /// The user wants `terms` added to the filter.
+    void filterWanted(const QString &terms);
+    /// Content that was prepared in the background is now shown.
+    void contentArrived();
     void hitsChanged();
 
 protected:
@@ -114,30 +129,31 @@ private:
     StageKey m_stage;
     Active m_active = Active::No;
     QByteArray m_bytes;
-    QByteArray m_sentXml; // of Sent, whole …
-    QByteArray m_payload; // … and what of it was sent
+    QByteArray m_sentXml; ///< The complete Sent content.
+    QByteArray m_payload; ///< The payload within m_sentXml.
     QString m_dataType;
     TextKind m_kind = TextKind::Plain;
     Indent m_indent = Indent::On;
     std::shared_ptr<const PatientMask> m_mask;
     const Conversions *m_conversions = nullptr;
-    std::optional<DataTypeConfig> m_messageType; // of the stage
+    std::optional<DataTypeConfig> m_messageType;
     bool m_isScriptsForm = false;
     bool m_hasStorageLink = false;
     bool m_showAll = false;
-    bool m_unfolds = false; // embedded base64 is shown as it is
+    bool m_unfolds = false; ///< Whether embedded Base64 is expanded.
     bool m_isText = true;
     bool m_isReading = false;
     bool m_treeIsFilled = false;
     bool m_hexIsFilled = false;
-    int m_contentGeneration = 0; // of the stage's content, likewise
-    int m_generation = 0;     // of the bytes: what was worked out of earlier ones is dropped
-    int m_textGeneration = 0; // of the text they are shown as
+    // These identify stale background results for the stage, bytes, text and hits.
+    int m_contentGeneration = 0;
+    int m_generation = 0;
+    int m_textGeneration = 0;
     int m_hitsGeneration = 0;
-    FoldedContent m_folded; // the bytes as the text has them, whole …
-    qsizetype m_shown = 0;  // … and how many of them are shown
+    FoldedContent m_folded; ///< The whole content.
+    qsizetype m_shown = 0; ///< The number of bytes of m_folded on display.
     std::shared_ptr<const ContentSearch> m_search;
-    size_t m_hitsBehind = 0; // what is shown
+    size_t m_hitsBehind = 0;
 
     ContentHeader *m_header;
     SentPanel *m_sentPanel = nullptr;

@@ -7,7 +7,7 @@ namespace millrace::ui {
 
 namespace {
 
-// The characters of a text as they really are, and where each of them is shown.
+// The original characters of a DisplayText, with a mapping to display positions.
 class TrueCharacters
 {
 public:
@@ -49,8 +49,8 @@ private:
     struct Piece
     {
         enum Kind { Text, Fold };
-        qsizetype start = 0; // in the true text
-        int shown = 0;       // where it begins in the other
+        qsizetype start = 0; // In the original text.
+        int shown = 0; // In the display text.
         Kind kind = Text;
     };
     using Place = std::vector<Piece>::const_iterator;
@@ -62,7 +62,7 @@ private:
     static int placeIn(Place piece, qsizetype at) { return int(std::min<qsizetype>(piece->shown + (at - piece->start), (piece + 1)->shown)); }
 
     QString m_text;
-    std::vector<Piece> m_pieces; // and one behind them
+    std::vector<Piece> m_pieces; // Ends with a sentinel.
 };
 
 } // namespace
@@ -115,7 +115,7 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
                 spans.push_back({match.capturedStart(), match.capturedEnd()});
         }
     }
-    // What several terms find in one place is one hit.
+    // Merge overlapping hits of different terms.
     std::sort(spans.begin(), spans.end(), [](const Span &a, const Span &b) { return a.start < b.start; });
     std::vector<Span> apart;
     for (const Span &span : spans) {

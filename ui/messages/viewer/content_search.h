@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Where the filter line's texts and expressions stand in a content, for marking them. Finds by the rules by which the store
-// finds the messages (engine/model/message_query.h): in any case of letters, an expression's ^ and $ at each line, in the
-// characters as they really are; but in what a pane shows, so with its indenting. Values; any thread.
-
 #include "engine/model/message_query.h"
 #include "ui/messages/viewer/field_differences.h"
 #include "ui/messages/viewer/stage_content.h"
@@ -15,26 +11,34 @@
 
 namespace millrace::ui {
 
+/// Finds a message filter's text and regular expression terms in displayed content, for
+/// highlighting.
+///
+/// It matches as the store does (see MessageQuery): case-insensitively, with ^ and $ at every line,
+/// and against the original line endings. Indentation added for display is part of the searched
+/// text. An invalid expression finds nothing. Immutable, and usable from any thread.
 class ContentSearch
 {
 public:
-    static constexpr size_t mostHits = 10000; // in one content
+    static constexpr size_t mostHits = 10000; ///< Per content.
 
     ContentSearch() = default;
-    // At these connectors; none named: at all. What must not be there is not looked for.
+    /// Searches the content of `connectors`, or of all connectors if that is empty. Negated
+    /// conditions are ignored.
     ContentSearch(const std::vector<ContentCondition> &conditions, std::vector<MetaDataId> connectors);
 
+    /// Returns whether any term searches the content of `stage`.
     bool looksInto(StageKey stage) const;
-    // Ascending, apart from each other, and not empty; in the text as it is shown.
+    /// Returns the hits as sorted, disjoint, non-empty ranges of `text`.
     std::vector<TextRange> hits(const DisplayText &text, StageKey stage) const;
-    // Of a content that is not shown whole: how many begin behind its first `shown` bytes.
+    /// Counts the hits that start after the first `shown` bytes of `utf8`.
     size_t hitsBehind(const QByteArray &utf8, qsizetype shown, StageKey stage) const;
 
 private:
     struct Term
     {
         ContentCondition condition;
-        QRegularExpression pattern; // of an expression
+        QRegularExpression pattern; ///< Only for regular expression terms.
     };
     struct Span
     {

@@ -19,7 +19,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype sliceSize = 64 << 10; // characters put into the document in one go
+constexpr qsizetype sliceSize = 64 << 10; // Characters inserted at a time.
 
 class Gutter : public QWidget
 {
@@ -34,7 +34,7 @@ private:
     ContentText *m_text;
 };
 
-// Lines as far apart as the design wants them; the font's own height is less.
+// Adds line spacing beyond the font's own height.
 class SpacedLayout : public QPlainTextDocumentLayout
 {
 public:
@@ -49,7 +49,8 @@ public:
     }
 };
 
-// Copied or dragged: made only for one who takes it. What is selected with the mouse is offered at once, and may be large.
+// Builds the text only when it is pasted or dropped, because every mouse selection is offered to
+// the clipboard and may be large.
 class SelectedText : public QMimeData
 {
 public:
@@ -142,7 +143,7 @@ void ContentText::setContent(ReadyText text)
         before = end;
     }
     if (m_content.ends.size() > 1 && m_content.text.endsWith(QLatin1Char('\n')))
-        m_numbers.back() = 0; // what follows the last line end is no line
+        m_numbers.back() = 0; // The empty block after the last line ending has no number.
     m_markStart = m_markEnd = -1;
     m_differences.clear();
     m_hits.clear();
@@ -384,14 +385,14 @@ void ContentText::paintEvent(QPaintEvent *event)
         paintMark(painter);
 }
 
-// A box round the sign, as round a button.
+// Draws a button-like frame around each placeholder.
 void ContentText::paintFolds(QPainter &painter)
 {
     painter.setPen(Tokens::of(palette())[Token::Control]);
     painter.setBrush(Qt::NoBrush);
     for (const TextFold &fold : m_content.folds) {
         if (fold.end >= document()->characterCount())
-            return; // its slice is still to come
+            return; // Its slice is not inserted yet.
         if (const auto rect = rangeInLine(document()->findBlock(fold.start), {fold.start, fold.end}))
             painter.drawRoundedRect(QRectF(rect->left() - 1.5, rect->top() - 0.5, rect->width() + 3, rect->height() + 1), 3, 3);
     }
@@ -484,7 +485,7 @@ void ContentText::setHits(std::vector<TextRange> hits)
 void ContentText::bringHitIntoView()
 {
     if (!m_hitIsToBeSeen || m_hits.front().end >= document()->characterCount())
-        return; // its slice is still to come
+        return; // Its slice is not inserted yet.
     m_hitIsToBeSeen = false;
     bringIntoView(m_hits.front().start);
 }
@@ -497,7 +498,7 @@ void ContentText::setDifferences(std::vector<TextRange> differences)
 
 void ContentText::paintMark(QPainter &painter)
 {
-    // A frame round the field; an empty one is a thin upright box at its place.
+    // An empty field gets a narrow frame.
     painter.setPen(Tokens::of(palette())[Token::Accent]);
     painter.setBrush(Qt::NoBrush);
     for (QTextBlock block = document()->findBlock(m_markStart); block.isValid() && block.position() <= m_markEnd;

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A content as text: read-only, line numbers, coloured where it is seen, line ends as marks when asked, and the field
-// under the caret. Copying gives the characters as they really are. Large texts come in slices, so the window goes
-// on. Window thread only; ReadyText any thread.
-
 #include "ui/hl7/hl7_names.h"
 #include "ui/messages/viewer/code_spans.h"
 #include "ui/messages/viewer/display_text.h"
@@ -17,61 +13,74 @@
 
 namespace millrace::ui {
 
-// A content worked out for being shown; beside the window's thread where it is large.
+/// Text together with the indexes that ContentText needs. May be built on any thread.
 struct ReadyText
 {
     DisplayText text;
     TextKind kind = TextKind::Plain;
     std::shared_ptr<const FieldMap> fields = std::make_shared<const FieldMap>();
-    std::vector<LineState> states; // what each line begins in
+    std::vector<LineState> states;
 
     static ReadyText of(DisplayText text, TextKind kind);
 };
 
+/// A read-only text view for message content, with line numbers, syntax highlighting, optional line
+/// ending marks and HL7 field highlighting.
+///
+/// Copying yields the original characters and line endings. Large text is inserted in slices to
+/// keep the UI responsive. Positions are UTF-16 offsets into content().text. Malformed content is
+/// shown as it is; nothing can fail. UI thread only.
 class ContentText : public QPlainTextEdit
 {
     Q_OBJECT
 
 public:
+    /// Whether CR and LF are drawn as marks.
     enum class LineEnds { Hidden,
                           Shown };
+    /// Whether the highlighted field follows this view's caret (Own) or another pane's (Linked).
     enum class FieldMark { Own,
-                           Linked }; // the caret is here, or in another pane
+                           Linked };
 
     explicit ContentText(QWidget *parent = nullptr);
 
+    /// Replaces the text and clears the field highlight, differences and hits.
     void setContent(ReadyText text);
     void setEmpty() { setContent(ReadyText::of({{}, {LineEnd::None}}, TextKind::Plain)); }
     const DisplayText &content() const { return m_content; }
     TextKind kind() const { return m_kind; }
     void setLineEnds(LineEnds lineEnds);
-    // False while slices of a large text are still to come.
+    /// Returns false while slices of a large text remain to be inserted.
     bool isComplete() const { return m_nextSlice >= m_content.text.size(); }
 
     const FieldMap &fields() const { return *m_fields; }
-    std::shared_ptr<const FieldMap> sharedFields() const { return m_fields; } // for work on another thread
+    /// Returns fields() in a form that background work can keep.
+    std::shared_ptr<const FieldMap> sharedFields() const { return m_fields; }
+    /// Returns the HL7 field at the caret, or null. The pointer is valid until setContent().
     const FieldPlace *fieldAtCaret() const;
-    // What the standard calls the field, in the message's version.
+    /// Returns the field's definition in the message's HL7 version.
     Hl7Element elementAt(const FieldPlace &place) const;
-    // Marks the field, greyed nothing: a text without it shows no mark. An empty path clears.
+    /// Highlights a field. Clears the highlight if `path` is nullopt or not in this text.
     void markField(const std::optional<FieldPath> &path, FieldMark mark);
     bool hasMark() const { return m_markEnd >= m_markStart && m_markStart >= 0; }
-    // Fields that differ from those of another text, ascending; underlined in amber. A new text has none.
+    /// Underlines fields that differ from another pane. The ranges must be sorted.
     void setDifferences(std::vector<TextRange> differences);
     const std::vector<TextRange> &differences() const { return m_differences; }
-    // What a search found, ascending; boxed in amber. Brings the first into view. A new text has none.
+    /// Outlines search hits and scrolls to the first. The ranges must be sorted.
     void setHits(std::vector<TextRange> hits);
     const std::vector<TextRange> &hits() const { return m_hits; }
-    // Moves the caret there and shows it.
+    /// Selects a range, clamped to the end of the text, and scrolls to it.
     void showRange(int start, int end);
 
+    /// Returns the width of the line number area in pixels.
     int gutterWidth() const;
+    /// Paints the line number area. Called by that child widget.
     void paintGutter(QPaintEvent *event);
 
 Q_SIGNALS:
-    // A fold of the content was clicked, or Enter pressed on it.
+    /// The user activated a Base64 placeholder. `fold` is an index of content().folds.
     void foldChosen(int fold);
-    // The caret was moved (by the person, not by a new text); fieldAtCaret() tells where it is.
+    /// The caret moved for a reason other than setContent().
     void caretMoved();
 
 protected:
@@ -92,25 +101,25 @@ private:
     void paintLineEnds(QPainter &painter);
     void paintMark(QPainter &painter);
     void paintFolds(QPainter &painter);
-    int foldAt(int position) const; // -1: none
+    int foldAt(int position) const; ///< Returns -1 if there is none.
     enum class Layer { BelowText,
                        AboveText };
     void paintDifferences(QPainter &painter, Layer layer);
     void paintHits(QPainter &painter, Layer layer);
-    // Of these, ascending, where those that can be seen are.
+    /// Returns the viewport rectangles of the visible ones among the sorted `ranges`.
     std::vector<QRectF> visibleRects(const std::vector<TextRange> &ranges) const;
-    // Without moving the caret, which belongs to the person.
+    /// Scrolls to `position` without moving the caret.
     void bringIntoView(int position);
     void bringHitIntoView();
-    // Where `range` is in this line, in the viewport; nothing where it is not.
+    /// Returns the viewport rectangle of the part of `range` that is in `block`, if any.
     std::optional<QRectF> rangeInLine(const QTextBlock &block, TextRange range) const;
 
     DisplayText m_content;
     TextKind m_kind = TextKind::Plain;
     Hl7Delimiters m_delimiters;
     LineEnds m_lineEnds = LineEnds::Hidden;
-    std::vector<LineState> m_states; // what each line begins in
-    std::vector<int> m_numbers;      // the line's number in the content; 0: goes on from the line before
+    std::vector<LineState> m_states;
+    std::vector<int> m_numbers; ///< The line number of each block; 0 for a continuation.
     std::vector<bool> m_coloured;
     qsizetype m_nextSlice = 0;
     std::shared_ptr<const FieldMap> m_fields = std::make_shared<const FieldMap>();
@@ -119,7 +128,7 @@ private:
     FieldMark m_mark = FieldMark::Linked;
     std::vector<TextRange> m_differences;
     std::vector<TextRange> m_hits;
-    bool m_hitIsToBeSeen = false; // the first, when its slice has come
+    bool m_hitIsToBeSeen = false; ///< Scroll to the first hit once its slice is inserted.
     bool m_isFilling = false;
     QWidget *m_gutter;
 };

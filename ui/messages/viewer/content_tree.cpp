@@ -38,7 +38,7 @@ private:
     ContentNodes m_nodes;
 };
 
-// What the parts of a message are called, each looked up once: a result has a thousand segments of one kind.
+// Caches HL7 names, because a message can have thousands of segments of one kind.
 class PartNames
 {
 public:
@@ -65,7 +65,8 @@ private:
     std::map<std::tuple<int, int, int, QString, QString>, Name> m_known;
 };
 
-// A field of one component, and a component of one subcomponent, are one row; one of several tells its first part.
+// Merges a lone component or subcomponent into its parent's row. A parent of several shows the
+// first one's value.
 void foldSingles(ContentNodes &nodes)
 {
     for (size_t i = nodes.size(); i-- > 1;) {
@@ -269,13 +270,13 @@ ContentNodes contentNodes(const DisplayText &text, TextKind kind, const FieldMap
 
 ContentNodes nodesWith(const ContentNodes &nodes, const QString &text)
 {
-    // What is above a node stands before it.
+    // Parents precede their children.
     std::vector<bool> isKept(nodes.size());
     for (size_t at = 1; at < nodes.size(); ++at) {
         const ContentNode &node = nodes[at];
         const auto above = size_t(node.parent);
         if (nodes[above].children.empty())
-            continue; // it is told in the row above
+            continue; // Merged into its parent's row.
         isKept[at] = isKept[above] || shownName(node).contains(text, Qt::CaseInsensitive) || node.value.contains(text, Qt::CaseInsensitive);
     }
     for (size_t at = nodes.size(); at-- > 1;) {

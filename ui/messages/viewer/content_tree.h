@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A content as a tree: segments, fields, components of HL7 v2 (from ER7 or its XML form), elements of other XML,
-// members of JSON. Each node knows where it stands in the text. Window thread only (a model); the functions any
-// thread.
+/// \file
+/// Turns the engine's outline of a content into the rows of a tree view. The functions are
+/// thread-safe.
 
 #include "ui/messages/viewer/display_text.h"
 #include "ui/messages/viewer/field_map.h"
@@ -15,29 +15,35 @@
 
 namespace millrace::ui {
 
+/// One row of the tree. `parent` and `children` are indexes of ContentNodes.
 struct ContentNode
 {
-    QString name;  // "PID-5", "patient", "[2]"
-    QString label; // "Patient Name"; empty where the standard has none
+    QString name; ///< For example "PID-5", "patient" or "[2]".
+    QString label; ///< The HL7 name or the XML attributes; may be empty.
     QString value;
-    int start = 0; // in the display text
+    int start = 0; ///< In the display text.
     int end = 0;
     int parent = -1;
     int row = 0;
     std::vector<int> children;
-    QString description; // "Family Name · FN in XPN, optional"
+    QString description; ///< The tooltip.
 };
 
-// The first node is the root, not shown. At most `mostNodes` of them; the rest of a larger content is not in the tree.
+/// A tree in which parents precede their children. The first node is the invisible root.
 using ContentNodes = std::vector<ContentNode>;
+/// The size at which a tree is cut off.
 inline constexpr size_t mostNodes = 200000;
+/// Returns the tree of `text`, built from `fields` if it has any. Malformed content gives the parts
+/// that can be recognized, and plain text only the root.
 ContentNodes contentNodes(const DisplayText &text, TextKind kind, const FieldMap &fields);
-// Those whose name or value has the text, in any case of letters, with what is above and below them.
+/// Returns the nodes whose name or value contains `text`, ignoring case, with their ancestors and
+/// descendants.
 ContentNodes nodesWith(const ContentNodes &nodes, const QString &text);
-// How many levels of the tree to open: all of `atMost` but for those with so many rows to open that it would be felt. A tree view
-// opens one row after the other, and moves those below it each time.
+/// Returns how many levels, up to `atMost`, a tree view can expand without a noticeable delay.
 int levelsToOpen(const ContentNodes &nodes, int atMost);
 
+/// A read-only model of ContentNodes with name and value columns. Out-of-range rows give invalid
+/// indexes. UI thread only.
 class ContentTreeModel : public QAbstractItemModel
 {
     Q_OBJECT
@@ -45,11 +51,13 @@ class ContentTreeModel : public QAbstractItemModel
 public:
     using QAbstractItemModel::QAbstractItemModel;
 
+    /// Resets the model. `nodes` must contain at least the root.
     void setNodes(ContentNodes nodes) { setNodes(std::make_shared<const ContentNodes>(std::move(nodes))); }
     void setNodes(std::shared_ptr<const ContentNodes> nodes);
     const ContentNodes &nodes() const { return *m_nodes; }
+    /// Returns the node of `index`, or null if that is invalid.
     const ContentNode *node(const QModelIndex &index) const;
-    // The innermost node that holds `position` of the text.
+    /// Returns the innermost node at a position of the display text, or an invalid index.
     QModelIndex indexAt(int position) const;
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;

@@ -9,7 +9,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int longestLine = 4096; // characters drawn in one go
+constexpr int longestLine = 4096; // Longer lines are slow to draw.
 
 bool isTextControl(char c)
 {
@@ -132,7 +132,7 @@ DisplayText displayText(const FoldedContent &content, TextKind kind, Indent inde
     for (const FoldedRun &run : content.runs) {
         const qsizetype at = out.text.indexOf(run.sign, from);
         if (at < 0)
-            continue; // behind the part that is shown
+            continue; // Beyond the displayed part.
         from = at + run.sign.size();
         out.folds.push_back({int(at), int(from), run.hidden});
     }

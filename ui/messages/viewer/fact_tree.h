@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Small tables of names and values beside the panes: the whole value is copied and in the tooltip, one line of it is shown.
-// Window thread only.
+/// \file
+/// Small name/value tables that show one line of each value but copy all of it. Nothing here can
+/// fail. UI thread only.
 
 #include <QTreeWidget>
 
 namespace millrace::ui {
 
+/// Creates an empty table owned by `parent`.
 QTreeWidget *factTree(int columns, const QString &name, QWidget *parent);
+/// Stores `value` in a cell, which shows one line of it and more in its tooltip.
 void setFact(QTreeWidgetItem *item, int column, const QString &value);
-QString factOf(const QTreeWidgetItem *item, int column); // the whole value
+/// Returns the complete value stored by setFullValue().
+QString factOf(const QTreeWidgetItem *item, int column);
 
 } // namespace millrace::ui

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Which fields of a text have another value than in the text it is compared with, across ER7 and XML. A field that is
-// empty in one and missing in the other is the same. Pure functions; any thread.
+/// \file
+/// Compares HL7 v2 messages field by field, across ER7 and XML. An empty field equals a missing
+/// one. The functions are thread-safe and cannot fail.
 
 #include "ui/messages/viewer/field_map.h"
 
@@ -13,6 +14,7 @@
 
 namespace millrace::ui {
 
+/// A half-open range of a DisplayText.
 struct TextRange
 {
     int start = 0;
@@ -23,19 +25,22 @@ struct TextRange
 
 size_t qHash(const FieldPath &path, size_t seed = 0);
 
-using FieldValues = QHash<FieldPath, QString>; // those that are not empty
+/// The non-empty values of a message.
+using FieldValues = QHash<FieldPath, QString>;
+/// Returns the decoded values of `fields`, which must have been built from `text`.
 FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &fields);
-// Ranges in `text`, ascending.
+/// Returns the sorted ranges of the fields in `text` whose values differ from `reference`.
 std::vector<TextRange> fieldDifferences(const FieldValues &reference, const DisplayText &text, TextKind kind,
                                         const FieldMap &fields);
 
+/// One input of differencesFromFirst().
 struct ComparedText
 {
     DisplayText text;
     TextKind kind = TextKind::Plain;
-    std::shared_ptr<const FieldMap> fields; // null: it is not compared
+    std::shared_ptr<const FieldMap> fields; ///< Null excludes the text.
 };
-// What differs from the first, text by text.
+/// Returns each text's differences from the first. All are empty if the first has no fields.
 std::vector<std::vector<TextRange>> differencesFromFirst(const std::vector<ComparedText> &texts);
 
 // Text of an XML element with the five predefined entities and character references replaced.

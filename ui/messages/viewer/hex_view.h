@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Bytes as they are: offset, sixteen bytes, their characters. Paints only what is seen, so any size is instant.
-// Mouse and Shift+arrows select; copying gives the selected bytes as hex digits.
-
 #include <QAbstractScrollArea>
 #include <QByteArray>
 
 namespace millrace::ui {
 
+/// A read-only hex dump with 16 bytes per line. Only visible lines are painted, so data of any size
+/// appears at once. Copying yields the selection as hex digits.
+///
+/// Accepts any bytes and cannot fail. UI thread only.
 class HexView : public QAbstractScrollArea
 {
     Q_OBJECT
@@ -18,7 +19,8 @@ public:
 
     void setData(const QByteArray &data);
     QByteArray selectedBytes() const;
-    // One line as painted: "00000010  4d 53 …  MS…".
+    /// Returns a line as painted, such as "00000010  4d 53 …  MS…". `number` must be in [0,
+    /// lineCount()).
     QString line(qint64 number) const;
     qint64 lineCount() const { return (m_data.size() + bytesPerLine - 1) / bytesPerLine; }
 

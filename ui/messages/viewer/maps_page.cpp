@@ -117,7 +117,7 @@ void MapsPage::filter(const QString &text)
     }
 }
 
-// A value that its row cannot show whole.
+// Shows the selected value below the list if it does not fit in its row.
 void MapsPage::showValue()
 {
     const QTreeWidgetItem *item = m_tree->currentItem();

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The maps of one connector of a message, by scope, found by name or value; the chosen value below, XML and JSON indented.
-// Window thread only.
-
 #include "engine/model/message.h"
 
 #include <QWidget>
@@ -17,6 +14,10 @@ class ContentText;
 class FilterEdit;
 class PatientMask;
 
+/// Shows the variable maps of one connector message, grouped by scope and filterable by name or
+/// value. A long value appears below the list when selected, indented if it is XML or JSON.
+///
+/// Very long values are truncated with a note; nothing can fail. UI thread only.
 class MapsPage : public QWidget
 {
     Q_OBJECT
@@ -24,7 +25,8 @@ class MapsPage : public QWidget
 public:
     explicit MapsPage(QWidget *parent = nullptr);
 
-    // Null: none; without a mask nothing is hidden.
+    /// Shows the maps of `connector`, or nothing if it is null. Patient data is hidden if `mask` is
+    /// not null. Neither pointer is kept.
     void setConnector(const ConnectorMessage *connector, const PatientMask *mask = nullptr);
     QTreeWidget *tree() const { return m_tree; }
     ContentText *value() const { return m_value; }
@@ -35,10 +37,10 @@ private:
 
     FilterEdit *m_filter;
     QTreeWidget *m_tree;
-    QWidget *m_valueBox; // has the value, and says where it is not shown whole
+    QWidget *m_valueBox; ///< Holds m_value and the truncation note.
     QLabel *m_cut;
     ContentText *m_value;
-    int m_generation = 0; // a value that was chosen before is dropped
+    int m_generation = 0; ///< Identifies stale background results.
 };
 
 } // namespace millrace::ui

@@ -31,7 +31,7 @@ namespace {
 
 constexpr qsizetype mostOfError = 20000; // characters shown
 
-// The text names a step or a template itself; of the channel's own scripts it tells the line only.
+// Errors name their step or code template, but give only a line for channel scripts.
 QString linkText(const ErrorPlace &place, const QString &named)
 {
     switch (place.script) {
@@ -41,7 +41,7 @@ QString linkText(const ErrorPlace &place, const QString &named)
     }
 }
 
-// What a connector in ERROR that has no error of its own is in ERROR for: its response says so.
+// Returns the response's error for a connector that has status ERROR but no error text.
 QString errorOfResponse(const ConnectorMessage &connector)
 {
     const std::optional<Response> &response = connector.processedResponse ? connector.processedResponse : connector.response;
@@ -197,7 +197,7 @@ void MessageDetails::fillErrors()
             cursor.insertBlock(QTextBlockFormat());
             const QString whole = m_mask ? m_mask->hidden(*text) : *text;
             cursor.insertText(whole.left(mostOfError).trimmed().replace(QLatin1Char('\t'), QLatin1Char(' ')), body);
-            if (whole.size() > mostOfError) { // a message within, say: breaking it into lines would take seconds
+            if (whole.size() > mostOfError) { // Wrapping a very long text would take seconds.
                 cursor.insertBlock(gap);
                 cursor.insertText(tr("… %1 characters in total.").arg(grouped(whole.size())) + QLatin1Char(' '), heading);
                 QTextCharFormat link;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What is beside the panes: the tree of the focused pane, maps of its connector, the message's errors, attachments, ids and
-// times. Window thread only. style, screen 6.
-
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "ui/messages/viewer/error_place.h"
@@ -26,11 +23,17 @@ class MapsPage;
 class PatientMask;
 class TreePage;
 
+/// The tabs beside the content panes: the active pane's tree, its connector's maps, and the
+/// message's errors, attachments, IDs and times.
+///
+/// It displays the values it is given and cannot fail. Very long error texts are truncated. UI
+/// thread only.
 class MessageDetails : public QWidget
 {
     Q_OBJECT
 
 public:
+    /// The tabs, in order.
     enum class Page { Tree,
                       Maps,
                       Errors,
@@ -39,9 +42,12 @@ public:
 
     explicit MessageDetails(QWidget *parent = nullptr);
 
-    // Null: no message; without a mask nothing is hidden.
+    /// Shows a copy of `message`, or nothing if it is null. Patient data is hidden if `mask` is not
+    /// null.
     void setMessage(const Message *message, std::shared_ptr<const PatientMask> mask = {});
+    /// Selects the connector whose maps are shown.
     void setConnector(MetaDataId connector);
+    /// Sets whether errors link to the script that raised them.
     void setLinksToScripts(bool areWanted);
     void setPage(Page page);
     Page page() const;
@@ -54,7 +60,7 @@ public:
 
 Q_SIGNALS:
     void pageChanged();
-    // A link beside an error: the rule or step, at its line.
+    /// The user clicked the link from an error to its script line.
     void placeRequested(const millrace::ui::ErrorPlace &place);
 
 protected:
@@ -71,8 +77,8 @@ private:
     std::shared_ptr<const PatientMask> m_mask;
     int m_errorCount = 0;
     bool m_linksToScripts = false;
-    std::vector<ErrorPlace> m_places; // of the links, by number
-    QStringList m_wholeErrors;        // that are not shown whole, likewise
+    std::vector<ErrorPlace> m_places; ///< Indexed by link number.
+    QStringList m_wholeErrors; ///< Full text of truncated errors, by link number.
     QTabBar *m_tabs;
     QStackedWidget *m_pages;
     TreePage *m_tree;

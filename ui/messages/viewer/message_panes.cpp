@@ -35,7 +35,7 @@ namespace {
 // In the order of the stored state.
 constexpr std::array savedToggles{PaneTools::Toggle::Selection, PaneTools::Toggle::Differences, PaneTools::Toggle::LineEnds,
                                   PaneTools::Toggle::Indent, PaneTools::Toggle::Details, PaneTools::Toggle::Mask};
-constexpr size_t mostCompared = 50000; // fields; more would be felt
+constexpr size_t mostCompared = 50000; // Comparing more is noticeably slow.
 
 // The strip scrolls sideways where it is wider than the window.
 class StripArea : public QScrollArea
@@ -111,7 +111,7 @@ MessagePanes::MessagePanes(QWidget *parent)
 
 MessagePanes::~MessagePanes()
 {
-    // The focus moves while the panes are taken down, when there is no list of them any more.
+    // Destroying the panes moves the focus, after m_panes is already gone.
     disconnect(qApp, nullptr, this, nullptr);
 }
 
@@ -196,7 +196,7 @@ void MessagePanes::clear(const QString &notice)
     updateMask();
 }
 
-// Learns from all contents who the patient is. Until that is known, nothing is shown.
+// Builds the patient mask. No content is shown until it is ready.
 void MessagePanes::updateMask()
 {
     m_mask.reset();
@@ -225,7 +225,7 @@ void MessagePanes::showMessage()
     m_details->setMessage(m_message && !m_awaitsMask ? &*m_message : nullptr, m_mask);
     for (ContentPane *pane : m_panes)
         fillPane(pane);
-    // The field stays chosen from message to message, so one can compare the same field row by row.
+    // The field stays selected so that the user can compare it across messages.
     updateLinks();
     updateDifferences();
     updateTree();
@@ -380,7 +380,7 @@ void MessagePanes::setActive(int number)
     updateTree();
 }
 
-// Of the focused pane; made only while it is seen.
+// Builds the active pane's tree, but only while it is visible.
 void MessagePanes::updateTree()
 {
     const int generation = ++m_treeGeneration;
@@ -458,7 +458,7 @@ void MessagePanes::updateLinks()
                            : QString());
 }
 
-// Each pane that shows the message itself against pane 1; an answer is another message.
+// Compares each pane with pane 1, except for responses, which are different messages.
 void MessagePanes::updateDifferences()
 {
     const auto isTheMessage = [](const ContentPane *pane) {
@@ -481,7 +481,7 @@ void MessagePanes::updateDifferences()
             if (generation != m_differencesGeneration)
                 return;
             for (size_t i = 0; i < std::min(m_panes.size(), texts.size()); ++i) {
-                // A text that came meanwhile is compared anew.
+                // A text that arrived meanwhile gets its own comparison.
                 if (ContentText *text = m_panes[i]->text(); !texts[i].fields || texts[i].fields == text->sharedFields())
                     text->setDifferences(differences[i]);
             }
@@ -514,7 +514,7 @@ void MessagePanes::updateHits()
     m_tools->showHits(m_message && isSearched ? found : -1, current, isMore);
 }
 
-// From the caret on, then pane by pane, round the end.
+// Searches from the caret, then through the other panes, wrapping around.
 void MessagePanes::goToHit(int step)
 {
     const QTextCursor caret = pane(m_active)->text()->textCursor();
@@ -529,7 +529,7 @@ void MessagePanes::goToHit(int step)
         setActive(number);
         if (isWithin)
             shown->focusContent();
-        updateHits(); // also where the caret was there already
+        updateHits(); // The caret may not have moved.
     };
     if (step > 0 ? before != own.end() : before != own.begin()) {
         goTo(m_active, step > 0 ? before : before - 1);

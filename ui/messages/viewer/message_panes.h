@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The lower half of the Message Browser: the stage strip, up to six contents of one message at once, and maps, errors
-// and ids beside them. Knows no engine: it is given a message and its channel. spec/gui.md section 5.3; style,
-// screen 6.
-
 #include "ui/messages/viewer/content_menu.h"
 #include "ui/messages/viewer/content_pane.h"
 #include "ui/messages/viewer/error_place.h"
@@ -21,19 +17,26 @@ namespace millrace::ui {
 class MessageDetails;
 class StageStrip;
 
-// Which editors are there to be led to.
+/// Which editors the panes may link to.
 struct EditorLinks
 {
-    bool storage = false; // what the channel keeps
-    bool steps = false;   // rules and steps, and the other scripts
+    bool storage = false; ///< The channel's message storage settings.
+    bool steps = false; ///< Rules, steps and other scripts.
 };
 
+/// The lower half of the Message Browser: the stage strip, up to six ContentPanes for one message,
+/// and MessageDetails beside them. It keeps field highlights, differences, search hits and patient
+/// masking consistent across the panes.
+///
+/// It loads nothing itself; the owner reports load errors through clear(). Panes are numbered from
+/// 1. UI thread only.
 class MessagePanes : public QWidget
 {
     Q_OBJECT
 
 public:
     static constexpr int mostPanes = 6;
+    /// Where showStage() opens a stage.
     enum class Where { FocusedPane,
                        NewPane };
 
@@ -43,41 +46,50 @@ public:
     void setChannel(const ChannelConfig &channel);
     void setConversions(const Conversions &conversions) { m_conversions = conversions; }
     void setMessage(Message message);
+    /// Returns the displayed message, or null.
     const Message *message() const { return m_message ? &*m_message : nullptr; }
     void setEditorLinks(EditorLinks links);
-    // Marks what the filter line's texts find, in the panes whose content they are looked for in.
+    /// Highlights the hits of `search` in the panes that it applies to.
     void setSearch(const ContentSearch &search);
     PaneTools *tools() const { return m_tools; }
-    // No message, and why.
+    /// Removes the message and shows `notice` in every pane.
     void clear(const QString &notice);
 
     void setPaneLayout(PaneLayout layout);
     PaneLayout paneLayout() const { return m_layoutKind; }
+    /// Shows one pane per stage, keeping at least one pane and at most maxPanes.
     void setStages(const std::vector<StageKey> &stages);
     std::vector<StageKey> stages() const;
     void showStage(StageKey stage, Where where);
+    /// Selects the destination that the stage strip and the predefined layouts use.
     void setDestination(MetaDataId destination);
     MetaDataId destination() const;
 
     int paneCount() const { return int(m_panes.size()); }
-    ContentPane *pane(int number) const { return m_panes[size_t(number - 1)]; } // from 1
+    /// Returns a pane. `number` must be in [1, paneCount()].
+    ContentPane *pane(int number) const { return m_panes[size_t(number - 1)]; }
     int activePane() const { return m_active; }
     void focusPane(int number);
     StageStrip *strip() const { return m_strip; }
     MessageDetails *details() const { return m_details; }
-    // "PID-5.1 Patient name": where the caret of the focused pane is.
+    /// Returns the name of the HL7 field at the active pane's caret, such as "PID-5.1".
     QString fieldText() const { return m_tools->fieldName(); }
 
+    /// Returns the layout, stages and toggles for restoreState().
     QByteArray saveState() const;
+    /// Restores a saved state. Does nothing if it is malformed or names a connector that no longer
+    /// exists.
     void restoreState(const QByteArray &state);
 
 Q_SIGNALS:
     void stagesChanged();
     void filterWanted(const QString &terms);
     void placeRequested(const millrace::ui::ErrorPlace &place);
-    void attachmentWanted(millrace::MessageId message, const QString &id); // answered to details()->attachments()
+    /// An attachment is needed. Reply with details()->attachments()->showContent().
+    void attachmentWanted(millrace::MessageId message, const QString &id);
     void maskChanged(bool isOn);
-    void storageRequested(); // another mode would keep what a pane lacks
+    /// The user wants to open the channel's message storage settings.
+    void storageRequested();
 
 private:
     void buildLayoutMenu();
@@ -104,7 +116,7 @@ private:
     int m_active = 1;
     EditorLinks m_links;
     Conversions m_conversions;
-    std::optional<FieldPath> m_field; // under the caret of the active pane
+    std::optional<FieldPath> m_field; ///< The field at the active pane's caret.
 
     std::shared_ptr<const ContentSearch> m_search = std::make_shared<const ContentSearch>();
 
@@ -114,11 +126,12 @@ private:
     PaneGrid *m_grid;
     MessageDetails *m_details;
     PaneTools *m_tools;
-    std::shared_ptr<const PatientMask> m_mask; // of the message; null: nothing is hidden
+    std::shared_ptr<const PatientMask> m_mask; ///< Null while masking is off.
     bool m_awaitsMask = false;
-    int m_differencesGeneration = 0; // likewise
+    // These identify stale background results.
+    int m_differencesGeneration = 0;
     int m_treeGeneration = 0;
-    int m_maskGeneration = 0; // a mask of an earlier message is dropped
+    int m_maskGeneration = 0;
 };
 
 } // namespace millrace::ui

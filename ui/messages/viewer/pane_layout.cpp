@@ -71,7 +71,7 @@ void PaneGrid::setPanes(const std::vector<QWidget *> &panes)
         panes[i]->show();
     }
     for (int row = count() - 1; row >= rowCount; --row)
-        delete widget(row); // its panes moved or go
+        delete widget(row); // Its panes were moved or are no longer needed.
     for (int row = 0; row < count(); ++row) {
         auto *splitter = static_cast<QSplitter *>(widget(row));
         splitter->setSizes(QList<int>(splitter->count(), 10000));

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Which contents a layout of the Message Browser's panes shows, and where the panes stand: up to four side by side, five and six in
-// two rows of three. The grid: window thread only; else any thread. style, screen 6.
-
 #include "ui/messages/viewer/stage_content.h"
 
 #include <QSplitter>
@@ -12,15 +9,20 @@
 
 namespace millrace::ui {
 
-// Which contents a layout shows, for a destination.
+/// The predefined sets of stages in the Message Browser. Custom is the user's own choice.
 enum class PaneLayout { SourceStory,
                         DestinationStory,
                         BeforeAndAfter,
                         Everything,
                         Custom };
+/// Returns the stages that `layout` shows for `destination`. Pass sourceMetaDataId for a channel
+/// without destinations.
 std::vector<StageKey> stagesOfLayout(PaneLayout layout, MetaDataId destination);
+/// Returns the translated name of `layout`.
 QString paneLayoutName(PaneLayout layout);
 
+/// Arranges up to four panes in one row, and five or six in two rows. It has no failure modes. UI
+/// thread only.
 class PaneGrid : public QSplitter
 {
     Q_OBJECT
@@ -28,7 +30,8 @@ class PaneGrid : public QSplitter
 public:
     explicit PaneGrid(QWidget *parent = nullptr);
 
-    // All of them, in their order, and of the same size; one that is not among them any more goes with its row.
+    /// Takes ownership of `panes` and lays them out in order at equal sizes. A previous pane that
+    /// is not listed is deleted if its row is removed.
     void setPanes(const std::vector<QWidget *> &panes);
 };
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What stands above the text in a pane: where a message was sent, or how it was answered; and the chip as a widget.
+/// \file
+/// The panels above the content in a ContentPane. They display values as given, so the caller masks
+/// patient data first, and they cannot fail. UI thread only.
 
 #include "engine/model/response.h"
 #include "ui/messages/viewer/sent_properties.h"
@@ -19,7 +21,7 @@ namespace millrace::ui {
 
 class LinkButton;
 
-// A status as chip, named for screen readers.
+/// Shows a message status as a chip with an accessible name.
 class ChipLabel : public QWidget
 {
     Q_OBJECT
@@ -36,11 +38,13 @@ private:
     MessageStatus m_status = MessageStatus::Received;
 };
 
+/// Shows where a message was sent and, on request, all connector properties.
 class SentPanel : public QFrame
 {
     Q_OBJECT
 
 public:
+    /// Whether the user wants to see the payload or the complete properties XML.
     enum class Shown { Payload,
                        Xml };
 
@@ -59,6 +63,7 @@ private:
     Shown m_shown = Shown::Payload;
 };
 
+/// Shows a response's status, status message and error.
 class ResponsePanel : public QFrame
 {
     Q_OBJECT

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The row below the panes: what they show of a message, as toggles; the field under the caret; what a search found in them and the
-// way from one to the next. Window thread only. style, screen 6.
-
 #include "ui/messages/viewer/tool_row.h"
 
 #include <QList>
@@ -16,11 +13,14 @@ class QLabel;
 
 namespace millrace::ui {
 
+/// The toolbar below the content panes: display toggles, the field at the caret and search hit
+/// navigation. It only displays state and emits signals, so nothing can fail. UI thread only.
 class PaneTools : public ToolRow
 {
     Q_OBJECT
 
 public:
+    /// The display options. Selection highlights the field at the caret in all panes.
     enum class Toggle { Selection,
                         Differences,
                         LineEnds,
@@ -33,20 +33,21 @@ public:
 
     bool isOn(Toggle toggle) const;
     void setOn(Toggle toggle, bool isOn);
-    // "PID-5.1", what it is, where the caret is.
+    /// Shows a field's name (such as "PID-5.1"), its description and the caret position.
     void showField(const QString &name, const QString &label, const QString &position);
     QString fieldName() const;
-    // Of a search; without one (-1 found) nothing is said. `current`: the hit that is selected, from 1; 0: none. With `isMore` there
-    // are more, which cannot be walked: behind what is shown, or too many.
+    /// Shows the hit count, or hides it if `found` is -1. `current` is the selected hit, counted
+    /// from 1, or 0. `isMore` indicates further hits beyond the displayed text or the hit limit.
     void showHits(int found, int current, bool isMore);
-    // Commands: to the next hit, to the one before.
+    /// Returns the actions for the next and the previous hit.
     QList<QAction *> hitActions() const { return m_hitActions; }
-    // A button at the right.
+    /// Adds `tool` on the right and takes ownership of it.
     void addTool(QWidget *tool);
 
 Q_SIGNALS:
     void toggled(millrace::ui::PaneTools::Toggle toggle, bool isOn);
-    void hitWanted(int step); // +1, -1
+    /// The user wants the next (+1) or previous (-1) hit.
+    void hitWanted(int step);
 
 private:
     void addToggle(Toggle toggle, const QString &text, const QString &iconName, const QString &toolTip);

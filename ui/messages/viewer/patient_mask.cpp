@@ -14,8 +14,8 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype shortestValue = 3;       // shorter ones stand anywhere
-constexpr qsizetype mostRead = 1 << 20;      // of a content, to learn values from
+constexpr qsizetype shortestValue = 3; // Shorter values would match almost anywhere.
+constexpr qsizetype mostRead = 1 << 20; // Per content.
 constexpr QChar sign(u'\u2022');
 
 struct Fields
@@ -86,7 +86,7 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
     for (const FieldPlace &place : fields.places()) {
         if (!isPatientField(place.path.segment, place.path.field))
             continue;
-        // Behind an identifier stand who gave it and of which kind it is: they are others' words too.
+        // The later components of an identifier (authority, type) are not specific to the patient.
         const QString type = names.element(place.path.segment, place.path.field).dataType;
         if (place.path.component > 1 && (type == QLatin1String("CX") || type == QLatin1String("CK")))
             continue;
@@ -112,7 +112,7 @@ void PatientMask::hide(DisplayText &text, TextKind kind) const
         }
     }
     text.text = hidden(text.text);
-    for (TextFold &fold : text.folds) // what is embedded stays out of copies
+    for (TextFold &fold : text.folds) // Keep embedded documents out of copies.
         fold.hidden = text.text.mid(fold.start, fold.end - fold.start).toUtf8();
 }
 

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Hides what tells who a patient is: the fields of HL7 v2 that hold it, and the same values wherever else they stand. Each
-// character becomes one sign, so that places and lengths stay. spec/gui.md section 5.3, "mask". Values; any thread.
-
 #include "engine/model/message.h"
 #include "ui/messages/viewer/display_text.h"
 #include "ui/messages/viewer/field_map.h"
@@ -13,29 +10,37 @@
 
 namespace millrace::ui {
 
-// Whether the field tells something of a patient, or of somebody near him.
+/// Returns whether an HL7 v2 field identifies a patient or a related person.
 bool isPatientField(const QString &segment, int field);
 
+/// Hides patient identifiers on screen: the HL7 v2 fields that hold them, and the same values
+/// wherever else they occur. Characters are replaced one for one, so offsets stay valid.
+///
+/// This is not de-identification. It knows only values of three or more characters from the first 1
+/// MiB of each HL7 v2 content (ER7 or XML), and reports no error if it finds none. Immutable, and
+/// usable from any thread.
 class PatientMask
 {
 public:
     PatientMask() = default;
-    // Knows the values of the message's patient fields, from all its contents.
+    /// Collects the patient field values from the contents of `message`.
     explicit PatientMask(const Message &message);
 
-    // The patient fields, and the values anywhere.
+    /// Masks the patient fields and known values in `text`, and discards its folded Base64.
     void hide(DisplayText &text, TextKind kind) const;
-    QString hidden(const QString &text) const; // the values
+    /// Returns `text` with the known values replaced by bullets.
+    QString hidden(const QString &text) const;
+    /// Returns `utf8` with each byte of the known values replaced by an asterisk.
     QByteArray hidden(const QByteArray &utf8) const;
 
 private:
     void learn(const QByteArray &content, const QString &dataType);
 
-    QStringList m_values; // longest first
+    QStringList m_values; ///< Longest first.
     QByteArrayList m_utf8;
 };
 
-// As many signs as the text has characters; blanks and line ends stay.
+/// Returns `text` with everything except whitespace replaced by bullets.
 QString masked(const QString &text);
 
 } // namespace millrace::ui

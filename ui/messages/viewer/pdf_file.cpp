@@ -13,7 +13,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype startLooksAt = 1024; // bytes: where the sign may stand, by the standard's implementation notes
+constexpr qsizetype startLooksAt = 1024; // PDF readers accept the header within this range.
 constexpr double mostPixels = 40e6;      // of a page
 constexpr qsizetype maxPdfTextLength = 20000;    // characters
 constexpr char pdfSignature[] = "%PDF-";
@@ -34,7 +34,7 @@ Error invalid(const QString &text)
 class PdfFile::Private
 {
 public:
-    std::mutex mutex; // Poppler's documents are for one thread
+    std::mutex mutex; // Poppler documents are not thread-safe.
     std::unique_ptr<Poppler::Document> document;
 };
 
@@ -49,7 +49,8 @@ bool PdfFile::isPdf(const QByteArray &content)
 Result<std::shared_ptr<PdfFile>> PdfFile::open(const QByteArray &content)
 {
     static std::once_flag quiet;
-    std::call_once(quiet, [] { Poppler::setDebugErrorFunction([](const QString &, const QVariant &) {}, {}); }); // it says much of what it mends
+    // Poppler would otherwise log every defect that it repairs.
+    std::call_once(quiet, [] { Poppler::setDebugErrorFunction([](const QString &, const QVariant &) {}, {}); });
     std::shared_ptr<PdfFile> file(new PdfFile);
     file->d->document = Poppler::Document::loadFromData(content.startsWith(signInBase64) ? QByteArray::fromBase64(content) : content);
     Poppler::Document *const document = file->d->document.get();

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A PDF that a message brought, drawn a page at a time. What comes in messages is not trusted: damaged files end in an error, pages
-// of absurd size are drawn smaller. By Poppler (DECISIONS 41), which nothing else includes. Any thread; a file is used by one at a
-// time, others wait.
-
 #include "engine/base/result.h"
 
 #include <QByteArray>
@@ -14,23 +10,30 @@
 
 namespace millrace::ui {
 
+/// Renders the pages of an untrusted PDF with Poppler. Damaged files give errors, and oversized
+/// pages are scaled down.
+///
+/// Thread-safe: calls on one file block each other.
 class PdfFile
 {
 public:
-    // By how it begins: as it is, or in base64, as messages carry it.
+    /// Returns whether `content` starts like a PDF, either plain or Base64-encoded.
     static bool isPdf(const QByteArray &content);
-    // Error: Invalid, a sentence: it can't be read, or asks for a password. Takes as long as reading its index does.
+    /// Opens a plain or Base64-encoded PDF, blocking while its index is read. Fails with Invalid if
+    /// it is damaged or needs a password.
     static Result<std::shared_ptr<PdfFile>> open(const QByteArray &content);
     ~PdfFile();
 
     int pageCount() const { return m_pageCount; }
 
+    /// A rendered page.
     struct Page
     {
-        QImage picture; // `width` pixels wide
-        QString text;   // for screen readers
+        QImage picture;
+        QString text; ///< For screen readers; may be truncated.
     };
-    // Numbers from 1. Error: Invalid.
+    /// Renders page `number`, counted from 1, at `width` pixels. Fails with Invalid if the page is
+    /// missing or damaged.
     Result<Page> page(int number, int width) const;
 
 private:

@@ -145,7 +145,7 @@ int PdfView::wantedWidth() const
     return int(std::max(room, 1) * std::pow(zoomStep, m_zoom) * devicePixelRatioF());
 }
 
-// One page at a time: what changes meanwhile is drawn when that is done.
+// Renders one page at a time. Changes made meanwhile are rendered afterward.
 void PdfView::draw()
 {
     if (!m_file || m_page == 0)
@@ -200,7 +200,7 @@ void PdfView::resizeEvent(QResizeEvent *event)
         draw();
 }
 
-// Page by page, where there is nothing more to scroll.
+// Turns the page when the view cannot scroll further.
 bool PdfView::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == m_area && event->type() == QEvent::KeyPress) {

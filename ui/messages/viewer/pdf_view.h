@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Shows a PDF, a page at a time, as wide as there is room or larger. It is read and drawn beside the window's thread, one thing
-// after the other. Window thread only.
-
 #include "ui/messages/viewer/pdf_file.h"
 
 #include <QWidget>
@@ -17,6 +14,8 @@ class QToolButton;
 
 namespace millrace::ui {
 
+/// Shows a PDF one page at a time, fitted to the width or zoomed. Loading and rendering run in the
+/// background; an error replaces the page (see notice()). UI thread only.
 class PdfView : public QWidget
 {
     Q_OBJECT
@@ -24,14 +23,18 @@ class PdfView : public QWidget
 public:
     explicit PdfView(QWidget *parent = nullptr);
 
-    void setContent(const QByteArray &content); // of a PDF; empty: nothing
-    int page() const { return m_page; }       // from 1; 0: nothing is shown yet
+    /// Starts loading a PDF. Empty content clears the view.
+    void setContent(const QByteArray &content);
+    /// Returns the current page, counted from 1, or 0 if none is loaded.
+    int page() const { return m_page; }
     int pageCount() const { return m_file ? m_file->pageCount() : 0; }
     void setPage(int page);
-    QString notice() const; // in place of the page; empty when it is shown
+    /// Returns the progress or error text shown instead of a page, or an empty string.
+    QString notice() const;
 
 Q_SIGNALS:
-    void shown(); // a page, or why there is none
+    /// A page or an error is now displayed.
+    void shown();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -48,14 +51,14 @@ private:
     void larger() { setZoom(m_zoom + 1); }
     void smaller() { setZoom(m_zoom - 1); }
     void setZoom(int zoom);
-    int wantedWidth() const; // in pixels of the screen
+    int wantedWidth() const; ///< In device pixels.
 
     std::shared_ptr<PdfFile> m_file;
     int m_page = 0;
-    int m_zoom = 0;       // steps from the width there is
-    int m_generation = 0; // what was read or drawn for an earlier content is dropped
+    int m_zoom = 0; ///< Steps from fit-to-width.
+    int m_generation = 0; ///< Identifies stale background results.
     bool m_isDrawing = false;
-    bool m_isOutdated = false; // what is being drawn is not wanted any more
+    bool m_isOutdated = false; ///< The page being rendered is no longer needed.
     int m_drawnWidth = 0;
     QToolButton *m_previous;
     QToolButton *m_next;

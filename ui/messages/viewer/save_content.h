@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Contents and embedded documents go to files, told in the bar above them. Window thread only.
+/// \file
+/// Saves message content and embedded documents to files. UI thread only.
 
 #include <QByteArray>
 #include <QString>
@@ -12,8 +13,10 @@ namespace millrace::ui {
 
 class MessageBar;
 
+/// Writes `bytes` to `path`, blocking until done, and reports success or the error in `bar`.
 void saveContent(const QByteArray &bytes, const QString &path, MessageBar &bar);
-// An embedded document (base64_fold.h) was chosen: as text, by `unfold`, or to a file as what it encodes.
+/// Shows links in `bar` for a folded Base64 run: one that calls `unfold` and, if the run is valid
+/// Base64, one that saves it decoded.
 void offerEmbedded(const QByteArray &base64, MessageBar &bar, const std::function<void()> &unfold);
 
 } // namespace millrace::ui

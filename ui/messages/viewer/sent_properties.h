@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reads the Sent content: the connector's properties as XML with the templates replaced. The browser shows the
-// address-like ones as a list and the payload as text. spec/gui.md section 5.3. Pure function; any thread.
-
 #include <QByteArray>
 #include <QString>
 
@@ -12,22 +9,25 @@
 
 namespace millrace::ui {
 
+/// One connector property of a sent message.
 struct SentProperty
 {
-    QString name; // path below the root with '/' between
+    QString name; ///< The element path below the root, separated by '/'.
     QString value;
 };
 
+/// A parsed Sent content: the destination's properties after template substitution.
 struct SentProperties
 {
-    QString className;                   // the root element's name or class, without its package
-    std::vector<SentProperty> addresses; // where it went: the few a reader looks for first, in that order
-    std::vector<SentProperty> all;       // every setting but the payload, in the file's order
-    QString payloadName;                 // "template" …; empty when there is none
+    QString className; ///< The root's class or name, without the Java package.
+    std::vector<SentProperty> addresses; ///< Where the message was sent.
+    std::vector<SentProperty> all; ///< All non-blank properties but the payload, in order.
+    QString payloadName; ///< The payload's element; empty if there is none.
     QByteArray payload;
 };
 
-// Nothing when it is not such XML; the browser then shows the text as it is.
+/// Parses a Sent content. Returns nullopt if it is not well-formed connector properties XML.
+/// Thread-safe.
 std::optional<SentProperties> readSentProperties(const QByteArray &xml);
 
 } // namespace millrace::ui

@@ -107,7 +107,7 @@ bool isScriptsForm(ContentType type)
     return type == ContentType::Transformed || type == ContentType::ResponseTransformed;
 }
 
-// A script that failed leaves what it was given, in the inbound form.
+// After a script error, the transformed content still has the inbound data type.
 std::optional<DataTypeConfig> dataTypeOf(const ConnectorMessage &message, const ConnectorConfig &config, ContentType type)
 {
     const TransformerConfig &transformer = config.transformer;

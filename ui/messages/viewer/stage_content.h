@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What one pane shows: a content of one connector of a message, or the reason why there is none. The reason is worked
-// out from the message, the channel's storage mode and its steps, so a pane never just stays empty. spec/gui.md
-// sections 5.3 and 5.5; spec/engine.md section 2. Pure functions; any thread.
+/// \file
+/// Looks up a message's content at a processing stage, or explains why there is none. The functions
+/// are thread-safe.
 
 #include "engine/model/channel_config.h"
 #include "engine/model/content_type.h"
@@ -13,6 +13,7 @@
 
 namespace millrace::ui {
 
+/// Identifies a stage: one content type at one connector.
 struct StageKey
 {
     MetaDataId connector = sourceMetaDataId;
@@ -21,26 +22,30 @@ struct StageKey
     auto operator<=>(const StageKey &) const = default;
 };
 
+/// The content of a stage, or the reason for its absence.
 struct StageContent
 {
     std::optional<Content> content;
-    std::optional<Response> response; // of the stages that hold one; content is then its message
-    QString reason;                   // why there is no content; empty when there is
-    bool isNotStored = false;         // another storage mode would keep it
-    std::optional<DataTypeConfig> dataType = {}; // as the channel reads or makes it; none where that is nobody's
-    bool isScriptsForm = false;                  // what scripts see of it, not what goes in and out
+    std::optional<Response> response; ///< For response stages; `content` is its message.
+    QString reason; ///< Why `content` is missing; otherwise empty.
+    bool isNotStored = false; ///< Whether another storage mode would have kept it.
+    std::optional<DataTypeConfig> dataType = {}; ///< The data type configured for the stage.
+    bool isScriptsForm = false; ///< Whether this is the form that scripts see.
 };
 
+/// Returns the content at `key`. If it is missing, the result's `reason` is inferred from the
+/// message and the channel's current settings.
 StageContent stageContent(const Message &message, const ChannelConfig &channel, StageKey key);
 
-// Where the store keeps it: a destination's Raw once, as what the source encoded.
+/// Returns the stage under which the store keeps `stage`. A destination's Raw is stored as the
+/// source's Encoded.
 StageKey storedAs(StageKey stage);
 
-// The stages a connector can have, in the order they are made.
+/// Returns the stages that a connector can have, in processing order.
 std::vector<ContentType> stagesOf(MetaDataId connector);
-// "Source · Raw", "D2 Lab · Sent"
+/// Returns a title such as "Source · Raw" or "D2 Lab · Sent".
 QString stageTitle(const ChannelConfig &channel, StageKey key);
-// Null where the connector has no part in the message.
+/// Returns a pointer into `message`, or null if that connector did not receive it.
 const ConnectorMessage *findConnector(const Message &message, MetaDataId id);
 
 } // namespace millrace::ui

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The way of a message as a row of buttons: the source's stages, then those of one destination, which can be chosen.
-// A lit stage carries the number of the pane that shows it. A click shows it in the focused pane, Ctrl+click in a new
-// one.
-
 #include "ui/messages/viewer/stage_content.h"
 
 #include <QAbstractButton>
@@ -15,6 +11,7 @@ class QToolButton;
 
 namespace millrace::ui {
 
+/// A StageStrip button for one stage, with the number of the pane that shows it.
 class StageButton : public QAbstractButton
 {
     Q_OBJECT
@@ -24,11 +21,13 @@ public:
 
     StageKey stage() const { return m_stage; }
     void setStage(StageKey stage) { m_stage = stage; }
-    void setPane(int number); // 0: none shows it
+    /// Sets the number of the pane that shows the stage, or 0 for none.
+    void setPane(int number);
     int pane() const { return m_pane; }
+    /// Whether the message has content at this stage.
     enum class Held { No,
                       Yes };
-    void setHeld(Held held); // whether the message has it
+    void setHeld(Held held);
     QSize sizeHint() const override;
 
 protected:
@@ -45,7 +44,7 @@ private:
     Held m_held = Held::Yes;
 };
 
-// The destination whose stages the strip shows, with its status.
+/// The StageStrip button that shows the selected destination and its status.
 class DestinationButton : public QAbstractButton
 {
     Q_OBJECT
@@ -62,6 +61,8 @@ private:
     std::optional<MessageStatus> m_status;
 };
 
+/// A row of buttons for the stages of the source and of one selectable destination. It only
+/// displays state and emits the user's choices, so nothing can fail. UI thread only.
 class StageStrip : public QWidget
 {
     Q_OBJECT
@@ -70,13 +71,17 @@ public:
     explicit StageStrip(QWidget *parent = nullptr);
 
     void setChannel(const ChannelConfig &channel);
+    /// Shows the statuses and available stages of a copy of `message`, which may be null.
     void setMessage(const Message *message);
+    /// Sets the stages that the panes show, in pane order.
     void setPanes(const std::vector<StageKey> &stages);
     void setDestination(MetaDataId destination);
     MetaDataId destination() const { return m_destination; }
-    StageButton *button(StageKey stage) const; // null: not on the strip
+    /// Returns the button for `stage`, or null if it is not on the strip.
+    StageButton *button(StageKey stage) const;
 
 Q_SIGNALS:
+    /// The user chose a stage. Ctrl in `modifiers` asks for a new pane.
     void stageChosen(millrace::ui::StageKey stage, Qt::KeyboardModifiers modifiers);
     void destinationChosen(millrace::MetaDataId destination);
 

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A row of toggles and buttons. Where it is narrow, the toggles show their icons only, so that the buttons at its end stay in
-// view. Window thread only.
-
 #include <QList>
 #include <QWidget>
 
@@ -11,6 +8,8 @@ class QToolButton;
 
 namespace millrace::ui {
 
+/// A toolbar row whose toggles drop their text when space is short, so that the buttons at its end
+/// stay visible. The caller provides the layout. It has no failure modes. UI thread only.
 class ToolRow : public QWidget
 {
     Q_OBJECT
@@ -18,6 +17,7 @@ class ToolRow : public QWidget
 public:
     using QWidget::QWidget;
 
+    /// Sets the child buttons that may be reduced to icons.
     void setToggles(const QList<QToolButton *> &toggles) { m_toggles = toggles; }
     QSize minimumSizeHint() const override { return {0, QWidget::minimumSizeHint().height()}; }
 
@@ -30,7 +30,7 @@ private:
 
     QList<QToolButton *> m_toggles;
     bool m_isNarrow = false;
-    int m_textWidth = 0; // of all toggles, while it is hidden
+    int m_textWidth = 0; ///< The width that the hidden texts would need.
 };
 
 } // namespace millrace::ui

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The tree of the content in the focused pane, beside the panes: fields by name, found by name or value (looked for on another
-// thread where there are many). A choice moves the pane's caret, and the caret chooses here. Window thread only.
-
 #include "ui/messages/viewer/content_tree.h"
 
 #include <QWidget>
@@ -16,6 +13,9 @@ namespace millrace::ui {
 
 class FilterEdit;
 
+/// Shows the active content pane as a tree that can be filtered by name or value. Large trees are
+/// filtered in the background. Positions are offsets into the pane's DisplayText. It has no failure
+/// modes. UI thread only.
 class TreePage : public QWidget
 {
     Q_OBJECT
@@ -23,27 +23,28 @@ class TreePage : public QWidget
 public:
     explicit TreePage(QWidget *parent = nullptr);
 
-    // Without nodes below the root it says `notice`.
+    /// Shows `nodes`, which must not be null, or `notice` if there is only a root.
     void setNodes(std::shared_ptr<const ContentNodes> nodes, const QString &notice);
-    // Chooses the node that holds this position of the text.
+    /// Selects the innermost node at `position`, if there is one.
     void showPosition(int position);
     QTreeView *tree() const { return m_tree; }
 
 Q_SIGNALS:
+    /// The user chose the node that covers [start, end).
     void positionChosen(int start, int end);
 
 private:
     void applyFilter();
     void showRows(std::shared_ptr<const ContentNodes> nodes, int levels);
 
-    std::shared_ptr<const ContentNodes> m_nodes; // all; the model has those that are found
-    int m_position = -1;                         // the node chosen last holds it
-    int m_generation = 0;                        // what was looked for earlier is dropped
+    std::shared_ptr<const ContentNodes> m_nodes; ///< Unfiltered.
+    int m_position = -1; ///< The last argument of showPosition().
+    int m_generation = 0; ///< Identifies stale background results.
     ContentTreeModel *m_model;
     FilterEdit *m_filter;
     QTreeView *m_tree;
     QLabel *m_notice;
-    QTimer *m_filterPause; // a large tree is not searched at each key
+    QTimer *m_filterPause; ///< Debounces typing in the filter.
 };
 
 } // namespace millrace::ui
