@@ -9,40 +9,73 @@ namespace millrace::rules {
 
 namespace {
 
-// A room, named by the start of its files' paths. A file belongs to the first row that fits.
-struct Room
+// A module, named by the start of its files' paths. A file belongs to the first row that fits.
+struct Module
 {
     QString path;
-    QStringList mayInclude; // starts of paths, besides the room itself
+    QStringList mayInclude; // starts of paths, besides the module itself
     QStringList qtModules;
 };
 
-const QStringList belowChannel = {"engine/base/", "engine/model/", "engine/events/", "engine/channel_xml/",
+const QStringList foundation = {"engine/base/", "engine/text/", "engine/xml/", "engine/model/"};
+const QStringList belowChannel = foundation + QStringList{"engine/events/", "engine/channel_xml/",
                                   "engine/store/", "engine/script/", "engine/datatype/", "engine/template/"};
-const QStringList belowConnectors = belowChannel + QStringList{"engine/channel/"};
+const QStringList belowConnectors = belowChannel + QStringList{"engine/channel/", "engine/net/"};
 // What is seen of the engine from outside.
-const QStringList face = {"engine/services/engine.h", "engine/base/", "engine/model/"};
-const QStringList windowModules = {"QtCore", "QtGui", "QtWidgets", "QtSvg", "QtSvgWidgets", "Qsci"};
+const QStringList publicEngine = {"engine/services/engine.h", "engine/base/", "engine/model/"};
+const QStringList uiQtModules = {"QtCore", "QtConcurrent", "QtGui", "QtWidgets", "QtSvg", "QtSvgWidgets", "Qsci"};
 
-const std::vector<Room> rooms = {
+// A UI module that may include the UI modules named in `dependencies`.
+Module uiModule(const QString &name, const QString &dependencies)
+{
+    QStringList mayInclude = publicEngine;
+    for (const QString &dependency : dependencies.split(' ', Qt::SkipEmptyParts))
+        mayInclude << "ui/" + dependency + '/';
+    return {"ui/" + name + '/', mayInclude, uiQtModules};
+}
+
+// Lowest layer first. A module never includes one that follows it, so there can be no cycle.
+const std::vector<Module> modules = {
     {"engine/base/", {}, {"QtCore"}},
-    {"engine/model/", {"engine/base/"}, {"QtCore"}},
-    {"engine/events/", {"engine/base/", "engine/model/"}, {"QtCore"}},
-    {"engine/channel_xml/", {"engine/base/", "engine/model/"}, {"QtCore"}},
-    {"engine/store/", {"engine/base/", "engine/model/"}, {"QtCore", "QtSql"}},
-    {"engine/script/", {"engine/base/", "engine/model/"}, {"QtCore"}},
-    {"engine/script_database/", {"engine/base/", "engine/model/", "engine/script/"}, {"QtCore", "QtSql"}},
-    {"engine/datatype/", {"engine/base/", "engine/model/"}, {"QtCore"}},
-    {"engine/template/", {"engine/base/", "engine/model/"}, {"QtCore"}},
+    {"engine/text/", {"engine/base/"}, {"QtCore"}},
+    {"engine/xml/", {"engine/base/", "engine/text/"}, {"QtCore"}},
+    {"engine/model/", {"engine/base/", "engine/text/", "engine/xml/"}, {"QtCore"}},
+    {"engine/db/", {"engine/base/"}, {"QtCore", "QtSql"}},
+    {"engine/net/", foundation, {"QtCore"}},
+    {"engine/events/", foundation, {"QtCore"}},
+    {"engine/channel_xml/", foundation, {"QtCore"}},
+    {"engine/datatype/", foundation, {"QtCore"}},
+    {"engine/template/", foundation, {"QtCore"}},
+    {"engine/store/", foundation + QStringList{"engine/db/"}, {"QtCore", "QtSql"}},
+    {"engine/script/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
+    {"engine/script_database/", foundation + QStringList{"engine/db/", "engine/script/"}, {"QtCore", "QtSql"}},
     {"engine/channel/", belowChannel, {"QtCore"}},
     {"engine/connectors/database/", belowConnectors, {"QtCore", "QtSql"}},
     {"engine/connectors/", belowConnectors, {"QtCore", "QtNetwork"}},
-    {"engine/", {"engine/"}, {"QtCore"}},
-    {"ui/", face, windowModules},
-    {"app/", face + QStringList{"ui/"}, windowModules + QStringList{"QtNetwork"}},
+    {"engine/services/", {"engine/"}, {"QtCore"}},
+    uiModule("theme", ""),
+    uiModule("widgets", "theme"),
+    uiModule("hl7", "theme"),
+    uiModule("core", "theme widgets"),
+    uiModule("document", ""),
+    uiModule("commands", "theme widgets core document"),
+    uiModule("code", "theme widgets"),
+    uiModule("forms", "theme widgets core document code"),
+    uiModule("problems", "theme widgets core document commands"),
+    uiModule("messages/filter", "theme widgets"),
+    uiModule("messages/viewer", "theme widgets hl7 core messages/filter"),
+    uiModule("messages/browser", "theme widgets core messages/filter messages/viewer"),
+    uiModule("scripts", "theme widgets core document code"),
+    uiModule("steps", "theme widgets hl7 core document commands code problems messages/viewer"),
+    uiModule("channel", "theme widgets core document commands forms problems scripts"),
+    uiModule("dashboard", "theme widgets core commands"),
+    uiModule("settings", "theme widgets core forms"),
+    uiModule("start", "theme widgets core commands"),
+    {"ui/shell/", publicEngine + QStringList{"ui/"}, uiQtModules},
+    {"app/", publicEngine + QStringList{"ui/"}, uiQtModules + QStringList{"QtNetwork"}},
 };
 
-// Headers that only one room may see: each has one owner in the design.
+// Headers that only one module may see: each has one owner in the design.
 struct Owned
 {
     QRegularExpression header;
@@ -50,8 +83,8 @@ struct Owned
 };
 
 const std::vector<Owned> ownedHeaders = {
-    {QRegularExpression("^sqlite3"), "engine/store/"},
-    {QRegularExpression("^libpq"), "engine/store/"},
+    {QRegularExpression("^sqlite3"), "engine/db/"},
+    {QRegularExpression("^libpq"), "engine/db/"},
     {QRegularExpression("^zstd"), "engine/store/"},
     {QRegularExpression("^quickjs"), "engine/script/"},
     {QRegularExpression("^spdlog/"), "engine/base/"},
@@ -75,11 +108,11 @@ bool startsWithAny(const QString &path, const QStringList &starts)
                        [&](const QString &start) { return path.startsWith(start); });
 }
 
-const Room *roomOf(const QString &path)
+const Module *moduleOf(const QString &path)
 {
-    const auto room = std::find_if(rooms.begin(), rooms.end(),
-                                   [&](const Room &r) { return path.startsWith(r.path); });
-    return room == rooms.end() ? nullptr : &*room;
+    const auto module = std::find_if(modules.begin(), modules.end(),
+                                   [&](const Module &r) { return path.startsWith(r.path); });
+    return module == modules.end() ? nullptr : &*module;
 }
 
 // "engine/connectors/tcp/" for a file in a connector's own folder, else empty.
@@ -89,9 +122,10 @@ QString connectorFolder(const QString &path)
     return folder.match(path).captured();
 }
 
-QString projectIncludeBreach(const Room &room, const QString &from, const QString &header)
+QString projectIncludeBreach(const Module &module, const QString &from, const QString &header)
 {
-    if (header == from.section('/', -1).section('.', 0, 0) + ".moc")
+    const QString stem = from.section('/', -1).section('.', 0, 0);
+    if (header == stem + ".moc" || header == "moc_" + stem + ".cpp")
         return {};
     if (!header.contains('/'))
         return "is not included by its path from the top";
@@ -100,12 +134,14 @@ QString projectIncludeBreach(const Room &room, const QString &from, const QStrin
         if (!ours.isEmpty() && ours != theirs)
             return "a connector includes no other connector";
     }
-    if (header.startsWith(room.path) || startsWithAny(header, room.mayInclude))
+    const Module *included = moduleOf(header);
+    const bool isBelow = included && included < &module;
+    if (header.startsWith(module.path) || (isBelow && startsWithAny(header, module.mayInclude)))
         return {};
-    return room.path + " may not include it";
+    return module.path + " may not include it";
 }
 
-QString systemIncludeBreach(const Room &room, const QString &from, const QString &header, const QtModuleOf &qtModuleOf)
+QString systemIncludeBreach(const Module &module, const QString &from, const QString &header, const QtModuleOf &qtModuleOf)
 {
     for (const Owned &owned : ownedHeaders) {
         if (owned.header.match(header).hasMatch() && !from.startsWith(owned.owner))
@@ -113,9 +149,9 @@ QString systemIncludeBreach(const Room &room, const QString &from, const QString
     }
     if (from.startsWith("engine/") && qtThreading.match(header).hasMatch())
         return "engine threads use std primitives only";
-    const QString module = qtModuleOf(header);
-    if (!module.isEmpty() && !room.qtModules.contains(module))
-        return room.path + " may not use " + module;
+    const QString qtModule = qtModuleOf(header);
+    if (!qtModule.isEmpty() && !module.qtModules.contains(qtModule))
+        return module.path + " may not use " + qtModule;
     return {};
 }
 
@@ -146,9 +182,12 @@ QStringList breaches(const std::vector<SourceFile> &files, const QtModuleOf &qtM
     for (const SourceFile &file : files) {
         if (!file.text.startsWith("// SPDX-License-Identifier: GPL-3.0-or-later\n"))
             found << file.path + ":1: the first line is not the SPDX line";
-        const Room *room = roomOf(file.path);
-        if (!room)
-            continue; // tests may include everything
+        const Module *module = moduleOf(file.path);
+        if (!module) {
+            if (!file.path.startsWith("tests/")) // Tests may include everything.
+                found << file.path + ":1: the file belongs to no module";
+            continue;
+        }
         const QStringList lines = withoutComments(file.text).split('\n');
         for (qsizetype i = 0; i < lines.size(); ++i) {
             const QString at = QString("%1:%2: ").arg(file.path).arg(i + 1);
@@ -161,8 +200,8 @@ QStringList breaches(const std::vector<SourceFile> &files, const QtModuleOf &qtM
                 continue;
             const QString header = match.captured(2);
             const QString breach = match.captured(1) == "\""
-                ? projectIncludeBreach(*room, file.path, header)
-                : systemIncludeBreach(*room, file.path, header, qtModuleOf);
+                ? projectIncludeBreach(*module, file.path, header)
+                : systemIncludeBreach(*module, file.path, header, qtModuleOf);
             if (!breach.isEmpty())
                 found << at + header + ": " + breach;
         }

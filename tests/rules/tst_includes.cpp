@@ -26,7 +26,7 @@ QString installedQtModule(const QString &header)
     static const QStringList modules = {"QtCore", "QtNetwork", "QtSql", "QtGui", "QtWidgets", "QtSvg",
                                         "QtSvgWidgets", "QtXml", "QtConcurrent", "QtDBus", "QtTest"};
     static const QString top = QLibraryInfo::path(QLibraryInfo::HeadersPath);
-    if (header.startsWith("Qt"))
+    if (modules.contains(header) || (header.startsWith("Qt") && header.contains('/')))
         return header.section('/', 0, 0);
     for (const QString &module : modules) {
         if (QFile::exists(top + '/' + module + '/' + header))
@@ -94,29 +94,29 @@ void IncludesTest::checkerTellsBreaches_data()
     const auto row = [](const char *name, const QString &path, const QString &line, const QString &breach) {
         QTest::newRow(name) << path << spdx + line + '\n' << breach;
     };
-    row("own room", "engine/store/a.cpp", "#include \"engine/store/a.h\"", "");
-    row("room below", "engine/store/a.cpp", "#include \"engine/model/message.h\"", "");
-    row("room above", "engine/model/a.h", "#include \"engine/store/a.h\"", "engine/model/a.h:2: engine/store/a.h:");
-    row("room beside", "engine/script/a.h", "#include \"engine/datatype/data_type.h\"", "may not include it");
+    row("own module", "engine/store/a.cpp", "#include \"engine/store/a.h\"", "");
+    row("module below", "engine/store/a.cpp", "#include \"engine/model/message.h\"", "");
+    row("module above", "engine/model/a.h", "#include \"engine/store/a.h\"", "engine/model/a.h:2: engine/store/a.h:");
+    row("module beside", "engine/script/a.h", "#include \"engine/datatype/data_type.h\"", "may not include it");
     row("base knows nobody", "engine/base/a.h", "#include \"engine/model/message.h\"", "may not include it");
     row("spaces in the directive", "engine/base/a.h", " #  include  \"engine/model/message.h\"", "may not include it");
     row("not from the top", "engine/store/a.cpp", "#include \"a.h\"", "by its path from the top");
     row("out of the tree", "engine/store/a.cpp", "#include \"../store/a.h\"", "may not include it");
-    row("own moc file", "engine/a.cpp", "#include \"a.moc\"", "");
+    row("own moc file", "engine/services/a.cpp", "#include \"a.moc\"", "");
     row("sql in the store", "engine/store/a.cpp", "#include <QSqlQuery>", "");
     row("sql in the channel", "engine/channel/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
-    row("sql by module name", "ui/a.cpp", "#include <QtSql/QSqlQuery>", "may not use QtSql");
+    row("sql by module name", "ui/shell/a.cpp", "#include <QtSql/QSqlQuery>", "may not use QtSql");
     row("sql in the facade", "engine/services/engine.cpp", "#include <QSqlDatabase>", "may not use QtSql");
     row("sql in the database connector", "engine/connectors/database/a.cpp", "#include <QSqlQuery>", "");
     row("sql for scripts", "engine/script_database/a.cpp", "#include <QSqlQuery>", "");
     row("sql in scripts", "engine/script/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
     row("sql in another connector", "engine/connectors/tcp/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
-    row("sqlite outside the store", "engine/script/a.cpp", "#include <sqlite3.h>", "only engine/store/");
+    row("sqlite outside the store", "engine/script/a.cpp", "#include <sqlite3.h>", "only engine/db/");
     row("quickjs outside script", "engine/datatype/a.cpp", "#include <quickjs.h>", "only engine/script/");
     row("spdlog outside base", "engine/channel/a.cpp", "#include <spdlog/spdlog.h>", "only engine/base/");
     row("gui in the engine", "engine/model/a.h", "#include <QColor>", "may not use QtGui");
     row("widgets in the engine", "engine/services/engine.h", "#include <QtWidgets>", "may not use QtWidgets");
-    row("widgets in the window", "ui/a.h", "#include <QWidget>", "");
+    row("widgets in the window", "ui/shell/a.h", "#include <QWidget>", "");
     row("network in the store", "engine/store/a.cpp", "#include <QTcpSocket>", "may not use QtNetwork");
     row("mutex of Qt", "engine/store/a.cpp", "#include <QMutex>", "std primitives only");
     row("std header", "engine/store/a.cpp", "#include <mutex>", "");
@@ -130,16 +130,22 @@ void IncludesTest::checkerTellsBreaches_data()
     row("channel names a connector", "engine/channel/a.cpp", "if (name == u\"Channel Writer\"_s)",
         "knows no connector by name");
     row("channel's comment may", "engine/channel/a.cpp", "// as \"Channel Writer\" does", "");
-    row("window and facade", "ui/a.cpp", "#include \"engine/services/engine.h\"", "");
-    row("window and model", "ui/a.cpp", "#include \"engine/model/message.h\"", "");
-    row("window and store", "ui/a.cpp", "#include \"engine/store/message_store.h\"", "ui/ may not include it");
-    row("window and pipeline", "ui/a.cpp", "#include \"engine/channel/channel.h\"", "ui/ may not include it");
+    row("UI and facade", "ui/shell/a.cpp", "#include \"engine/services/engine.h\"", "");
+    row("UI and model", "ui/shell/a.cpp", "#include \"engine/model/message.h\"", "");
+    row("UI and store", "ui/shell/a.cpp", "#include \"engine/store/message_store.h\"", "ui/shell/ may not include it");
+    row("UI and pipeline", "ui/shell/a.cpp", "#include \"engine/channel/channel.h\"", "ui/shell/ may not include it");
     row("engine and window", "engine/services/engine.cpp", "#include \"ui/shell/main_window.h\"", "may not include it");
-    row("window and app", "ui/a.cpp", "#include \"app/application.h\"", "ui/ may not include it");
+    row("UI and app", "ui/shell/a.cpp", "#include \"app/application.h\"", "ui/shell/ may not include it");
     row("app and window", "app/main.cpp", "#include \"ui/shell/main_window.h\"", "");
     row("app and store", "app/main.cpp", "#include \"engine/store/message_store.h\"", "app/ may not include it");
-    row("commented out", "ui/a.cpp", "/*\n#include \"engine/store/a.h\"\n*/", "");
-    QTest::newRow("no licence line") << "ui/a.cpp" << "#include <QWidget>\n" << "not the SPDX line";
+    row("page and core", "ui/dashboard/a.cpp", "#include \"ui/core/page.h\"", "");
+    row("page and shell", "ui/dashboard/a.cpp", "#include \"ui/shell/pages.h\"", "may not include it");
+    row("core and page", "ui/core/a.cpp", "#include \"ui/steps/a.h\"", "may not include it");
+    row("viewer and browser", "ui/messages/viewer/a.cpp", "#include \"ui/messages/browser/a.h\"", "may not include it");
+    row("loose engine file", "engine/a.cpp", "", "belongs to no module");
+    row("unlisted UI module", "ui/new/a.cpp", "", "belongs to no module");
+    row("commented out", "ui/shell/a.cpp", "/*\n#include \"engine/store/a.h\"\n*/", "");
+    QTest::newRow("no licence line") << "ui/shell/a.cpp" << "#include <QWidget>\n" << "not the SPDX line";
     QTest::newRow("no licence line in a test") << "tests/tst_a.cpp" << "\n" << "not the SPDX line";
     QTest::newRow("tests may all") << "tests/tst_a.cpp" << spdx + "#include \"engine/store/a.h\"\n#include <QSqlQuery>\n" << "";
 }

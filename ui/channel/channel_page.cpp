@@ -80,7 +80,6 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engi
         layout->addWidget(part);
     layout->addWidget(m_views, 1);
     addDestinationCommands();
-    m_areStepsReachable = true;
     followParts();
     const ChannelId id = m_document->id();
     m_header->setModified(m_document->isModified());
@@ -190,7 +189,6 @@ QWidget *ChannelPage::makeSource()
 {
     m_source = new ConnectorPane(*m_document, m_engine, m_channels);
     m_source->setConnector(sourceMetaDataId);
-    m_source->setStepsReachable(m_areStepsReachable);
     m_source->setProblems(m_problems.problemsOf(m_document->id()));
     connect(m_source, &ConnectorPane::stepsRequested, this, [this](StepsPart part) { openSteps(sourceMetaDataId, part); });
     connect(m_source, &ConnectorPane::fieldEntered, this, &Page::statusTextChanged);
@@ -200,7 +198,6 @@ QWidget *ChannelPage::makeSource()
 QWidget *ChannelPage::makeDestinations()
 {
     m_destinations = new DestinationsView(*m_document, m_engine, m_channels);
-    m_destinations->setStepsReachable(m_areStepsReachable);
     m_destinations->setProblems(m_problemCounts);
     m_destinations->pane()->setProblems(m_problems.problemsOf(m_document->id()));
     connect(m_destinations, &DestinationsView::currentChanged, this, [this] {
@@ -439,10 +436,7 @@ void ChannelPage::goToSpot(const FlowSpot &spot)
     case Filter:
     case Transformer: {
         const StepsPart part = spot.part == Filter ? StepsPart::Filter : StepsPart::Transformer;
-        if (m_areStepsReachable)
             Q_EMIT placeRequested({QStringLiteral("steps"), id, {QString::number(sourceMetaDataId), stepsPartName(part)}});
-        else
-            m_tabs->setCurrentIndex(tabOf(sourceTab));
         break;
     }
     case Post: goTo({QStringLiteral("channel"), id, {scriptsTab, QStringLiteral("postprocessor")}}); break;

@@ -103,7 +103,6 @@ private:
     QList<QAction *> m_destinationCommands; ///< In the order of destinationCommands().
     std::map<MetaDataId, int> m_problemCounts;
     bool m_deployAfterSave = false;
-    bool m_areStepsReachable = false;
 };
 
 } // namespace millrace::ui

@@ -82,7 +82,6 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, const Engine &engine, co
         m_steps[at]->setIcon(icon(icons[at]));
         m_steps[at]->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         m_steps[at]->setObjectName(QStringLiteral("steps.") + stepsPartName(StepsPart(at)));
-        m_steps[at]->hide();
         connect(m_steps[at], &QToolButton::clicked, this, [this, at] { Q_EMIT stepsRequested(StepsPart(at)); });
         header->addWidget(m_steps[at]);
     }
@@ -139,6 +138,7 @@ void ConnectorPane::setConnector(MetaDataId id)
     if (id == m_id)
         return;
     m_id = id;
+    m_steps[int(StepsPart::Response)]->setVisible(id != sourceMetaDataId);
     m_currentKey.clear();
     rebuild();
 }
@@ -305,12 +305,6 @@ void ConnectorPane::updateVariables()
                    if (round == m_variablesRound)
                        m_help->setVariables(variables);
                });
-}
-
-void ConnectorPane::setStepsReachable(bool reachable)
-{
-    for (int at = 0; at < 3; ++at)
-        m_steps[at]->setVisible(reachable && (StepsPart(at) != StepsPart::Response || m_id != sourceMetaDataId));
 }
 
 bool ConnectorPane::goTo(const QByteArray &key)

@@ -42,8 +42,6 @@ public:
     /// Shows connector `id`, or nothing for -1.
     void setConnector(MetaDataId id);
     MetaDataId connector() const { return m_id; }
-    /// Sets whether the buttons that open the step editors are available.
-    void setStepsReachable(bool reachable);
     /// Focuses the field of property `key`. Returns false if it is unknown or hidden.
     bool goTo(const QByteArray &key);
     void focusForm();

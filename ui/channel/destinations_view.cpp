@@ -65,7 +65,6 @@ DestinationsView::DestinationsView(ChannelDocument &document, const Engine &engi
         const StepsPart part = index.column() == DestinationTableModel::Filter ? StepsPart::Filter
             : index.column() == DestinationTableModel::Transformer             ? StepsPart::Transformer
                                                                                : StepsPart::Response;
-        if (m_areStepsReachable)
             Q_EMIT stepsRequested(m_model->idAt(index.row()), part);
     });
     connect(m_pane, &ConnectorPane::stepsRequested, this, [this](StepsPart part) { Q_EMIT stepsRequested(current(), part); });
@@ -245,7 +244,6 @@ void DestinationsView::update()
     for (size_t at = 0; at < commands.size(); ++at)
         m_commands[qsizetype(at)]->setEnabled(commands[at].isPossible(row, m_model->rowCount()));
     m_pane->setConnector(m_document.channel().connector(current()) ? current() : -1);
-    m_pane->setStepsReachable(m_areStepsReachable);
     const bool isEmpty = m_document.channel().destinations.empty();
     m_empty->setVisible(isEmpty);
     m_rows->setVisible(!isEmpty);
@@ -254,12 +252,6 @@ void DestinationsView::update()
 void DestinationsView::setProblems(const std::map<MetaDataId, int> &problems)
 {
     m_model->setProblems(problems);
-}
-
-void DestinationsView::setStepsReachable(bool reachable)
-{
-    m_areStepsReachable = reachable;
-    m_pane->setStepsReachable(reachable);
 }
 
 void DestinationsView::paintEvent(QPaintEvent *)

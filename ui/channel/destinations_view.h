@@ -47,8 +47,6 @@ public:
     DestinationTable *table() const { return m_table; }
     /// Sets the number of problems of each destination.
     void setProblems(const std::map<MetaDataId, int> &problems);
-    /// Sets whether the step editors can be opened from here.
-    void setStepsReachable(bool reachable);
     /// Returns the actions, in the order of destinationCommands().
     const QList<QAction *> &commands() const { return m_commands; }
 
@@ -84,7 +82,6 @@ private:
     QWidget *m_empty;
     QMenu *m_addMenu;
     QList<QAction *> m_commands;
-    bool m_areStepsReachable = false;
 };
 
 } // namespace millrace::ui

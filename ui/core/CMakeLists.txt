@@ -6,6 +6,7 @@ millrace_add_module(millrace_ui_core AUTOMOC
         millrace_services
         millrace_ui_theme
         millrace_ui_widgets
+        Qt6::Concurrent
     SOURCES
         activity.cpp
         channel_list.cpp

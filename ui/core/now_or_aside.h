@@ -2,7 +2,8 @@
 #pragma once
 
 #include "engine/base/when_ready.h"
-#include "ui/core/run_aside.h"
+
+#include <QtConcurrentRun>
 
 namespace millrace::ui {
 
@@ -21,7 +22,7 @@ void nowOrAside(QObject *context, qsizetype bytes, Work work, Show show)
     if (bytes <= doneAtOnce)
         show(work());
     else
-        whenReady(context, runAside(*QThreadPool::globalInstance(), std::move(work)), std::move(show));
+        whenReady(context, QtConcurrent::run(std::move(work)), std::move(show));
 }
 
 /// Moves `value` into a shared pointer that deletes it on the global thread pool, because freeing a

@@ -3,8 +3,8 @@
 #include "ui/shell/importer.h"
 
 #include "ui/commands/channel_maker.h"
-#include "ui/core/run_aside.h"
 
+#include <QtConcurrentRun>
 #include <QFile>
 #include <QFileInfo>
 #include <QUuid>
@@ -100,7 +100,7 @@ void Importer::importFiles(const QStringList &fileNames)
         else
             import.outcome.problems << QStringLiteral("%1: %2").arg(shortName, file.errorString());
     }
-    whenReady(this, runAside(*QThreadPool::globalInstance(), [import] { return examined(import); }),
+    whenReady(this, QtConcurrent::run([import] { return examined(import); }),
               [this](const Import &examinedImport) { askOrGoOn(examinedImport); });
 }
 
@@ -161,7 +161,7 @@ void Importer::goOn(Known choice)
         taken.insert(name);
         newNames.emplace(id, name);
     }
-    whenReady(this, runAside(*QThreadPool::globalInstance(), [import, newNames] { return withCopies(import, newNames); }),
+    whenReady(this, QtConcurrent::run([import, newNames] { return withCopies(import, newNames); }),
               [this](const Import &copies) { next(copies); });
 }
 

@@ -5,7 +5,6 @@
 #include "ui/messages/viewer/code_spans.h"
 #include "ui/core/message_text.h"
 #include "ui/commands/channel_template.h"
-#include "ui/core/run_aside.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/filter_edit.h"
@@ -15,6 +14,7 @@
 #include "ui/widgets/text.h"
 #include "ui/widgets/undo_keys.h"
 
+#include <QtConcurrentRun>
 #include <QApplication>
 #include <QClipboard>
 #include <QEvent>
@@ -407,7 +407,7 @@ void SamplePane::parse()
             parsed.tree = sampleTree(*parsed.serialized);
         return parsed;
     };
-    whenReady(this, runAside(m_pool, std::move(work)), [this, round](const Parsed &parsed) {
+    whenReady(this, QtConcurrent::run(&m_pool, std::move(work)), [this, round](const Parsed &parsed) {
         if (round == m_round)
             show(parsed.serialized, parsed.tree);
     });

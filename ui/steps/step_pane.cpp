@@ -4,7 +4,6 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/script_elements.h"
 #include "ui/code/script_editor.h"
-#include "ui/core/run_aside.h"
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_text.h"
 #include "ui/theme/fonts.h"
@@ -13,6 +12,7 @@
 #include "ui/widgets/undo_keys.h"
 #include "ui/widgets/segmented_switch.h"
 
+#include <QtConcurrentRun>
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -214,7 +214,7 @@ void StepPane::generate()
         return;
     const bool isPart = m_path.size() > 1;
     const int generation = ++m_generation;
-    whenReady(this, runAside(m_pool, [element = scriptElement(*whole)] { return Engine::generatedScript(element); }),
+    whenReady(this, QtConcurrent::run(&m_pool, [element = scriptElement(*whole)] { return Engine::generatedScript(element); }),
               [this, generation, isPart](const Result<QByteArray> &script) {
                   if (generation != m_generation)
                       return;

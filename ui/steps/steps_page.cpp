@@ -6,7 +6,6 @@
 #include "ui/problems/problem_list.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/channel_list.h"
-#include "ui/core/run_aside.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_pane.h"
@@ -18,6 +17,7 @@
 #include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 
+#include <QtConcurrentRun>
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -403,7 +403,7 @@ void StepsPage::check()
         }
         return problems;
     };
-    whenReady(this, runAside(m_pool, std::move(work)), [this, round](const Problems &problems) {
+    whenReady(this, QtConcurrent::run(&m_pool, std::move(work)), [this, round](const Problems &problems) {
         if (round == m_checkRound)
             m_steps->setProblems(problems);
     });

@@ -7,6 +7,7 @@
 #include "ui/core/now_or_aside.h"
 #include "ui/messages/viewer/patient_mask.h"
 
+#include <QtConcurrentRun>
 #include <QApplication>
 #include <QClipboard>
 #include <QCoreApplication>

@@ -2,10 +2,10 @@
 #include "ui/messages/viewer/pdf_view.h"
 
 #include "engine/base/when_ready.h"
-#include "ui/core/run_aside.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 
+#include <QtConcurrentRun>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -95,7 +95,7 @@ void PdfView::setContent(const QByteArray &content)
     if (content.isEmpty())
         return;
     showNotice(tr("Reading…"));
-    whenReady(this, runAside(*QThreadPool::globalInstance(), [content] { return PdfFile::open(content); }),
+    whenReady(this, QtConcurrent::run([content] { return PdfFile::open(content); }),
               [this, generation = m_generation](const Result<std::shared_ptr<PdfFile>> &file) {
                   if (generation != m_generation)
                       return;
@@ -155,7 +155,7 @@ void PdfView::draw()
         return;
     }
     m_drawnWidth = wantedWidth();
-    whenReady(this, runAside(*QThreadPool::globalInstance(), [file = m_file, page = m_page, width = m_drawnWidth] { return file->page(page, width); }),
+    whenReady(this, QtConcurrent::run([file = m_file, page = m_page, width = m_drawnWidth] { return file->page(page, width); }),
               [this, generation = m_generation, page = m_page](const Result<PdfFile::Page> &drawn) { take(generation, page, drawn); });
 }
 
