@@ -13,7 +13,7 @@ millrace_add_module(millrace_app AUTOMOC
         application.cpp
         command_line.cpp
         commands/about.cpp
-        commands/ask.cpp
+        commands/channel_control.cpp
         commands/console.cpp
         commands/events.cpp
         commands/import.cpp
@@ -25,7 +25,7 @@ millrace_add_module(millrace_app AUTOMOC
         control_protocol.cpp
         control_server.cpp
         message_selection.cpp
-        workspace_verbs.cpp
+        workspace_actions.cpp
 )
 
 add_executable(millrace main.cpp)

@@ -18,7 +18,7 @@ namespace millrace {
 
 namespace {
 
-constexpr std::chrono::seconds closingPatience{10};
+constexpr std::chrono::seconds shutdownTimeout{10};
 
 // Shows the error in a dialog, as there is no main window yet. Returns an empty string if canceled.
 QString askForAnotherFolder(const QString &folder, const QString &reason)
@@ -50,10 +50,10 @@ void Application::close()
         const bool quits = QGuiApplication::quitOnLastWindowClosed();
         QGuiApplication::setQuitOnLastWindowClosed(false);
         QEventLoop loop;
-        QTimer patience;
-        patience.setSingleShot(true);
-        connect(&patience, &QTimer::timeout, &loop, [this] { m_engine->interruptAll(); });
-        patience.start(closingPatience);
+        QTimer shutdownTimer;
+        shutdownTimer.setSingleShot(true);
+        connect(&shutdownTimer, &QTimer::timeout, &loop, [this] { m_engine->interruptAll(); });
+        shutdownTimer.start(shutdownTimeout);
         whenReady(&loop, m_engine->undeployAll(), [&loop](const Result<void> &) { loop.quit(); });
         loop.exec();
         QGuiApplication::setQuitOnLastWindowClosed(quits);
@@ -103,7 +103,7 @@ void Application::openAnother(const QString &folder)
         QMessageBox::warning(m_window.get(), QStringLiteral("Millrace"), opened.error().message);
 }
 
-int runWindow(int argc, char **argv, const CommandLine &line)
+int runUi(int argc, char **argv, const CommandLine &line)
 {
     QApplication qt(argc, argv);
     // Set late, because the organization name must not affect the default data folder.
@@ -124,3 +124,5 @@ int runWindow(int argc, char **argv, const CommandLine &line)
 }
 
 } // namespace millrace
+
+#include "moc_application.cpp"

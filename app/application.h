@@ -17,7 +17,7 @@ class MainWindow;
 
 /// Runs the desktop application and returns the process exit code. Requires a display. If the
 /// workspace cannot be opened, asks the user for another folder.
-int runWindow(int argc, char **argv, const CommandLine &line);
+int runUi(int argc, char **argv, const CommandLine &line);
 
 /// Owns the engine, control server and main window of the open workspace. Closing a workspace
 /// undeploys its channels, interrupting them after 10 seconds. Main thread only.

@@ -63,17 +63,17 @@ ErrorCode errorCodeFromName(const QString &text)
     return ErrorCode::Invalid;
 }
 
-QJsonObject answerOk(const QJsonValue &result)
+QJsonObject successResponse(const QJsonValue &result)
 {
     return {{QStringLiteral("ok"), true}, {QStringLiteral("result"), result}};
 }
 
-QJsonObject answerError(const Error &error)
+QJsonObject errorResponse(const Error &error)
 {
     return {{QStringLiteral("ok"), false}, {QStringLiteral("code"), errorCodeName(error.code)}, {QStringLiteral("message"), error.message}};
 }
 
-Result<Result<QJsonValue>> askEngine(const QString &dataDir, const QJsonObject &request)
+Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJsonObject &request)
 {
     const Error none{ErrorCode::Stopped, QStringLiteral("no engine is running on %1").arg(dataDir)};
     const QString path = controlSocketPath(dataDir);

@@ -25,12 +25,12 @@ QString errorCodeName(ErrorCode code);
 /// The inverse of errorCodeName(). An unknown name gives Invalid.
 ErrorCode errorCodeFromName(const QString &name);
 
-QJsonObject answerOk(const QJsonValue &result);
-QJsonObject answerError(const Error &error);
+QJsonObject successResponse(const QJsonValue &result);
+QJsonObject errorResponse(const Error &error);
 
 /// Sends a request to the engine running on `dataDir` and blocks until it responds. The outer
 /// result fails with Stopped if no engine is running. The inner result is the response, or Io if
 /// the engine exits first.
-Result<Result<QJsonValue>> askEngine(const QString &dataDir, const QJsonObject &request);
+Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJsonObject &request);
 
 } // namespace millrace

@@ -2,7 +2,7 @@
 #include "app/control_server.h"
 
 #include "app/control_protocol.h"
-#include "app/workspace_verbs.h"
+#include "app/workspace_actions.h"
 #include "app/message_selection.h"
 #include "engine/base/when_ready.h"
 #include "engine/base/thread_name.h"
@@ -47,7 +47,7 @@ QJsonObject jobJson(const JobOutcome &outcome)
     for (const MessageFailure &failure : outcome.failures)
         failures.append(QJsonObject{{QStringLiteral("messageId"), failure.messageId}, {QStringLiteral("reason"), failure.reason}});
     return {{QStringLiteral("done"), outcome.done}, {QStringLiteral("failed"), outcome.failed}, {QStringLiteral("failures"), failures},
-            {QStringLiteral("endedBecause"), outcome.endedBecause}};
+            {QStringLiteral("endedBecause"), outcome.abortReason}};
 }
 
 QJsonObject pruneJson(const PruneReport &report)
@@ -124,43 +124,43 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
 {
     const QString command = request.value(QLatin1String("command")).toString();
     if (command == QLatin1String("status")) {
-        reply(answerOk(statusJson(m_engine.channels())));
+        reply(successResponse(statusJson(m_engine.channels())));
     } else if (command == QLatin1String("threads")) {
         QJsonArray names;
         for (const QString &name : ThreadName::all())
             names.append(name);
-        reply(answerOk(QJsonObject{{QStringLiteral("threads"), names}}));
+        reply(successResponse(QJsonObject{{QStringLiteral("threads"), names}}));
     } else if (command == QLatin1String("send")) {
         send(request, reply);
     } else if (command == QLatin1String("import")) {
         whenReady(this, m_engine.importXml(QByteArray::fromBase64(request.value(QLatin1String("xml")).toString().toLatin1())), [reply](const Result<ImportOutcome> &outcome) {
             if (!outcome) {
-                reply(answerError(outcome.error()));
+                reply(errorResponse(outcome.error()));
                 return;
             }
-            reply(answerOk(QJsonObject{{QStringLiteral("channels"), QJsonArray::fromStringList(QStringList(outcome->channels.begin(), outcome->channels.end()))},
+            reply(successResponse(QJsonObject{{QStringLiteral("channels"), QJsonArray::fromStringList(QStringList(outcome->channels.begin(), outcome->channels.end()))},
                                        {QStringLiteral("warnings"), QJsonArray::fromStringList(outcome->warnings)}}));
         });
     } else if (command == QLatin1String("alert")) {
-        tell(changeAlert(m_engine, request.value(QLatin1String("verb")).toString(), request.value(QLatin1String("name")).toString()), reply);
+        replyWhenDone(changeAlert(m_engine, request.value(QLatin1String("verb")).toString(), request.value(QLatin1String("name")).toString()), reply);
     } else if (command == QLatin1String("settings")) {
-        tell(changeSettings(m_engine, request.value(QLatin1String("values")).toObject()), reply);
+        replyWhenDone(changeSettings(m_engine, request.value(QLatin1String("values")).toObject()), reply);
     } else if (command == QLatin1String("redeploy")) {
         whenReady(this, m_engine.redeployAll(), [reply](const std::vector<ChannelFailure> &failures) {
-            reply(failures.empty() ? answerOk(QJsonValue()) : answerError(failures.front().error));
+            reply(failures.empty() ? successResponse(QJsonValue()) : errorResponse(failures.front().error));
         });
     } else if (command == QLatin1String("prune")) {
         prune(reply);
     } else if (command == QLatin1String("halt-pruner")) {
         m_engine.haltPruner();
-        reply(answerOk(QJsonValue()));
+        reply(successResponse(QJsonValue()));
     } else if (command == QLatin1String("pruner-settings")) {
         prunerSettings(request.value(QLatin1String("changes")).toObject(), reply);
     } else if (isMessageJob(command)) {
         const QString name = request.value(QLatin1String("channel")).toString();
         const ChannelId id = m_engine.channelIdByName(name);
         if (id.isEmpty())
-            reply(answerError({ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)}));
+            reply(errorResponse({ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)}));
         else
             messageJob(command, id, request, reply);
     } else {
@@ -171,9 +171,9 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
 void ControlServer::messageJob(const QString &command, const ChannelId &id, const QJsonObject &request, const Reply &reply)
 {
     const auto answerTo = [reply](auto toJson) {
-        return [reply, toJson](const auto &outcome) { reply(outcome ? answerOk(toJson(*outcome)) : answerError(outcome.error())); };
+        return [reply, toJson](const auto &outcome) { reply(outcome ? successResponse(toJson(*outcome)) : errorResponse(outcome.error())); };
     };
-    const auto answerDone = [reply](const Result<void> &outcome) { reply(outcome ? answerOk(QJsonValue()) : answerError(outcome.error())); };
+    const auto answerDone = [reply](const Result<void> &outcome) { reply(outcome ? successResponse(QJsonValue()) : errorResponse(outcome.error())); };
     const MessageSelection messages = selectionFromJson(id, request.value(QLatin1String("messages")).toObject());
     const std::optional<std::vector<MetaDataId>> destinations = numbersFromJson(request.value(QLatin1String("destinations")));
     if (command == QLatin1String("reprocess")) {
@@ -194,11 +194,11 @@ void ControlServer::messageJob(const QString &command, const ChannelId &id, cons
         whenReady(this, m_engine.deleteMessages({messages, destinations}),
                   answerTo([](qint64 count) { return QJsonObject{{QStringLiteral("done"), count}}; }));
     } else {
-        StatisticsClearing clearing;
+        ClearStatisticsRequest clearing;
         clearing.channelId = id;
         clearing.connectors = numbersFromJson(request.value(QLatin1String("connectors")));
         clearing.channelTotals = !clearing.connectors;
-        clearing.lifetimeToo = request.value(QLatin1String("lifetime")).toBool();
+        clearing.includeLifetime = request.value(QLatin1String("lifetime")).toBool();
         if (const QJsonValue statuses = request.value(QLatin1String("statuses")); statuses.isArray())
             clearing.statuses = selectionFromJson(id, request).query.statuses;
         whenReady(this, m_engine.clearStatistics(clearing), answerDone);
@@ -210,7 +210,7 @@ void ControlServer::send(const QJsonObject &request, const Reply &reply)
     const QString name = request.value(QLatin1String("channel")).toString();
     const ChannelId id = m_engine.channelIdByName(name);
     if (id.isEmpty()) {
-        reply(answerError({ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)}));
+        reply(errorResponse({ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)}));
         return;
     }
     RawMessage message;
@@ -225,10 +225,10 @@ void ControlServer::send(const QJsonObject &request, const Reply &reply)
     }
     whenReady(this, m_engine.send(id, std::move(message)), [reply](const Result<SendOutcome> &outcome) {
         if (!outcome) {
-            reply(answerError(outcome.error()));
+            reply(errorResponse(outcome.error()));
             return;
         }
-        reply(answerOk(QJsonObject{{QStringLiteral("messageId"), outcome->messageId}, {QStringLiteral("status"), statusName(outcome->status)},
+        reply(successResponse(QJsonObject{{QStringLiteral("messageId"), outcome->messageId}, {QStringLiteral("status"), statusName(outcome->status)},
                                    {QStringLiteral("response"), outcome->response ? QJsonValue(responseToJson(*outcome->response)) : QJsonValue()}}));
     });
 }
@@ -237,13 +237,13 @@ void ControlServer::prune(const Reply &reply)
 {
     whenReady(this, m_engine.prune(), [reply](const Result<std::vector<PruneReport>> &reports) {
         if (!reports) {
-            reply(answerError(reports.error()));
+            reply(errorResponse(reports.error()));
             return;
         }
         QJsonArray channels;
         for (const PruneReport &report : *reports)
             channels.append(pruneJson(report));
-        reply(answerOk(QJsonObject{{QStringLiteral("channels"), channels}}));
+        reply(successResponse(QJsonObject{{QStringLiteral("channels"), channels}}));
     });
 }
 
@@ -251,7 +251,7 @@ void ControlServer::prunerSettings(const QJsonObject &changes, const Reply &repl
 {
     whenReady(this, m_engine.prunerSettings(), [this, changes, reply](const Result<PrunerSettings> &now) {
         if (!now) {
-            reply(answerError(now.error()));
+            reply(errorResponse(now.error()));
             return;
         }
         PrunerSettings settings = *now;
@@ -269,7 +269,7 @@ void ControlServer::prunerSettings(const QJsonObject &changes, const Reply &repl
                                  {QStringLiteral("archiveFolder"), settings.archiveFolder},
                                  {QStringLiteral("eventDays"), settings.eventDays ? QJsonValue(*settings.eventDays) : QJsonValue(QJsonValue::Null)}};
         whenReady(this, m_engine.setPrunerSettings(settings), [reply, answer](const Result<void> &saved) {
-            reply(saved ? answerOk(answer) : answerError(saved.error()));
+            reply(saved ? successResponse(answer) : errorResponse(saved.error()));
         });
     });
 }
@@ -283,13 +283,13 @@ void ControlServer::lifecycle(const QString &command, const QJsonObject &request
     };
     const auto operation = operations.find(command);
     if (operation == operations.end()) {
-        reply(answerError({ErrorCode::Invalid, QStringLiteral("unknown command \"%1\"").arg(command)}));
+        reply(errorResponse({ErrorCode::Invalid, QStringLiteral("unknown command \"%1\"").arg(command)}));
         return;
     }
     const QString name = request.value(QLatin1String("channel")).toString();
     const ChannelId id = m_engine.channelIdByName(name);
     if (id.isEmpty()) {
-        reply(answerError({ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)}));
+        reply(errorResponse({ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)}));
         return;
     }
     const QJsonValue destination = request.value(QLatin1String("destination"));
@@ -298,12 +298,14 @@ void ControlServer::lifecycle(const QString &command, const QJsonObject &request
             return (m_engine.*operation->second)(id);
         return command == QLatin1String("start") ? m_engine.startConnector(id, destination.toInt()) : m_engine.stopConnector(id, destination.toInt());
     };
-    tell(task(), reply);
+    replyWhenDone(task(), reply);
 }
 
-void ControlServer::tell(const QFuture<Result<void>> &future, const Reply &reply)
+void ControlServer::replyWhenDone(const QFuture<Result<void>> &future, const Reply &reply)
 {
-    whenReady(this, future, [reply](const Result<void> &outcome) { reply(outcome ? answerOk(QJsonValue()) : answerError(outcome.error())); });
+    whenReady(this, future, [reply](const Result<void> &outcome) { reply(outcome ? successResponse(QJsonValue()) : errorResponse(outcome.error())); });
 }
 
 } // namespace millrace
+
+#include "moc_control_server.cpp"

@@ -29,7 +29,7 @@ private:
     void accept();
     void answer(const QJsonObject &request, const Reply &reply);
     void send(const QJsonObject &request, const Reply &reply);
-    void tell(const QFuture<Result<void>> &future, const Reply &reply);
+    void replyWhenDone(const QFuture<Result<void>> &future, const Reply &reply);
     void messageJob(const QString &command, const ChannelId &id, const QJsonObject &request, const Reply &reply);
     void prune(const Reply &reply);
     void prunerSettings(const QJsonObject &changes, const Reply &reply);

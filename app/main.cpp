@@ -63,6 +63,6 @@ int main(int argc, char **argv)
         }
         return int(code);
     }
-    keepLargeBlocksApart();
-    return runWindow(argc, argv, *line);
+    pinMmapThreshold();
+    return runUi(argc, argv, *line);
 }

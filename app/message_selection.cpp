@@ -103,12 +103,12 @@ Result<MessageSelection> messageSelection(const CommandLine &line)
     return selection;
 }
 
-Result<std::optional<ExportRequest::OneContent>> oneContent(const CommandLine &line)
+Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine &line)
 {
     if (!line.has(QStringLiteral("--content"))) {
         if (line.has(QStringLiteral("--name")))
             return Error{ErrorCode::Invalid, QStringLiteral("--name goes with --content: it names the files that one content each is written to")};
-        return std::optional<ExportRequest::OneContent>();
+        return std::optional<ExportRequest::SingleContent>();
     }
     const auto type = contentTypeFromName(line.value(QStringLiteral("--content")));
     if (!type)
@@ -118,7 +118,7 @@ Result<std::optional<ExportRequest::OneContent>> oneContent(const CommandLine &l
         return connectors.error();
     if (connectors->size() > 1)
         return Error{ErrorCode::Invalid, QStringLiteral("--content goes with one --connector: a file holds one content")};
-    ExportRequest::OneContent content;
+    ExportRequest::SingleContent content;
     content.type = *type;
     if (!connectors->empty())
         content.connector = connectors->front();

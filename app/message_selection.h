@@ -18,7 +18,7 @@ namespace millrace {
 Result<MessageSelection> messageSelection(const CommandLine &line);
 /// Reads `--content`, `--name` and a single `--connector`. Returns std::nullopt without
 /// `--content`.
-Result<std::optional<ExportRequest::OneContent>> oneContent(const CommandLine &line);
+Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine &line);
 /// Returns all values of `option` as connector metadata IDs.
 Result<std::vector<MetaDataId>> connectorNumbers(const CommandLine &line, const QString &option);
 /// Returns all values of `--status`, ignoring case.

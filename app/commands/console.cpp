@@ -48,9 +48,9 @@ ExitCode failed(const Error &error)
     return ExitCode::Failed;
 }
 
-ExitCode askAndPrint(const CommandLine &line, const QJsonObject &request)
+ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request)
 {
-    const auto asked = askEngine(line.dataDir, request);
+    const auto asked = sendControlRequest(line.dataDir, request);
     if (!asked) {
         printError(asked.error().message);
         return ExitCode::NoEngine;

@@ -24,7 +24,7 @@ ExitCode failed(const Error &error);
 
 /// Sends `request` to the running engine and prints the result, if any, as JSON. On failure, prints
 /// the error and returns NoEngine or Failed.
-ExitCode askAndPrint(const CommandLine &line, const QJsonObject &request);
+ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request);
 /// Reads a whole file, or stdin for "-". Fails with Io.
 Result<QByteArray> readInput(const QString &name);
 

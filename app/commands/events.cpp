@@ -4,7 +4,7 @@
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
 #include "app/control_protocol.h"
-#include "app/workspace_verbs.h"
+#include "app/workspace_actions.h"
 
 #include <QDateTime>
 #include <QJsonDocument>
@@ -16,7 +16,7 @@ namespace {
 // Sends the change to the running engine or, if there is none, opens the workspace and applies it.
 ExitCode changeWorkspace(const CommandLine &line, const QJsonObject &request, const std::function<QFuture<Result<void>>(Engine &)> &change)
 {
-    if (const auto asked = askEngine(line.dataDir, request))
+    if (const auto asked = sendControlRequest(line.dataDir, request))
         return *asked ? ExitCode::Done : failed(asked->error());
     auto engine = openWorkspace(line, EngineOptions::Access::Run);
     if (!engine)

@@ -28,7 +28,7 @@ struct Target
 
 Result<QStringList> importByEngine(const QString &dataDir, const QByteArray &xml)
 {
-    const auto asked = askEngine(dataDir, {{QStringLiteral("command"), QStringLiteral("import")},
+    const auto asked = sendControlRequest(dataDir, {{QStringLiteral("command"), QStringLiteral("import")},
                                            {QStringLiteral("xml"), QString::fromLatin1(xml.toBase64())}});
     if (!asked || !*asked)
         return asked ? asked->error() : asked.error();
@@ -41,7 +41,7 @@ Result<QStringList> importByEngine(const QString &dataDir, const QByteArray &xml
 Result<Target> openTarget(const CommandLine &line)
 {
     Target target;
-    if (const auto asked = askEngine(line.dataDir, {{QStringLiteral("command"), QStringLiteral("status")}})) { // an engine runs
+    if (const auto asked = sendControlRequest(line.dataDir, {{QStringLiteral("command"), QStringLiteral("status")}})) { // an engine runs
         if (!*asked)
             return asked->error();
         for (const QJsonValue &channel : (**asked).toObject().value(QLatin1String("channels")).toArray())

@@ -30,11 +30,11 @@ QJsonArray toJson(const std::vector<MetaDataId> &numbers)
 }
 
 // Prints the job's result. The exit code is 1 if a message failed or the job ended early.
-ExitCode askForJob(const CommandLine &line, QJsonObject request)
+ExitCode requestJob(const CommandLine &line, QJsonObject request)
 {
     request.insert(QStringLiteral("command"), line.command);
     request.insert(QStringLiteral("channel"), line.value(QStringLiteral("--channel")));
-    const auto asked = askEngine(line.dataDir, request);
+    const auto asked = sendControlRequest(line.dataDir, request);
     if (!asked) {
         printError(asked.error().message);
         return ExitCode::NoEngine;
@@ -61,7 +61,7 @@ ExitCode reprocess(const CommandLine &line)
     QJsonObject request{{QStringLiteral("messages"), selectionToJson(*selection)}, {QStringLiteral("overwrite"), line.has(QStringLiteral("--overwrite"))}};
     if (!destinations->empty())
         request.insert(QStringLiteral("destinations"), toJson(*destinations));
-    return askForJob(line, request);
+    return requestJob(line, request);
 }
 
 ExitCode deleteMessages(const CommandLine &line)
@@ -82,7 +82,7 @@ ExitCode deleteMessages(const CommandLine &line)
                         {QStringLiteral("messages"), selectionToJson(*selection)}};
     if (!destinations->empty())
         request.insert(QStringLiteral("destinations"), toJson(*destinations));
-    return askForJob(line, request);
+    return requestJob(line, request);
 }
 
 ExitCode importMessages(const CommandLine &line)
@@ -90,7 +90,7 @@ ExitCode importMessages(const CommandLine &line)
     QJsonArray files; // the engine may have another working folder
     for (const QString &name : line.files)
         files.append(QFileInfo(name).absoluteFilePath());
-    return askForJob(line, {{QStringLiteral("files"), files}});
+    return requestJob(line, {{QStringLiteral("files"), files}});
 }
 
 ExitCode clearStatistics(const CommandLine &line)
@@ -111,7 +111,7 @@ ExitCode clearStatistics(const CommandLine &line)
         request.insert(QStringLiteral("statuses"), names);
     request.insert(QStringLiteral("command"), line.command);
     request.insert(QStringLiteral("channel"), line.value(QStringLiteral("--channel")));
-    return askAndPrint(line, request);
+    return requestAndPrint(line, request);
 }
 
 ExitCode exportMessages(const CommandLine &line)

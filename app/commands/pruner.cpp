@@ -13,8 +13,8 @@ namespace millrace::commands {
 ExitCode prune(const CommandLine &line)
 {
     if (line.has(QStringLiteral("--halt")))
-        return askAndPrint(line, {{QStringLiteral("command"), QStringLiteral("halt-pruner")}});
-    const auto asked = askEngine(line.dataDir, {{QStringLiteral("command"), line.command}});
+        return requestAndPrint(line, {{QStringLiteral("command"), QStringLiteral("halt-pruner")}});
+    const auto asked = sendControlRequest(line.dataDir, {{QStringLiteral("command"), line.command}});
     if (!asked) {
         printError(asked.error().message);
         return ExitCode::NoEngine;
@@ -55,7 +55,7 @@ ExitCode prunerSettings(const CommandLine &line)
     }
     if (line.has(QStringLiteral("--no-archive")))
         changes.insert(QStringLiteral("archives"), false);
-    return askAndPrint(line, {{QStringLiteral("command"), line.command}, {QStringLiteral("changes"), changes}});
+    return requestAndPrint(line, {{QStringLiteral("command"), line.command}, {QStringLiteral("changes"), changes}});
 }
 
 } // namespace millrace::commands

@@ -100,7 +100,7 @@ bool deploy(Engine &engine, const std::vector<ChannelId> &ids)
     }
     if (enabled.empty())
         return true;
-    const std::vector<ChannelFailure> failures = engine.forChannels(ChannelVerb::Deploy, enabled).result();
+    const std::vector<ChannelFailure> failures = engine.forChannels(ChannelAction::Deploy, enabled).result();
     for (const ChannelFailure &failure : failures)
         printError(failure.error.message);
     return failures.empty();

@@ -38,10 +38,10 @@ Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId s
 }
 
 // Returns the option's value, or prints an error if it is not a number.
-std::optional<MessageId> numberOf(const CommandLine &line, const QString &option, MessageId fallback)
+std::optional<MessageId> numberOf(const CommandLine &line, const QString &option, MessageId defaultValue)
 {
     bool isNumber = true;
-    const MessageId number = line.has(option) ? line.value(option).toLongLong(&isNumber) : fallback;
+    const MessageId number = line.has(option) ? line.value(option).toLongLong(&isNumber) : defaultValue;
     if (isNumber)
         return number;
     printError(QStringLiteral("%1 takes a number, not \"%2\"").arg(option, line.value(option)));

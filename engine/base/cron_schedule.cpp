@@ -204,7 +204,7 @@ std::optional<QString> CronSchedule::parseDaysOfWeek(const QString &text)
     return std::nullopt;
 }
 
-bool CronSchedule::DayRule::fits(year_month_day date) const
+bool CronSchedule::DayRule::matches(year_month_day date) const
 {
     const int today = int(unsigned(date.day()));
     const int length = lengthOfMonth(date);
@@ -218,10 +218,10 @@ bool CronSchedule::DayRule::fits(year_month_day date) const
     return false;
 }
 
-bool CronSchedule::fitsDay(year_month_day date) const
+bool CronSchedule::matchesDay(year_month_day date) const
 {
     return m_anyDay || m_daysOfMonth.test(unsigned(date.day())) || m_daysOfWeek.test(size_t(dayOfWeek(date)))
-           || std::any_of(m_dayRules.begin(), m_dayRules.end(), [date](const DayRule &rule) { return rule.fits(date); });
+           || std::any_of(m_dayRules.begin(), m_dayRules.end(), [date](const DayRule &rule) { return rule.matches(date); });
 }
 
 std::optional<seconds> CronSchedule::nextTimeOfDay(seconds from) const
@@ -263,7 +263,7 @@ std::optional<CronSchedule::LocalTime> CronSchedule::nextLocal(LocalTime from) c
         } else if (!m_months.test(unsigned(date.month()))) {
             goTo(local_days(date.year() / date.month() / 1 + months(1)));
         } else {
-            if (fitsDay(date)) {
+            if (matchesDay(date)) {
                 if (const auto time = nextTimeOfDay(timeOfDay))
                     return day + *time;
             }

@@ -46,12 +46,12 @@ private:
         int day = 0; ///< Day of the month, or of the week (1 is Sunday).
         int number = 0; ///< The occurrence for NthNamedDay; otherwise days before the last.
 
-        bool fits(std::chrono::year_month_day date) const;
+        bool matches(std::chrono::year_month_day date) const;
     };
 
     std::optional<QString> parseDaysOfMonth(const QString &text);
     std::optional<QString> parseDaysOfWeek(const QString &text);
-    bool fitsDay(std::chrono::year_month_day date) const;
+    bool matchesDay(std::chrono::year_month_day date) const;
     std::optional<std::chrono::seconds> nextTimeOfDay(std::chrono::seconds from) const;
     std::optional<LocalTime> nextLocal(LocalTime from) const;
 

@@ -14,7 +14,7 @@ namespace millrace {
 ///
 /// By default glibc raises this threshold up to 32 MiB. Below it, a growing buffer is copied rather
 /// than remapped, which blocked the UI for up to 384 ms while showing a 20 MB message.
-inline void keepLargeBlocksApart()
+inline void pinMmapThreshold()
 {
 #ifdef __GLIBC__
     mallopt(M_MMAP_THRESHOLD, 4 << 20);

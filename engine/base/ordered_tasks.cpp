@@ -5,33 +5,33 @@
 
 namespace millrace {
 
-void OrderedTasks::run(const QString &thing, std::function<void()> task, std::function<void()> refused)
+void OrderedTasks::run(const QString &key, std::function<void()> task, std::function<void()> onRejected)
 {
     {
         const std::lock_guard lock(m_mutex);
-        const auto [waiting, isFirst] = m_waiting.try_emplace(thing);
-        waiting->second.push_back({std::move(task), std::move(refused)});
+        const auto [waiting, isFirst] = m_waiting.try_emplace(key);
+        waiting->second.push_back({std::move(task), std::move(onRejected)});
         if (!isFirst)
             return; // The thread running this key will pick it up.
     }
-    if (m_pool.run([this, thing] { work(thing); }).valid())
+    if (m_pool.run([this, key] { work(key); }).valid())
         return;
     std::deque<Task> given; // Includes tasks that other threads queued in the meantime.
     {
         const std::lock_guard lock(m_mutex);
-        given = std::move(m_waiting.extract(thing).mapped());
+        given = std::move(m_waiting.extract(key).mapped());
     }
     for (const Task &each : given)
-        each.refused();
+        each.onRejected();
 }
 
-void OrderedTasks::work(const QString &thing)
+void OrderedTasks::work(const QString &key)
 {
     for (;;) {
         Task task;
         {
             const std::lock_guard lock(m_mutex);
-            const auto waiting = m_waiting.find(thing);
+            const auto waiting = m_waiting.find(key);
             if (waiting->second.empty()) {
                 m_waiting.erase(waiting);
                 return;

@@ -24,15 +24,15 @@ public:
 
     /// Queues `task`, which must not throw or wait for another task with the same key. If the pool
     /// has shut down or cannot start a thread, calls `onRejected` instead, on a submitting thread.
-    void run(const QString &thing, std::function<void()> task, std::function<void()> refused);
+    void run(const QString &key, std::function<void()> task, std::function<void()> onRejected);
 
 private:
     struct Task
     {
         std::function<void()> run;
-        std::function<void()> refused;
+        std::function<void()> onRejected;
     };
-    void work(const QString &thing);
+    void work(const QString &key);
 
     WorkerPool &m_pool;
     std::mutex m_mutex;

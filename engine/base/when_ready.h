@@ -11,27 +11,27 @@ namespace millrace {
 ///
 /// Use this instead of QFuture::then(), which crashes in Qt 6.4 if the future is canceled or the
 /// context is destroyed.
-template<typename T, typename Answer, typename Gone>
-void whenReady(QObject *context, const QFuture<T> &future, Answer answer, Gone gone)
+template<typename T, typename OnResult, typename OnCanceled>
+void whenReady(QObject *context, const QFuture<T> &future, OnResult onResult, OnCanceled onCanceled)
 {
     auto *watcher = new QFutureWatcher<T>(context);
     QObject::connect(watcher, &QFutureWatcherBase::finished, context,
-                     [watcher, answer = std::move(answer), gone = std::move(gone)]() mutable {
+                     [watcher, onResult = std::move(onResult), onCanceled = std::move(onCanceled)]() mutable {
                          watcher->deleteLater();
                          const QFuture<T> ended = watcher->future();
                          if (ended.resultCount() > 0)
-                             answer(ended.resultAt(0));
+                             onResult(ended.resultAt(0));
                          else
-                             gone();
+                             onCanceled();
                      });
     watcher->setFuture(future);
 }
 
 /// An overload that ignores cancellation.
-template<typename T, typename Answer>
-void whenReady(QObject *context, const QFuture<T> &future, Answer answer)
+template<typename T, typename OnResult>
+void whenReady(QObject *context, const QFuture<T> &future, OnResult onResult)
 {
-    whenReady(context, future, std::move(answer), [] {});
+    whenReady(context, future, std::move(onResult), [] {});
 }
 
 } // namespace millrace

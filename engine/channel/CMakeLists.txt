@@ -21,10 +21,10 @@ millrace_add_module(millrace_channel
         content_removal.cpp
         destination.cpp
         destination_chain.cpp
-        destination_path.cpp
+        destination_processor.cpp
         error_events.cpp
         filter_transformer.cpp
-        message_path.cpp
+        message_processor.cpp
         metadata_columns.cpp
         processing_scripts.cpp
         queue/destination_queue.cpp

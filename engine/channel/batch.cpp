@@ -7,7 +7,7 @@ namespace millrace {
 
 namespace {
 
-std::unique_ptr<BatchSplitter> makeSplitter(const ChannelParts &parts, const RawMessage &envelope, const SplitterInput &input)
+std::unique_ptr<BatchSplitter> makeSplitter(const CompiledChannel &parts, const RawMessage &envelope, const SplitterInput &input)
 {
     if (parts.batching->format.createSplitter)
         return parts.batching->format.createSplitter(input);
@@ -28,7 +28,7 @@ DispatchResult answerOf(const DispatchResult &result)
 
 } // namespace
 
-Result<DispatchResult> runBatch(const ChannelParts &parts, RawMessage envelope, ByteSource &payload, const StreamOptions &options,
+Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope, ByteSource &payload, const StreamOptions &options,
                                 const DispatchOne &dispatch)
 {
     if (envelope.form == ContentForm::Binary)
@@ -37,7 +37,7 @@ Result<DispatchResult> runBatch(const ChannelParts &parts, RawMessage envelope, 
     DispatchResult answer = answerOf({});
 
     envelope.batch.emplace();
-    BatchPlace &place = *envelope.batch;
+    BatchPosition &place = *envelope.batch;
     auto content = splitter->next();
     while (content && *content) {
         auto following = splitter->next();

@@ -8,7 +8,7 @@
 #include "engine/channel/error_events.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/queue/destination_queue.h"
-#include "engine/channel/message_path.h"
+#include "engine/channel/message_processor.h"
 #include "engine/channel/recovery.h"
 #include "engine/channel/script_contexts.h"
 
@@ -25,7 +25,7 @@ class Withdrawal
 {
 public:
     // Blocks until no queue thread holds the message.
-    Withdrawal(const ChannelParts &parts, const RawMessage &raw, const std::stop_token &halted)
+    Withdrawal(const CompiledChannel &parts, const RawMessage &raw, const std::stop_token &halted)
     {
         if (!raw.reprocessing || raw.reprocessing->target != Reprocessing::Target::Overwrite)
             return;
@@ -63,17 +63,17 @@ private:
 } // namespace
 
 // Keeps stop() waiting for a dispatch while it exists.
-class Channel::Visit
+class Channel::ActiveDispatch
 {
 public:
     // The caller has already incremented m_activeDispatches.
-    explicit Visit(Channel &channel) : m_channel(channel) {}
-    Visit(const Visit &) = delete;
-    Visit &operator=(const Visit &) = delete;
-    ~Visit()
+    explicit ActiveDispatch(Channel &channel) : m_channel(channel) {}
+    ActiveDispatch(const ActiveDispatch &) = delete;
+    ActiveDispatch &operator=(const ActiveDispatch &) = delete;
+    ~ActiveDispatch()
     {
         const std::lock_guard lock(m_channel.m_mutex);
-        --m_channel.m_inside;
+        --m_channel.m_activeDispatches;
         m_channel.m_left.notify_all();
     }
 
@@ -81,7 +81,7 @@ private:
     Channel &m_channel;
 };
 
-Channel::Channel(ChannelParts parts) : m_parts(std::move(parts)), m_state(m_parts.events, m_parts.config.id, m_parts.config.name)
+Channel::Channel(CompiledChannel parts) : m_parts(std::move(parts)), m_state(m_parts.events, m_parts.config.id, m_parts.config.name)
 {
     if (!m_parts.sourceSettings.respondAfterProcessing)
         m_sourceQueue = std::make_unique<SourceQueue>(m_parts);
@@ -91,7 +91,7 @@ Channel::~Channel()
 {
     if (m_state != ChannelState::Stopped)
         stop();
-    settleLate();
+    waitForDeliveryCommits();
 }
 
 Result<std::unique_ptr<Channel>> Channel::build(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap)
@@ -181,7 +181,7 @@ void Channel::runUndeployScript()
 }
 
 // Starts everything but the source. Unfinished messages are recovered first to preserve order.
-Result<void> Channel::startInside()
+Result<void> Channel::startPipeline()
 {
     m_state = ChannelState::Starting;
     {
@@ -226,7 +226,7 @@ void Channel::warnOfBacklog() const
 
 Error Channel::abandonStart(Error error)
 {
-    stopInside();
+    stopPipeline();
     m_state = ChannelState::Stopped;
     return error;
 }
@@ -252,7 +252,7 @@ Result<void> Channel::start()
 {
     if (m_state != ChannelState::Stopped)
         return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" is not stopped").arg(m_parts.config.name)};
-    if (auto started = startInside(); !started)
+    if (auto started = startPipeline(); !started)
         return started;
     // The source may dispatch before its start() returns.
     m_state = ChannelState::Started;
@@ -265,7 +265,7 @@ Result<void> Channel::start()
 
 Result<void> Channel::startPaused()
 {
-    if (auto started = startInside(); !started)
+    if (auto started = startPipeline(); !started)
         return started;
     m_state = ChannelState::Paused;
     return {};
@@ -278,8 +278,8 @@ void Channel::stop()
     m_state = ChannelState::Stopping;
     m_parts.source->stop();
     waitUntilEmpty();
-    stopInside();
-    settleLate();
+    stopPipeline();
+    waitForDeliveryCommits();
     m_state = ChannelState::Stopped;
     endHalt();
 }
@@ -307,8 +307,8 @@ void Channel::halt()
     for (const auto &destination : m_parts.destinations)
         destination->halt();
     waitUntilEmpty();
-    stopInside();
-    settleLate();
+    stopPipeline();
+    waitForDeliveryCommits();
     m_state = ChannelState::Stopped;
     endHalt();
 }
@@ -389,7 +389,7 @@ Result<void> Channel::stopConnector(MetaDataId metaDataId)
 }
 
 // The source queue stops first, so that its last messages still reach running destinations.
-void Channel::stopInside()
+void Channel::stopPipeline()
 {
     if (m_sourceQueue)
         m_sourceQueue->stop();
@@ -408,19 +408,19 @@ std::stop_token Channel::haltToken()
 void Channel::waitUntilEmpty()
 {
     std::unique_lock lock(m_mutex);
-    m_left.wait(lock, [this] { return m_inside == 0; });
+    m_left.wait(lock, [this] { return m_activeDispatches == 0; });
 }
 
 // Delivery commits overlap with the next message. Commits are ordered, so this rarely blocks.
-void Channel::settleLate()
+void Channel::waitForDeliveryCommits()
 {
     std::vector<std::pair<MessageId, PendingCommits>> late;
     {
         const std::lock_guard lock(m_mutex);
-        late.swap(m_late);
+        late.swap(m_deliveryCommits);
     }
     for (auto &[messageId, commits] : late) {
-        if (auto settled = commits.settle(); !settled) {
+        if (auto settled = commits.waitForAll(); !settled) {
             Log::error("channel", QStringLiteral("A delivered response could not be stored: ") + settled.error().message,
                        {{"channel", m_parts.config.name}, {"message", QString::number(messageId)}});
         }
@@ -477,11 +477,11 @@ Result<FairSemaphore::Permit> Channel::admit(const RawMessage &raw, Admission ad
             return notOpen();
         permits = m_permits;
         halted = m_halt.get_token();
-        ++m_inside;
+        ++m_activeDispatches;
     }
     const auto leave = [this] {
         const std::lock_guard lock(m_mutex);
-        --m_inside;
+        --m_activeDispatches;
         m_left.notify_all();
     };
     const auto &held = raw.heldChannels;
@@ -497,13 +497,13 @@ Result<FairSemaphore::Permit> Channel::admit(const RawMessage &raw, Admission ad
     return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted").arg(m_parts.config.name)};
 }
 
-Result<std::unique_ptr<Channel::Visit>> Channel::enterBatch(Admission admission)
+Result<std::unique_ptr<Channel::ActiveDispatch>> Channel::enterBatch(Admission admission)
 {
     const std::lock_guard lock(m_mutex);
     if (!isOpenFor(admission))
         return notOpen();
-    ++m_inside;
-    return std::make_unique<Visit>(*this);
+    ++m_activeDispatches;
+    return std::make_unique<ActiveDispatch>(*this);
 }
 
 Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admission)
@@ -542,17 +542,17 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     auto permit = admit(raw, admission);
     if (!permit)
         return permit.error();
-    auto visit = std::make_shared<Visit>(*this);
+    auto visit = std::make_shared<ActiveDispatch>(*this);
     Withdrawal withdrawal(m_parts, raw, haltToken());
     if (!withdrawal.isComplete()) {
         permit->release(); // Must precede ~ActiveDispatch, which lets the semaphore be replaced.
         return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted").arg(m_parts.config.name)};
     }
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
-    auto path = std::make_shared<MessagePath>(m_parts, *m_pool, haltToken());
+    auto path = std::make_shared<MessageProcessor>(m_parts, *m_pool, haltToken());
     const auto enqueue = [this](ConnectorMessage received) { m_sourceQueue->add(std::move(received)); };
     const auto stored = m_sourceQueue ? path->enqueue(std::move(raw), enqueue) : path->run(std::move(raw));
-    settleLate();
+    waitForDeliveryCommits();
     if (!stored) {
         Log::error("channel", QStringLiteral("A message could not be stored completely: ") + stored.error().message,
                    {{"channel", m_parts.config.name}, {"message", QString::number(path->source().messageId)}});
@@ -573,12 +573,12 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     result.delivered = [this, path, visit](const QString &deliveryError) {
         PendingCommits commits = path->storeDelivery({.attempted = true, .error = deliveryError});
         const std::lock_guard lock(m_mutex);
-        m_late.emplace_back(path->source().messageId, std::move(commits));
+        m_deliveryCommits.emplace_back(path->source().messageId, std::move(commits));
     };
     result.notDelivered = [this, path, visit] {
         PendingCommits commits = path->storeDelivery({});
         const std::lock_guard lock(m_mutex);
-        m_late.emplace_back(path->source().messageId, std::move(commits));
+        m_deliveryCommits.emplace_back(path->source().messageId, std::move(commits));
     };
     return result;
 }

@@ -4,7 +4,7 @@
 #include "engine/base/fair_semaphore.h"
 #include "engine/base/worker_pool.h"
 #include "engine/channel/channel_builder.h"
-#include "engine/channel/flight.h"
+#include "engine/channel/processing_context.h"
 #include "engine/channel/published_state.h"
 #include "engine/channel/queue/source_queue.h"
 #include "engine/model/channel_state.h"
@@ -76,7 +76,7 @@ public:
 
     ChannelState state() const { return m_state; }
     const ChannelConfig &config() const { return m_parts.config; }
-    const ChannelParts &parts() const { return m_parts; }
+    const CompiledChannel &parts() const { return m_parts; }
     Timestamp lastMessageDate() const { return m_lastMessageDate; }
     /// Returns the number of dispatches waiting for a processing permit.
     int waitingCount() const;
@@ -87,14 +87,14 @@ public:
     void invalidateQueues();
 
 private:
-    class Visit;
+    class ActiveDispatch;
 
-    explicit Channel(ChannelParts parts);
-    Result<void> startInside();
+    explicit Channel(CompiledChannel parts);
+    Result<void> startPipeline();
     Result<void> recover();
     void warnOfBacklog() const;
     Error abandonStart(Error error);
-    void stopInside();
+    void stopPipeline();
     void endHalt();
     Result<Destination *> destinationToSwitch(MetaDataId metaDataId) const;
     std::stop_token haltToken();
@@ -103,24 +103,24 @@ private:
     // Requires m_mutex.
     bool isOpenFor(Admission admission) const;
     Error notOpen() const;
-    Result<std::unique_ptr<Visit>> enterBatch(Admission admission);
+    Result<std::unique_ptr<ActiveDispatch>> enterBatch(Admission admission);
     Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload, const StreamOptions &options, Admission admission);
     void waitUntilEmpty();
-    void settleLate();
+    void waitForDeliveryCommits();
 
-    ChannelParts m_parts;
+    CompiledChannel m_parts;
     std::unique_ptr<SourceQueue> m_sourceQueue; ///< Null if the source queue is off.
     PublishedState m_state;
     std::atomic<Timestamp> m_lastMessageDate = 0;
 
     mutable std::mutex m_mutex;
     std::condition_variable m_left;
-    int m_inside = 0; ///< Admitted, reply pending. Guarded by m_mutex.
+    int m_activeDispatches = 0; ///< Admitted, reply pending. Guarded by m_mutex.
     std::shared_ptr<FairSemaphore> m_permits; ///< Replaced on start. Guarded by m_mutex.
     std::unique_ptr<WorkerPool> m_pool; ///< Replaced on start.
     std::stop_source m_halt; ///< Replaced on stop. Guarded by m_mutex.
     /// Commits of delivered replies that have not been awaited yet. Guarded by m_mutex.
-    std::vector<std::pair<MessageId, PendingCommits>> m_late;
+    std::vector<std::pair<MessageId, PendingCommits>> m_deliveryCommits;
 };
 
 } // namespace millrace

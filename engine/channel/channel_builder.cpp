@@ -17,13 +17,13 @@ namespace {
 void checkQueues(const ChannelConfig &config, const SourceSettings &source, const StorageSettings &storage, ProblemReport &report)
 {
     if (!source.respondAfterProcessing && !storage.allowsSourceQueue()) {
-        report.error(ProblemKind::Storage, {sourceMetaDataId, ProblemPart::Storage}, connectorPlace(config.source),
+        report.error(ProblemKind::Storage, {sourceMetaDataId, ProblemPart::Storage}, describeConnector(config.source),
                      QStringLiteral("the source queue is on, but the message storage mode %1 does not store the raw message. Choose RAW, PRODUCTION or DEVELOPMENT, or switch the source queue off.")
                          .arg(storageModeName(storage.mode)));
     }
     for (const ConnectorConfig &destination : config.destinations) {
         if (destination.enabled && DestinationSettings::from(destination.properties).queueEnabled && !storage.allowsDestinationQueue()) {
-            report.error(ProblemKind::Storage, {destination.metaDataId, ProblemPart::Storage}, connectorPlace(destination),
+            report.error(ProblemKind::Storage, {destination.metaDataId, ProblemPart::Storage}, describeConnector(destination),
                          QStringLiteral("the destination queue is on, but the message storage mode %1 does not store the sent content and maps. Choose PRODUCTION or DEVELOPMENT, or switch the queue off.")
                              .arg(storageModeName(storage.mode)));
         }
@@ -46,7 +46,7 @@ void checkNames(const ChannelConfig &config, ProblemReport &report)
     std::set<QString> names;
     std::set<MetaDataId> ids;
     for (const ConnectorConfig &destination : config.destinations) {
-        const ProblemPlace place{destination.metaDataId, ProblemPart::Properties, QStringLiteral("name")};
+        const ProblemLocation place{destination.metaDataId, ProblemPart::Properties, QStringLiteral("name")};
         if (!names.insert(destination.name).second)
             report.error(ProblemKind::Name, place, {}, QStringLiteral("Two destinations are named \"%1\"; names must be unique.").arg(destination.name));
         if (!ids.insert(destination.metaDataId).second)
@@ -89,7 +89,7 @@ public:
     }
 
 private:
-    ScriptId compile(ProblemPlace place, const QString &where, const QString &script, CodeContext context)
+    ScriptId compile(ProblemLocation place, const QString &where, const QString &script, CodeContext context)
     {
         const auto id = m_parts.scripts->compileScript(where, script, context);
         if (id)
@@ -174,14 +174,14 @@ private:
     // Validates a connector's properties and compiles its scripts.
     ScriptId settings(const ConnectorConfig &config, const ConnectorType &type, const std::optional<Error> &notMade, CodeContext context)
     {
-        const QString where = QStringLiteral("%1 (%2)").arg(connectorPlace(config), config.transportName);
+        const QString where = QStringLiteral("%1 (%2)").arg(describeConnector(config), config.transportName);
         if (notMade)
             m_report.connector(config, type, where, *notMade);
         m_report.properties(config, type, where);
         ScriptId script;
         for (const PropertySpec &spec : type.properties) {
             if (spec.kind == PropertyKind::Script)
-                script = compile({config.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)}, connectorPlace(config), config.properties.string(spec.key), context);
+                script = compile({config.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)}, describeConnector(config), config.properties.string(spec.key), context);
         }
         return script;
     }
@@ -189,7 +189,7 @@ private:
     void source()
     {
         const ConnectorConfig &config = m_parts.config.source;
-        const QString where = connectorPlace(config);
+        const QString where = describeConnector(config);
         warnOfResponse();
         if (auto inbound = m_services.dataTypes.create(config.transformer.inbound.name, config.transformer.inbound.properties); inbound) {
             m_parts.sourceInbound = std::move(*inbound);
@@ -212,7 +212,7 @@ private:
         if (taken == wanted)
             return;
         m_report.warning(ProblemKind::Response, {sourceMetaDataId, ProblemPart::Properties, QStringLiteral("sourceConnectorProperties/responseVariable")},
-                         connectorPlace(m_parts.config.source),
+                         describeConnector(m_parts.config.source),
                          QStringLiteral("the response \"%1\" is not possible with the source queue on, because the response is sent before processing; \"%2\" is used instead.").arg(wanted, taken));
     }
 
@@ -221,7 +221,7 @@ private:
         if (!m_parts.sourceSettings.processBatch)
             return;
         const QString where = QStringLiteral("Source, Process Batch");
-        const ProblemPlace place{sourceMetaDataId, ProblemPart::DataTypes};
+        const ProblemLocation place{sourceMetaDataId, ProblemPart::DataTypes};
         const DataTypeConfig &inbound = m_parts.config.source.transformer.inbound;
         const DataTypeInfo *type = m_services.dataTypes.find(inbound.name);
         if (!type->batchFormat) {
@@ -252,7 +252,7 @@ private:
         for (const auto &places : destinationChains(m_parts.config)) {
             Chain chain;
             chain.id = places.front().chainId;
-            for (const ChainPlace &place : places) {
+            for (const ChainPosition &place : places) {
                 std::unique_ptr<Destination> destination = makeDestination(*m_parts.config.connector(place.metaDataId), place);
                 if (!destination) {
                     assert(m_report.hasError()); // Otherwise the channel would run without it.
@@ -282,9 +282,9 @@ private:
     }
 
     // Returns null after reporting an error.
-    std::unique_ptr<Destination> makeDestination(const ConnectorConfig &config, const ChainPlace &place)
+    std::unique_ptr<Destination> makeDestination(const ConnectorConfig &config, const ChainPosition &place)
     {
-        const QString where = connectorPlace(config);
+        const QString where = describeConnector(config);
         Destination::Compiled compiled;
         compiled.place = place;
         compiled.filterTransformer = stage(config, {where, CodeContext::DestinationFilterTransformer}, ProblemPart::Transformer, config.filter, config.transformer);
@@ -310,7 +310,7 @@ private:
     }
 
     const ChannelServices &m_services;
-    ChannelParts m_parts;
+    CompiledChannel m_parts;
     ProblemReport m_report;
 };
 
@@ -321,7 +321,7 @@ ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &se
     return Builder(config, services, globalChannelMap).build();
 }
 
-QString connectorPlace(const ConnectorConfig &connector)
+QString describeConnector(const ConnectorConfig &connector)
 {
     if (connector.isSource())
         return QStringLiteral("Source");

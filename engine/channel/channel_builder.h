@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 #include "engine/model/channel_problem.h"
 
 namespace millrace {
@@ -9,7 +9,7 @@ namespace millrace {
 /// The outcome of buildChannel().
 struct ChannelBuild
 {
-    ChannelParts parts; ///< Complete only if `problems` contains no error.
+    CompiledChannel parts; ///< Complete only if `problems` contains no error.
     std::vector<ChannelProblem> problems;
 };
 
@@ -19,6 +19,6 @@ struct ChannelBuild
 ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap);
 
 /// Returns the name used for a connector in error messages: `Source` or `Destination 1 "Lab"`.
-QString connectorPlace(const ConnectorConfig &connector);
+QString describeConnector(const ConnectorConfig &connector);
 
 } // namespace millrace

@@ -5,23 +5,23 @@
 
 namespace millrace {
 
-bool removesBehindQueue(const ChannelParts &parts)
+bool defersContentRemoval(const CompiledChannel &parts)
 {
     return std::any_of(parts.destinations.begin(), parts.destinations.end(), [](const auto &destination) { return destination->queue() != nullptr; });
 }
 
-void submitRemoval(const ChannelParts &parts, const Flight &flight, PendingCommits &pending)
+void submitRemoval(const CompiledChannel &parts, const ProcessingContext &processing, PendingCommits &pending)
 {
     const ChannelConfig &config = parts.config;
     WriteBatch batch(config.id, parts.storage, Transaction::Removal);
     if (config.removeContentOnCompletion) {
-        batch.removeContent(flight.messageId, config.removeOnlyFilteredOnCompletion ? WriteBatch::RemovalScope::FilteredOnly : WriteBatch::RemovalScope::All,
+        batch.removeContent(processing.messageId, config.removeOnlyFilteredOnCompletion ? WriteBatch::RemovalScope::FilteredOnly : WriteBatch::RemovalScope::All,
                             WriteBatch::RemovalWhen::Complete);
     }
     if (config.removeAttachmentsOnCompletion)
-        batch.removeAttachments(flight.messageId, WriteBatch::RemovalWhen::Complete);
+        batch.removeAttachments(processing.messageId, WriteBatch::RemovalWhen::Complete);
     if (!batch.isEmpty())
-        pending.submit(std::move(batch), flight.durability);
+        pending.submit(std::move(batch), processing.durability);
 }
 
 } // namespace millrace

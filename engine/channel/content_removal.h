@@ -6,14 +6,14 @@
 /// thread or a queue thread may finish a message, so each requests the removal after its own
 /// commit, and the store checks in the same transaction that the message is complete. Thread-safe.
 
-#include "engine/channel/channel_parts.h"
-#include "engine/channel/flight.h"
+#include "engine/channel/compiled_channel.h"
+#include "engine/channel/processing_context.h"
 
 namespace millrace {
 
 /// Returns whether content is removed by submitRemoval() instead of in the message's final commit.
-bool removesBehindQueue(const ChannelParts &parts);
+bool defersContentRemoval(const CompiledChannel &parts);
 /// Submits the removal if the channel is configured for it. Store errors surface through `pending`.
-void submitRemoval(const ChannelParts &parts, const Flight &flight, PendingCommits &pending);
+void submitRemoval(const CompiledChannel &parts, const ProcessingContext &processing, PendingCommits &pending);
 
 } // namespace millrace

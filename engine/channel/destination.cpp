@@ -3,8 +3,8 @@
 
 #include "engine/base/log.h"
 #include "engine/channel/attachment/attachment_tokens.h"
-#include "engine/channel/channel_parts.h"
-#include "engine/channel/destination_path.h"
+#include "engine/channel/compiled_channel.h"
+#include "engine/channel/destination_processor.h"
 #include "engine/channel_xml/xml_tree.h"
 
 namespace millrace {
@@ -39,7 +39,7 @@ void Destination::addTemplates(const QByteArray &path, const PropertyTree &eleme
         m_templates.push_back({path, children, std::move(text)});
 }
 
-Result<void> Destination::start(const ChannelParts &parts)
+Result<void> Destination::start(const CompiledChannel &parts)
 {
     if (m_compiled.queue) {
         if (auto loaded = m_compiled.queue->load(*parts.store); !loaded)
@@ -52,7 +52,7 @@ Result<void> Destination::start(const ChannelParts &parts)
     return {};
 }
 
-Result<void> Destination::startQueue(const ChannelParts &parts, std::stop_token halted)
+Result<void> Destination::startQueue(const CompiledChannel &parts, std::stop_token halted)
 {
     if (!m_compiled.queue)
         return {};
@@ -142,7 +142,7 @@ Result<PropertyTree> Destination::fromSent(const QByteArray &sent) const
     return std::move(*properties);
 }
 
-std::optional<PropertyTree> Destination::withAttachments(const ChannelParts &parts, const ConnectorMessage &message, const PropertyTree &properties) const
+std::optional<PropertyTree> Destination::withAttachments(const CompiledChannel &parts, const ConnectorMessage &message, const PropertyTree &properties) const
 {
     std::optional<PropertyTree> replaced;
     Reattacher reattacher(parts, message);

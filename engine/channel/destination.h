@@ -14,7 +14,7 @@
 
 namespace millrace {
 
-struct ChannelParts;
+struct CompiledChannel;
 
 /// One destination of a deployed channel. Owns the connector, filter, transformers, property
 /// templates and optional queue. DestinationProcessor takes a message through them.
@@ -27,7 +27,7 @@ public:
     /// The components that buildChannel() creates for a destination.
     struct Compiled
     {
-        ChainPlace place;
+        ChainPosition place;
         std::unique_ptr<FilterTransformer> filterTransformer;
         std::unique_ptr<FilterTransformer> responseTransformer;
         std::unique_ptr<DestinationConnector> connector;
@@ -39,7 +39,7 @@ public:
 
     const ConnectorConfig &config() const { return m_config; }
     const DestinationSettings &settings() const { return m_settings; }
-    const ChainPlace &place() const { return m_compiled.place; }
+    const ChainPosition &place() const { return m_compiled.place; }
     DestinationConnector &connector() const { return *m_compiled.connector; }
     const FilterTransformer &filterTransformer() const { return *m_compiled.filterTransformer; }
     const FilterTransformer &responseTransformer() const { return *m_compiled.responseTransformer; }
@@ -51,9 +51,9 @@ public:
 
     /// Starts the connector and loads the queue, so that recovery can send. Fails with the
     /// connector's or the store's error.
-    Result<void> start(const ChannelParts &parts);
+    Result<void> start(const CompiledChannel &parts);
     /// Starts sending queued messages. Fails with Busy if no thread can be created.
-    Result<void> startQueue(const ChannelParts &parts, std::stop_token halted);
+    Result<void> startQueue(const CompiledChannel &parts, std::stop_token halted);
     /// Waits for sends in progress, then stops the connector. A queue keeps accepting messages.
     void stop();
     /// Aborts sends in progress. Must be followed by stop().
@@ -90,7 +90,7 @@ public:
     Result<PropertyTree> fromSent(const QByteArray &sent) const;
     /// Returns `properties` with attachment tokens expanded for sending, or nothing if there are no
     /// tokens. A failure to read attachments is logged.
-    std::optional<PropertyTree> withAttachments(const ChannelParts &parts, const ConnectorMessage &message, const PropertyTree &properties) const;
+    std::optional<PropertyTree> withAttachments(const CompiledChannel &parts, const ConnectorMessage &message, const PropertyTree &properties) const;
 
 private:
     const ConnectorConfig m_config;

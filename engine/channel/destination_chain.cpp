@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/destination_chain.h"
 
-#include "engine/channel/destination_path.h"
+#include "engine/channel/destination_processor.h"
 
 #include <QDateTime>
 
@@ -25,26 +25,26 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before, const Conn
     return message;
 }
 
-void runChain(const ChannelParts &parts, const ConnectorMessage &source, ChainRun &run, const Flight &flight, PendingCommits &pending)
+void runChain(const CompiledChannel &parts, const ConnectorMessage &source, ChainRun &run, const ProcessingContext &processing, PendingCommits &pending)
 {
     for (size_t i = 0; i < run.destinations.size(); ++i) {
-        if (flight.stop.stop_requested()) {
+        if (processing.stop.stop_requested()) {
             run.complete = false; // Halted; recovery continues from the last commit.
             return;
         }
-        auto processed = DestinationPath(parts, *run.destinations[i], run.messages[i], flight, pending).process();
-        if (processed.outcome == DestinationPath::Outcome::Lost) {
+        auto processed = DestinationProcessor(parts, *run.destinations[i], run.messages[i], processing, pending).process();
+        if (processed.outcome == DestinationProcessor::Outcome::Lost) {
             run.complete = false;
             return;
         }
-        const bool goesOn = processed.outcome == DestinationPath::Outcome::Done && i + 1 < run.destinations.size();
+        const bool goesOn = processed.outcome == DestinationProcessor::Outcome::Done && i + 1 < run.destinations.size();
         if (goesOn) {
             ConnectorMessage next = nextConnectorMessage(run.messages[i], source, *run.destinations[i + 1]);
             processed.last->insertConnectorMessage(next);
             processed.last->storeMaps(next);
             run.messages.push_back(std::move(next));
         }
-        pending.submit(std::move(*processed.last), flight.durability);
+        pending.submit(std::move(*processed.last), processing.durability);
         if (!goesOn)
             return;
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/channel_parts.h"
-#include "engine/channel/flight.h"
+#include "engine/channel/compiled_channel.h"
+#include "engine/channel/processing_context.h"
 #include "engine/model/message.h"
 
 #include <vector>
@@ -24,6 +24,6 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before, const Conn
 /// On entry `pending` holds the commits that the first send depends on; on return, those not yet
 /// awaited. Send and script failures are recorded in the messages; interruptions clear
 /// `run.complete`.
-void runChain(const ChannelParts &parts, const ConnectorMessage &source, ChainRun &run, const Flight &flight, PendingCommits &pending);
+void runChain(const CompiledChannel &parts, const ConnectorMessage &source, ChainRun &run, const ProcessingContext &processing, PendingCommits &pending);
 
 } // namespace millrace

@@ -11,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-ErrorEvent errorEvent(const ChannelParts &parts, ErrorEventType type, const QString &error)
+ErrorEvent errorEvent(const CompiledChannel &parts, ErrorEventType type, const QString &error)
 {
     ErrorEvent event;
     event.time = QDateTime::currentMSecsSinceEpoch();
@@ -22,7 +22,7 @@ ErrorEvent errorEvent(const ChannelParts &parts, ErrorEventType type, const QStr
     return event;
 }
 
-void logLine(LogLevel level, const QString &text, const ChannelParts &parts, const ConnectorMessage &message, const QString &error)
+void logLine(LogLevel level, const QString &text, const CompiledChannel &parts, const ConnectorMessage &message, const QString &error)
 {
     Log::write(level, "channel", text,
                {{"channel", parts.config.name}, {"message", QString::number(message.messageId)}, {"connector", message.connectorName},
@@ -31,7 +31,7 @@ void logLine(LogLevel level, const QString &text, const ChannelParts &parts, con
 
 } // namespace
 
-void publishError(const ChannelParts &parts, const ConnectorMessage &message, ErrorEventType type, const QString &error)
+void publishError(const CompiledChannel &parts, const ConnectorMessage &message, ErrorEventType type, const QString &error)
 {
     if (!parts.events)
         return;
@@ -47,13 +47,13 @@ void publishError(const ChannelParts &parts, const ConnectorMessage &message, Er
     parts.events->publish(std::move(event));
 }
 
-void publishError(const ChannelParts &parts, ErrorEventType type, const QString &error)
+void publishError(const CompiledChannel &parts, ErrorEventType type, const QString &error)
 {
     if (parts.events)
         parts.events->publish(errorEvent(parts, type, error));
 }
 
-void publishSourceError(const ChannelParts &parts, const QString &error)
+void publishSourceError(const CompiledChannel &parts, const QString &error)
 {
     if (!parts.events)
         return;
@@ -64,12 +64,12 @@ void publishSourceError(const ChannelParts &parts, const QString &error)
     parts.events->publish(std::move(event));
 }
 
-void logFailure(const ChannelParts &parts, const ConnectorMessage &message, const QString &error)
+void logFailure(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error)
 {
     logLine(LogLevel::Error, QStringLiteral("A message failed"), parts, message, error);
 }
 
-void logWaiting(const ChannelParts &parts, const ConnectorMessage &message, const QString &error)
+void logQueued(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error)
 {
     logLine(LogLevel::Warning, QStringLiteral("A message could not be sent and remains queued"), parts, message, error);
 }

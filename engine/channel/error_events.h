@@ -5,22 +5,22 @@
 /// Reports processing errors to the event bus (for alerts) and the log. The functions are
 /// thread-safe, do not block and cannot fail. `error` is the full text as stored with the message.
 
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 #include "engine/model/event.h"
 
 namespace millrace {
 
 /// Publishes an error in processing `message`.
-void publishError(const ChannelParts &parts, const ConnectorMessage &message, ErrorEventType type, const QString &error);
+void publishError(const CompiledChannel &parts, const ConnectorMessage &message, ErrorEventType type, const QString &error);
 /// Publishes an error of the channel itself, such as a failed deploy script.
-void publishError(const ChannelParts &parts, ErrorEventType type, const QString &error);
+void publishError(const CompiledChannel &parts, ErrorEventType type, const QString &error);
 /// Publishes a source connector error that belongs to no stored message.
-void publishSourceError(const ChannelParts &parts, const QString &error);
+void publishSourceError(const CompiledChannel &parts, const QString &error);
 
 /// Logs that a message ended in ERROR or that its postprocessor failed. Call once per message, not
 /// per attempt.
-void logFailure(const ChannelParts &parts, const ConnectorMessage &message, const QString &error);
+void logFailure(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error);
 /// Logs that a message could not be sent and will be retried from the queue.
-void logWaiting(const ChannelParts &parts, const ConnectorMessage &message, const QString &error);
+void logQueued(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error);
 
 } // namespace millrace

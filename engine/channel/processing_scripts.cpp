@@ -13,7 +13,7 @@ void report(const ScriptContext &context, const ScriptFailure &failure, ErrorEve
 
 } // namespace
 
-ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const ChannelParts &parts, ScriptContext &context, const QByteArray &message)
+ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &parts, ScriptContext &context, const QByteArray &message)
 {
     std::optional<QByteArray> result;
     for (const ScriptId script : {parts.globalPreprocessor, parts.preprocessor}) {
@@ -30,7 +30,7 @@ ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const ChannelParts &pa
     return {std::move(result), std::nullopt};
 }
 
-ScriptOutcome<std::optional<Response>> runPostprocessors(const ChannelParts &parts, ScriptContext &context)
+ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &parts, ScriptContext &context)
 {
     std::optional<Response> result;
     for (const ScriptId script : {parts.postprocessor, parts.globalPostprocessor}) {

@@ -5,16 +5,16 @@
 /// Runs a channel's own and the global preprocessor and postprocessor. A script failure is returned
 /// in the outcome and published as an error event. Can be called from any of the channel's threads.
 
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 
 namespace millrace {
 
 /// Runs the global preprocessor, then the channel's on its result. The value is the new message, or
 /// nothing if neither returned one.
-ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const ChannelParts &parts, ScriptContext &context, const QByteArray &message);
+ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &parts, ScriptContext &context, const QByteArray &message);
 
 /// Runs the channel's postprocessor, then the global one, which receives the first result as
 /// `response` and may replace it.
-ScriptOutcome<std::optional<Response>> runPostprocessors(const ChannelParts &parts, ScriptContext &context);
+ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &parts, ScriptContext &context);
 
 } // namespace millrace

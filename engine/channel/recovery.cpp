@@ -2,7 +2,7 @@
 #include "engine/channel/recovery.h"
 
 #include "engine/base/log.h"
-#include "engine/channel/message_path.h"
+#include "engine/channel/message_processor.h"
 
 #include <algorithm>
 #include <deque>
@@ -59,7 +59,7 @@ class Recovery
 {
 public:
     // Recovers messages up to the id `upTo`.
-    Recovery(const ChannelParts &parts, WorkerPool &pool, std::stop_token halted, std::unique_ptr<MessageReader> reader, MessageId upTo)
+    Recovery(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted, std::unique_ptr<MessageReader> reader, MessageId upTo)
         : m_parts(parts)
         , m_pool(pool)
         , m_halted(std::move(halted))
@@ -128,7 +128,7 @@ private:
     void recover(MessageId id)
     {
         ++m_attempted;
-        MessagePath path(m_parts, m_pool, m_halted);
+        MessageProcessor path(m_parts, m_pool, m_halted);
         Result<void> done;
         if (id == m_received.id())
             done = path.process(m_received.take());
@@ -145,13 +145,13 @@ private:
                        {{"channel", m_parts.config.name}, {"message", QString::number(id)}});
     }
 
-    Result<void> respond(MessagePath &path)
+    Result<void> respond(MessageProcessor &path)
     {
         const Delivery delivery = m_parts.source->respondToRecovered(*path.response(), path.source(), m_halted);
-        return path.storeDelivery(delivery).settle();
+        return path.storeDelivery(delivery).waitForAll();
     }
 
-    const ChannelParts &m_parts;
+    const CompiledChannel &m_parts;
     WorkerPool &m_pool;
     const std::stop_token m_halted;
     const std::unique_ptr<MessageReader> m_reader;
@@ -165,7 +165,7 @@ private:
 
 } // namespace
 
-Result<void> recoverMessages(const ChannelParts &parts, WorkerPool &pool, std::stop_token halted)
+Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted)
 {
     if (!parts.storage.enabled)
         return {};

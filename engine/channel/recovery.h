@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/worker_pool.h"
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 
 #include <stop_token>
 
@@ -13,6 +13,6 @@ namespace millrace {
 ///
 /// A message that cannot be recovered is logged and skipped. Fails with Stopped if halted, or Io if
 /// the store cannot be read; the remaining messages wait for the next start.
-Result<void> recoverMessages(const ChannelParts &parts, WorkerPool &pool, std::stop_token halted);
+Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted);
 
 } // namespace millrace

@@ -14,7 +14,7 @@ const QLatin1String none("None"), beforeProcessing("Auto-generate (Before proces
 
 // Every selected chain gets a connector message in the source's commit, so a chain can be missing
 // only if no destination ran at all.
-MessageStatus destinationsStatus(const ChannelParts &parts, const ConnectorMessage &source, const std::vector<const ConnectorMessage *> &destinations)
+MessageStatus destinationsStatus(const CompiledChannel &parts, const ConnectorMessage &source, const std::vector<const ConnectorMessage *> &destinations)
 {
     if (parts.destinations.empty())
         return source.status == MessageStatus::Transformed ? MessageStatus::Sent : MessageStatus::Error;
@@ -37,7 +37,7 @@ QString responseSetting(const SourceSettings &settings)
     return settings.responseVariable.startsWith(QLatin1String("Auto-generate")) ? beforeProcessing : none;
 }
 
-Result<std::optional<Response>> selectResponse(const ChannelParts &parts, const ConnectorMessage &source,
+Result<std::optional<Response>> selectResponse(const CompiledChannel &parts, const ConnectorMessage &source,
                                                const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged)
 {
     const QString setting = responseSetting(parts.sourceSettings);

@@ -4,7 +4,7 @@
 /// \file
 /// Selects the response to the sender of a message. The functions can be called from any thread.
 
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 #include "engine/model/message.h"
 
 namespace millrace {
@@ -16,7 +16,7 @@ QString responseSetting(const SourceSettings &settings);
 /// Returns the response, or nothing if none is to be sent. `source` holds the merged response map,
 /// and `merged` the maps for acknowledgment templates. Fails if the data type cannot generate the
 /// acknowledgment.
-Result<std::optional<Response>> selectResponse(const ChannelParts &parts, const ConnectorMessage &source,
+Result<std::optional<Response>> selectResponse(const CompiledChannel &parts, const ConnectorMessage &source,
                                                const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged);
 
 } // namespace millrace

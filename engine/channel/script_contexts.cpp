@@ -25,7 +25,7 @@ Response route(ConnectorHost &host, const QString &target, bool byId, RawMessage
 
 } // namespace
 
-ScriptMaps sharedMaps(const ChannelParts &parts)
+ScriptMaps sharedMaps(const CompiledChannel &parts)
 {
     ScriptMaps maps;
     maps.globalChannel = parts.globalChannelMap;
@@ -34,7 +34,7 @@ ScriptMaps sharedMaps(const ChannelParts &parts)
     return maps;
 }
 
-ScriptContext scriptContext(const ChannelParts &parts)
+ScriptContext scriptContext(const CompiledChannel &parts)
 {
     ScriptContext context;
     context.channelId = parts.config.id;
@@ -47,7 +47,7 @@ ScriptContext scriptContext(const ChannelParts &parts)
     return context;
 }
 
-ScriptContext scriptContext(const ChannelParts &parts, ConnectorMessage &message, const Flight &flight, PendingCommits &pending)
+ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message, const ProcessingContext &processing, PendingCommits &pending)
 {
     ScriptContext context = scriptContext(parts);
     context.maps.source = &message.sourceMap;
@@ -55,21 +55,21 @@ ScriptContext scriptContext(const ChannelParts &parts, ConnectorMessage &message
     context.maps.channel = &message.channelMap;
     context.maps.response = &message.responseMap;
     context.connectorMessage = &message;
-    context.heldChannels = flight.heldChannels;
+    context.heldChannels = processing.heldChannels;
     context.attachments = std::make_shared<ChannelAttachments>(parts, &pending);
     context.report = [&parts, &message](ErrorEventType type, const QString &error) { publishError(parts, message, type, error); };
     context.replacer = [maps = context.maps, &message](const QByteArray &text) { return TemplateText(text).render({&message, maps}); };
     ConnectorHost *host = parts.host;
-    context.router = [host, &pending, &flight](const QString &target, bool byId, RawMessage raw) {
-        if (const auto settled = pending.settle(); !settled)
+    context.router = [host, &pending, &processing](const QString &target, bool byId, RawMessage raw) {
+        if (const auto settled = pending.waitForAll(); !settled)
             return failed(settled.error());
-        raw.heldChannels = flight.heldChannels;
+        raw.heldChannels = processing.heldChannels;
         return route(*host, target, byId, std::move(raw));
     };
     return context;
 }
 
-ScriptContext readerScriptContext(const ChannelParts &parts)
+ScriptContext readerScriptContext(const CompiledChannel &parts)
 {
     ScriptContext context = scriptContext(parts);
     ConnectorHost *host = parts.host;

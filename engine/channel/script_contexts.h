@@ -5,21 +5,21 @@
 /// Builds the ScriptContext for each kind of channel script. A context refers to the arguments,
 /// which must outlive it. The functions cannot fail and can be called from any thread.
 
-#include "engine/channel/channel_parts.h"
-#include "engine/channel/flight.h"
+#include "engine/channel/compiled_channel.h"
+#include "engine/channel/processing_context.h"
 #include "engine/script/script_context.h"
 
 namespace millrace {
 
 /// Returns the context for a script that works on `message`. Its `router` waits for `pending`
 /// first, because routing is an external effect.
-ScriptContext scriptContext(const ChannelParts &parts, ConnectorMessage &message, const Flight &flight, PendingCommits &pending);
+ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message, const ProcessingContext &processing, PendingCommits &pending);
 /// Returns the context for a source connector's script, which has no message yet.
-ScriptContext readerScriptContext(const ChannelParts &parts);
+ScriptContext readerScriptContext(const CompiledChannel &parts);
 /// Returns the context for the deploy and undeploy scripts.
-ScriptContext scriptContext(const ChannelParts &parts);
+ScriptContext scriptContext(const CompiledChannel &parts);
 
 /// Returns the global channel, global and configuration maps.
-ScriptMaps sharedMaps(const ChannelParts &parts);
+ScriptMaps sharedMaps(const CompiledChannel &parts);
 
 } // namespace millrace

@@ -35,7 +35,7 @@ TextPairs RegistryDataTypes::defaults(const QString &dataType, Direction directi
     const QByteArray prefix = prefixOf(direction);
     for (const PropertySpec &spec : type->properties) {
         if (spec.key.startsWith(prefix))
-            result.emplace_back(QString::fromUtf8(spec.key.mid(prefix.size())), QString::fromUtf8(spec.fallback));
+            result.emplace_back(QString::fromUtf8(spec.key.mid(prefix.size())), QString::fromUtf8(spec.defaultValue));
     }
     return result;
 }

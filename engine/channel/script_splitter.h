@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 #include "engine/script/text_reader.h"
 
 namespace millrace {
@@ -12,14 +12,14 @@ namespace millrace {
 class ScriptSplitter final : public BatchSplitter
 {
 public:
-    ScriptSplitter(const ChannelParts &parts, ValueMap sourceMap, const SplitterInput &input)
+    ScriptSplitter(const CompiledChannel &parts, ValueMap sourceMap, const SplitterInput &input)
         : m_parts(parts), m_sourceMap(std::move(sourceMap)), m_reader(input.payload)
     {}
 
     Result<std::optional<QByteArray>> next() override;
 
 private:
-    const ChannelParts &m_parts;
+    const CompiledChannel &m_parts;
     ValueMap m_sourceMap;
     TextReader m_reader;
     qint64 m_runs = 0;

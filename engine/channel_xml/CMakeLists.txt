@@ -7,7 +7,7 @@ millrace_add_module(millrace_channel_xml
     SOURCES
         channel_reader.cpp
         channel_writer.cpp
-        own_settings.cpp
+        millrace_settings.cpp
         server_configuration.cpp
         workspace_parts.cpp
         workspace_xml.cpp

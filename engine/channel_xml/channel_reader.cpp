@@ -133,9 +133,9 @@ std::vector<ChannelId> readDependencyIds(const PropertyTree &document, QByteArra
 }
 
 // Returns -1 for an invalid ID.
-MetaDataId readMetaDataId(const PropertyTree &connector, MetaDataId fallback)
+MetaDataId readMetaDataId(const PropertyTree &connector, MetaDataId defaultValue)
 {
-    const qint64 number = connector.number("metaDataId", fallback);
+    const qint64 number = connector.number("metaDataId", defaultValue);
     return number < 0 || number > largestMetaDataId ? -1 : MetaDataId(number);
 }
 
@@ -524,7 +524,7 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
             m_file.newChannelColumns->push_back(readMetaDataColumn(column));
     }
     if (const PropertyTree *plugins = configuration.child("pluginProperties"))
-        m_file.settings = readOwnSettings(*plugins);
+        m_file.settings = readMillraceSettings(*plugins);
     QStringList leftOut;
     for (const PropertyTree &part : configuration.children) {
         const bool isOwn = m_file.settings && (part.name == "pluginProperties" || part.name == "serverSettings");

@@ -12,7 +12,7 @@
 /// functions are thread-safe.
 
 #include "engine/base/result.h"
-#include "engine/channel_xml/own_settings.h"
+#include "engine/channel_xml/millrace_settings.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/model/alert.h"
 #include "engine/model/channel_config.h"
@@ -37,7 +37,7 @@ struct ImportFile
     std::optional<bool> clearGlobalMap;
     /// The default metadata columns of new channels.
     std::optional<std::vector<MetaDataColumn>> newChannelColumns;
-    std::optional<OwnSettings> settings; ///< Only in backups written by Millrace.
+    std::optional<MillraceSettings> settings; ///< Only in backups written by Millrace.
     QStringList warnings; ///< Messages for the user that name the channel.
 };
 

@@ -15,9 +15,9 @@ namespace millrace {
 
 /// Returns the revision of `document`, clamped to the range from 0 to INT_MAX, or `defaultValue` if
 /// it has none.
-inline int readRevision(const PropertyTree &document, int fallback)
+inline int readRevision(const PropertyTree &document, int defaultValue)
 {
-    return int(std::clamp<qint64>(document.number("revision", fallback), 0, std::numeric_limits<int>::max()));
+    return int(std::clamp<qint64>(document.number("revision", defaultValue), 0, std::numeric_limits<int>::max()));
 }
 
 /// Returns `revision` + 1, or INT_MAX if that would overflow.

@@ -71,7 +71,7 @@ QByteArray writeServerConfiguration(const ImportFile &workspace, const QString &
     if (workspace.globalScripts)
         root.children.push_back(globalScripts(*workspace.globalScripts));
     if (workspace.settings)
-        root.children.push_back(writeOwnSettings(*workspace.settings));
+        root.children.push_back(writeMillraceSettings(*workspace.settings));
     root.children.push_back(dependencies(workspace.channels));
     root.children.push_back(writeConfigurationMap("configurationMap", workspace.configurationMap.value_or(ConfigurationMap())));
     return writeProperties(root);

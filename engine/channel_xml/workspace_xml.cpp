@@ -186,7 +186,7 @@ Result<ChannelTag> readChannelTag(const PropertyTree &tree)
     if (tag.id.isEmpty() || tag.name.isEmpty())
         return invalid(QStringLiteral("A tag has no <id> or no <name>"));
     tag.channels = readIds<std::set<ChannelId>>(tree, "channelIds");
-    const auto part = [&tree](const char *path, int fallback) { return std::clamp(int(tree.number(path, fallback)), 0, 255); };
+    const auto part = [&tree](const char *path, int defaultValue) { return std::clamp(int(tree.number(path, defaultValue)), 0, 255); };
     tag.colour = {part("backgroundColor/red", 0), part("backgroundColor/green", 0), part("backgroundColor/blue", 0), part("backgroundColor/alpha", 255)};
     return tag;
 }
@@ -337,7 +337,7 @@ BundledParts takeBundledParts(ChannelConfig &channel)
         const bool isOff = library->disabledChannels.contains(channel.id) && !library->enabledChannels.contains(channel.id);
         library->enabledChannels.clear();
         if (!isOff)
-            library->setOnFor(channel.id, true);
+            library->setEnabledFor(channel.id, true);
         parts.libraries.push_back(std::move(*library));
         return true;
     });
@@ -352,7 +352,7 @@ BundledParts takeBundledParts(ChannelConfig &channel)
     return parts;
 }
 
-std::vector<CodeTemplateLibrary> withOwnLibraries(const ChannelConfig &channel, std::vector<CodeTemplateLibrary> libraries)
+std::vector<CodeTemplateLibrary> withBundledLibraries(const ChannelConfig &channel, std::vector<CodeTemplateLibrary> libraries)
 {
     if (channel.document.find("exportData/codeTemplateLibraries")) {
         ChannelConfig copy = channel;
@@ -368,7 +368,7 @@ PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLib
     mergeTags(tags, own.tags);
     PropertyTree libraryList = element("codeTemplateLibraries");
     for (const CodeTemplateLibrary &library : libraries) {
-        if (library.isOnFor(channel.id))
+        if (library.isEnabledFor(channel.id))
             libraryList.children.push_back(writeCodeTemplateLibrary(library));
     }
     PropertyTree tagList = element("channelTags");

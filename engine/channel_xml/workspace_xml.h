@@ -58,7 +58,7 @@ struct BundledParts
 BundledParts takeBundledParts(ChannelConfig &channel);
 /// Returns `libraries` merged with any that remain in the channel's document because they could not
 /// be stored.
-std::vector<CodeTemplateLibrary> withOwnLibraries(const ChannelConfig &channel, std::vector<CodeTemplateLibrary> libraries);
+std::vector<CodeTemplateLibrary> withBundledLibraries(const ChannelConfig &channel, std::vector<CodeTemplateLibrary> libraries);
 /// Returns the channel's document as OIE exports it, with the libraries enabled for it and its
 /// tags.
 PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLibrary> libraries, std::vector<ChannelTag> tags);

@@ -10,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-constexpr size_t deepest = 200; // channel files reach about 20; readers and writers of trees recurse
+constexpr size_t maxTreeDepth = 200; // channel files reach about 20; readers and writers of trees recurse
 
 class TreeReader
 {
@@ -34,8 +34,8 @@ Result<PropertyTree> TreeReader::read()
     for (;;) {
         switch (m_xml.next()) {
         case XmlReader::Token::Start:
-            if (m_open.size() >= deepest)
-                return problem(QStringLiteral("elements are nested deeper than %1").arg(deepest));
+            if (m_open.size() >= maxTreeDepth)
+                return problem(QStringLiteral("elements are nested deeper than %1").arg(maxTreeDepth));
             startElement();
             break;
         case XmlReader::Token::Text:

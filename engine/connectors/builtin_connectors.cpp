@@ -25,8 +25,8 @@ ConnectorType destination(const char *transportName, const char *propertiesClass
                        .threadWord = QString::fromLatin1(transportName),
                        .properties = Connector::propertySpecs(),
                        .createDestination = create};
-    if constexpr (requires { &Connector::outsideUses; })
-        type.outsideUses = Connector::outsideUses;
+    if constexpr (requires { &Connector::externalResources; })
+        type.externalResources = Connector::externalResources;
     return type;
 }
 
@@ -39,8 +39,8 @@ ConnectorType source(const char *transportName, const char *propertiesClass, con
                        .threadWord = QString::fromLatin1(threadWord),
                        .properties = Connector::propertySpecs(),
                        .createSource = create};
-    if constexpr (requires { &Connector::outsideUses; })
-        type.outsideUses = Connector::outsideUses;
+    if constexpr (requires { &Connector::externalResources; })
+        type.externalResources = Connector::externalResources;
     if constexpr (requires { &Connector::sourceMapKeys; })
         type.sourceMapKeys = Connector::sourceMapKeys();
     return type;

@@ -17,14 +17,14 @@ public:
 
     void append(QByteArrayView bytes)
     {
-        char *to = room(bytes.size());
+        char *to = reserveTail(bytes.size());
         if (!bytes.isEmpty())
             std::memcpy(to, bytes.data(), size_t(bytes.size()));
         m_used += bytes.size();
     }
     void append(char byte)
     {
-        *room(1) = byte;
+        *reserveTail(1) = byte;
         ++m_used;
     }
 
@@ -43,7 +43,7 @@ public:
     }
 
 private:
-    char *room(qsizetype size)
+    char *reserveTail(qsizetype size)
     {
         if (m_used + size > m_bytes.size()) {
             m_bytes.resize(std::max(m_used + size, m_bytes.size() * 2));

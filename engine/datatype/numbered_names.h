@@ -47,7 +47,7 @@ struct PartName
 {
     /// Limits the separators that one name can produce, so that a typo in a script cannot exhaust
     /// memory.
-    static constexpr int largestNumber = 9999;
+    static constexpr int maxNumber = 9999;
 
     int dots = 0;
     int number = -1; ///< The number after the last dot, or -1 if invalid or too large.
@@ -65,7 +65,7 @@ struct PartName
                 state = Bad;
             } else {
                 number = (state == Empty ? 0 : number * 10) + (c - '0');
-                isTooLarge = number > largestNumber;
+                isTooLarge = number > maxNumber;
                 state = isTooLarge ? Bad : Digits;
             }
         }

@@ -12,21 +12,21 @@
 namespace millrace {
 
 /// Describes a Boolean property.
-inline PropertySpec flagSpec(QByteArray key, QByteArray fallback, QString label, QString help)
+inline PropertySpec flagSpec(QByteArray key, QByteArray defaultValue, QString label, QString help)
 {
-    return {.key = std::move(key), .kind = PropertyKind::Flag, .fallback = std::move(fallback), .label = std::move(label), .help = std::move(help)};
+    return {.key = std::move(key), .kind = PropertyKind::Flag, .defaultValue = std::move(defaultValue), .label = std::move(label), .help = std::move(help)};
 }
 
 /// Describes a text property.
-inline PropertySpec textSpec(QByteArray key, QByteArray fallback, QString label, QString help, PropertyUse use = PropertyUse::Literal)
+inline PropertySpec textSpec(QByteArray key, QByteArray defaultValue, QString label, QString help, PropertyUse use = PropertyUse::Literal)
 {
-    return {.key = std::move(key), .fallback = std::move(fallback), .label = std::move(label), .help = std::move(help), .use = use};
+    return {.key = std::move(key), .defaultValue = std::move(defaultValue), .label = std::move(label), .help = std::move(help), .use = use};
 }
 
 /// Describes the script that splits a batch.
 inline PropertySpec batchScriptSpec()
 {
-    return {.key = "batchProperties/batchScript", .kind = PropertyKind::Script, .fallback = "", .label = QStringLiteral("Batch script"),
+    return {.key = "batchProperties/batchScript", .kind = PropertyKind::Script, .defaultValue = "", .label = QStringLiteral("Batch script"),
             .help = QStringLiteral("Returns the next message of the batch, or nothing at its end.")};
 }
 

@@ -182,7 +182,7 @@ private:
     std::vector<QByteArray> m_kept;
 };
 
-Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &address, StoreAccess access)
+Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &address, DatabaseAccess access)
 {
     Result<std::map<QByteArray, QByteArray>> parts = partsOf(address);
     if (!parts)
@@ -238,13 +238,13 @@ PostgresConnection::PostgresConnection(QSqlDatabase database, const QString &nam
 }
 
 // Durable commits must be synchronous even if the server's default is not.
-Result<void> PostgresConnection::configure(StoreAccess access)
+Result<void> PostgresConnection::configure(DatabaseAccess access)
 {
     PQsetNoticeProcessor(m_handle, [](void *, const char *) {}, nullptr);
     QByteArray sql = "SET client_min_messages = warning; SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5;"
                      "SET tcp_keepalives_count = 3; SET idle_in_transaction_session_timeout = 0; SET statement_timeout = 0;"
                      "SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') = 'off';";
-    if (access == StoreAccess::ReadOnly)
+    if (access == DatabaseAccess::ReadOnly)
         sql += "SET default_transaction_read_only = on;";
     return execute(sql);
 }

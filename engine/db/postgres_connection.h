@@ -21,7 +21,7 @@ class PostgresConnection final : public SqlConnection
 public:
     /// Connects to a `postgresql://` URI. If it has no password, libpq uses PGPASSWORD or its
     /// password file. Fails with Invalid for a malformed URI, otherwise with Io.
-    static Result<std::unique_ptr<SqlConnection>> open(const QString &address, StoreAccess access);
+    static Result<std::unique_ptr<SqlConnection>> open(const QString &address, DatabaseAccess access);
     /// Returns `address` without passwords, or "PostgreSQL" if it cannot be parsed.
     static QString nameOf(const QString &address);
 
@@ -45,7 +45,7 @@ private:
     struct Values; ///< Parameter values in libpq's format.
 
     PostgresConnection(QSqlDatabase database, const QString &name);
-    Result<void> configure(StoreAccess access);
+    Result<void> configure(DatabaseAccess access);
     Error failure(const pg_result *result);
     Result<void> enterPipeline();
     Result<void> postText(const char *sql);

@@ -14,7 +14,7 @@ Error ExpectedRow::missing() const
     return {ErrorCode::NotFound, QStringLiteral("message %1, connector %2: the row is gone").arg(messageId).arg(connector)};
 }
 
-Result<std::unique_ptr<SqlConnection>> SqlConnection::open(const QString &database, StoreAccess access)
+Result<std::unique_ptr<SqlConnection>> SqlConnection::open(const QString &database, DatabaseAccess access)
 {
     return isAddress(database) ? PostgresConnection::open(database, access) : SqliteConnection::open(database, access);
 }
@@ -47,7 +47,7 @@ Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &v
     if (const Result<void> flushed = flush(); !flushed)
         return flushed.error();
     QSqlQuery query(m_database);
-    query.setForwardOnly(!m_dialect.fetchesWhole);
+    query.setForwardOnly(!m_dialect.buffersResults);
     bool ok = true;
     if (values.isEmpty()) {
         ok = query.exec(sql);

@@ -70,7 +70,7 @@ public:
     /// Opens the path of a SQLite file or a `postgresql://` URI. ReadWrite creates a missing file;
     /// ReadOnly fails with NotFound, and also works in a read-only folder. A malformed URI gives
     /// Invalid.
-    static Result<std::unique_ptr<SqlConnection>> open(const QString &database, StoreAccess access);
+    static Result<std::unique_ptr<SqlConnection>> open(const QString &database, DatabaseAccess access);
     /// Returns true if `database` is a PostgreSQL URI rather than a path.
     static bool isAddress(const QString &database);
     static const SqlDialect &dialectOf(const QString &database);

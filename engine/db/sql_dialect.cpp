@@ -42,9 +42,9 @@ const SqlDialect &SqlDialect::postgres()
         .numberType = "double precision",
         .booleanType = "boolean",
         .timestampType = "bigint",
-        .longestName = 63,
-        .dropsAtOnce = true,
-        .fetchesWhole = true,
+        .maxColumnNameBytes = 63,
+        .dropsTablesQuickly = true,
+        .buffersResults = true,
         .conflictRetries = 10,
         .writers = 4,
     };

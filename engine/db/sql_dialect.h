@@ -21,11 +21,11 @@ struct SqlDialect
     QString columnsOf; ///< A query for the column names and types of table %1.
     /// Column types, spelled as `columnsOf` reports them.
     QByteArray stringType, numberType, booleanType, timestampType;
-    int longestName = 0; ///< In UTF-8; 0 means no limit.
-    bool dropsAtOnce = false; ///< Dropping a large table does not block other writers.
+    int maxColumnNameBytes = 0; ///< In UTF-8; 0 means no limit.
+    bool dropsTablesQuickly = false; ///< Dropping a large table does not block other writers.
     /// Queries fetch all rows at once, so that a broken connection cannot look like the end of the
     /// result.
-    bool fetchesWhole = false;
+    bool buffersResults = false;
     int conflictRetries = 0; ///< Retries after a deadlock or a lost connection.
     int writers = 1; ///< The number of connections that write in parallel.
 

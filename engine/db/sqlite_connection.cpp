@@ -35,7 +35,7 @@ sqlite3 *sqliteHandle(const QSqlDatabase &database)
 
 // A read-only connection must create the shared-memory file if no writer has. If the folder is
 // read-only, no writer can either, so the database can be treated as immutable.
-bool mustReadAsItStands(const QString &path)
+bool mustOpenImmutable(const QString &path)
 {
     return !QFileInfo(QFileInfo(path).absolutePath()).isWritable() && !QFileInfo::exists(path + QStringLiteral("-shm"));
 }
@@ -94,9 +94,9 @@ private:
 
 } // namespace
 
-Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &path, StoreAccess access)
+Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &path, DatabaseAccess access)
 {
-    const bool readOnly = access == StoreAccess::ReadOnly;
+    const bool readOnly = access == DatabaseAccess::ReadOnly;
     if (readOnly && !QFileInfo::exists(path))
         return Error{ErrorCode::NotFound, QStringLiteral("%1: there is no such database").arg(path)};
 
@@ -109,7 +109,7 @@ Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &pat
         new SqliteConnection(QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QUuid::createUuid().toString()), path));
     QSqlDatabase &db = connection->m_database;
     db.setDatabaseName(path);
-    if (readOnly && mustReadAsItStands(path)) {
+    if (readOnly && mustOpenImmutable(path)) {
         db.setDatabaseName(QString::fromUtf8(QUrl::fromLocalFile(path).toEncoded()) + QStringLiteral("?immutable=1"));
         db.setConnectOptions(QStringLiteral("QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"));
     } else if (readOnly) {
@@ -137,11 +137,11 @@ QString SqliteConnection::version()
     return QString::fromLatin1(sqlite3_libversion());
 }
 
-Result<void> SqliteConnection::configure(StoreAccess access)
+Result<void> SqliteConnection::configure(DatabaseAccess access)
 {
     sqlite3_extended_result_codes(m_handle, 1);
     // The first statement is also the first that reads the file, so it finds out whether it is a database.
-    if (access == StoreAccess::ReadOnly)
+    if (access == DatabaseAccess::ReadOnly)
         return execute("SELECT count(*) FROM sqlite_master; PRAGMA query_only = ON;");
     if (sqlite3_db_readonly(m_handle, "main") == 1)
         return Error{ErrorCode::Io, QStringLiteral("the file is read-only")};

@@ -15,7 +15,7 @@ class SqliteConnection final : public SqlConnection
 {
 public:
     /// Opens the file. If it is missing, ReadWrite creates it and ReadOnly fails with NotFound.
-    static Result<std::unique_ptr<SqlConnection>> open(const QString &path, StoreAccess access);
+    static Result<std::unique_ptr<SqlConnection>> open(const QString &path, DatabaseAccess access);
     ~SqliteConnection() override;
     /// Returns the version of the SQLite library.
     static QString version();
@@ -37,7 +37,7 @@ protected:
 
 private:
     SqliteConnection(QSqlDatabase database, const QString &path);
-    Result<void> configure(StoreAccess access);
+    Result<void> configure(DatabaseAccess access);
     Result<void> runPrepared(std::unique_ptr<SqlStatement> &statement, const QByteArray &sql);
 
     sqlite3 *m_handle = nullptr; ///< Owned by m_database.

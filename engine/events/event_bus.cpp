@@ -112,7 +112,7 @@ std::unique_ptr<EventListener> EventBus::listen(const QString &threadName, std::
     return std::make_unique<EventListener>(*this, std::move(queue));
 }
 
-void EventBus::forget(const std::shared_ptr<Queue> &queue)
+void EventBus::unsubscribe(const std::shared_ptr<Queue> &queue)
 {
     const std::lock_guard lock(m_mutex);
     auto queues = std::make_shared<Queues>(*m_queues);
@@ -128,7 +128,7 @@ EventListener::EventListener(EventBus &bus, std::shared_ptr<EventBus::Queue> que
 
 EventListener::~EventListener()
 {
-    m_bus.forget(m_queue);
+    m_bus.unsubscribe(m_queue);
     m_queue->finish();
 }
 

@@ -45,7 +45,7 @@ private:
     friend class EventListener;
     struct Queue;
     using Queues = std::vector<std::shared_ptr<Queue>>;
-    void forget(const std::shared_ptr<Queue> &queue);
+    void unsubscribe(const std::shared_ptr<Queue> &queue);
 
     std::atomic<unsigned> m_wanted = 0; ///< The EventKind bits of all listeners.
     std::mutex m_mutex;

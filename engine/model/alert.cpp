@@ -34,7 +34,7 @@ bool AlertTrigger::matches(const ErrorEvent &event) const
     return regex.pattern().isEmpty() || regex.match(event.error).hasMatch();
 }
 
-bool canCarryOut(const AlertAction &action)
+bool isActionSupported(const AlertAction &action)
 {
     return action.protocol == QLatin1String("Channel");
 }
@@ -49,7 +49,7 @@ QStringList alertProblems(const Alert &alert)
         add(QStringLiteral("its regular expression is wrong (%1); it never fires").arg(alert.trigger.regex.errorString()));
     for (const AlertActionGroup &group : alert.actionGroups) {
         for (const AlertAction &action : group.actions) {
-            if (!canCarryOut(action)) {
+            if (!isActionSupported(action)) {
                 add(QStringLiteral("the action %1 to \"%2\" is preserved but not run: email alerts are not supported yet")
                         .arg(action.protocol, action.recipient));
             }

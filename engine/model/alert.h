@@ -77,7 +77,7 @@ struct Alert
 };
 
 /// Returns whether Millrace can perform `action`. Only the "Channel" protocol is supported.
-bool canCarryOut(const AlertAction &action);
+bool isActionSupported(const AlertAction &action);
 /// Returns one message for each unsupported or invalid part of `alert`.
 QStringList alertProblems(const Alert &alert);
 

@@ -13,7 +13,7 @@ int bounded(qint64 number, int least, int most = std::numeric_limits<int>::max()
     return int(std::clamp<qint64>(number, least, most));
 }
 
-constexpr int mostThreads = 1000;
+constexpr int maxThreads = 1000;
 
 constexpr std::pair<const char *, MetaDataColumnType> columnTypeNames[] = {
     {"STRING", MetaDataColumnType::String},
@@ -55,7 +55,7 @@ SourceSettings SourceSettings::from(const PropertyTree &connectorProperties)
     s.respondAfterProcessing = p->flag("respondAfterProcessing", s.respondAfterProcessing);
     s.processBatch = p->flag("processBatch", s.processBatch);
     s.firstResponse = p->flag("firstResponse", s.firstResponse);
-    s.processingThreads = bounded(p->number("processingThreads", s.processingThreads), 1, mostThreads);
+    s.processingThreads = bounded(p->number("processingThreads", s.processingThreads), 1, maxThreads);
     s.queueBufferSize = bounded(p->number("queueBufferSize", s.queueBufferSize), 0);
     return s;
 }
@@ -73,7 +73,7 @@ DestinationSettings DestinationSettings::from(const PropertyTree &connectorPrope
     s.retryCount = bounded(p->number("retryCount", s.retryCount), 0);
     s.rotate = p->flag("rotate", s.rotate);
     s.includeFilterTransformer = p->flag("includeFilterTransformer", s.includeFilterTransformer);
-    s.threadCount = bounded(p->number("threadCount", s.threadCount), 1, mostThreads);
+    s.threadCount = bounded(p->number("threadCount", s.threadCount), 1, maxThreads);
     s.threadAssignmentVariable = p->string("threadAssignmentVariable");
     s.validateResponse = p->flag("validateResponse", s.validateResponse);
     s.queueBufferSize = bounded(p->number("queueBufferSize", s.queueBufferSize), 0);
@@ -92,7 +92,7 @@ const ConnectorConfig *ChannelConfig::connector(MetaDataId metaDataId) const
     return nullptr;
 }
 
-std::vector<std::vector<ChainPlace>> destinationChains(const ChannelConfig &channel)
+std::vector<std::vector<ChainPosition>> destinationChains(const ChannelConfig &channel)
 {
     std::vector<std::vector<const ConnectorConfig *>> rows;
     for (const ConnectorConfig &destination : channel.destinations) {
@@ -100,9 +100,9 @@ std::vector<std::vector<ChainPlace>> destinationChains(const ChannelConfig &chan
             rows.emplace_back();
         rows.back().push_back(&destination);
     }
-    std::vector<std::vector<ChainPlace>> chains;
+    std::vector<std::vector<ChainPosition>> chains;
     for (const auto &row : rows) {
-        std::vector<ChainPlace> chain;
+        std::vector<ChainPosition> chain;
         for (const ConnectorConfig *destination : row) {
             if (destination->enabled)
                 chain.push_back({destination->metaDataId, int(chains.size()) + 1, int(chain.size()) + 1});

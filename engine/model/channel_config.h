@@ -190,7 +190,7 @@ struct ChannelConfig
 };
 
 /// The position of a destination: its chain and its order in that chain, both counted from 1.
-struct ChainPlace
+struct ChainPosition
 {
     MetaDataId metaDataId = 0;
     int chainId = 0;
@@ -198,6 +198,6 @@ struct ChainPlace
 };
 /// Returns the enabled destinations grouped into chains. Disabled destinations still start chains,
 /// so disabling one never merges two chains. Empty chains are omitted.
-std::vector<std::vector<ChainPlace>> destinationChains(const ChannelConfig &channel);
+std::vector<std::vector<ChainPosition>> destinationChains(const ChannelConfig &channel);
 
 } // namespace millrace

@@ -109,7 +109,7 @@ ChannelDependencies::Plan ChannelDependencies::plan(const std::vector<ChannelId>
     return plan;
 }
 
-QString dependencyCircle(const ChannelConfig &config, const std::vector<std::shared_ptr<const ChannelConfig>> &others)
+QString describeDependencyCycle(const ChannelConfig &config, const std::vector<std::shared_ptr<const ChannelConfig>> &others)
 {
     ChannelDependencies all;
     all.add(config);

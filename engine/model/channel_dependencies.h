@@ -47,6 +47,6 @@ private:
 
 /// Returns the cycle that saving `config` would create, as channel names ("A → B → A"), or an empty
 /// string. An entry of `others` with the same ID is ignored.
-QString dependencyCircle(const ChannelConfig &config, const std::vector<std::shared_ptr<const ChannelConfig>> &others);
+QString describeDependencyCycle(const ChannelConfig &config, const std::vector<std::shared_ptr<const ChannelConfig>> &others);
 
 } // namespace millrace

@@ -47,7 +47,7 @@ enum class ProblemKind {
 enum class ProblemPart { Summary, Storage, DataTypes, Attachments, Dependencies, Properties, Filter, Transformer, ResponseTransformer, Scripts };
 
 /// Identifies the setting or script line that has a problem.
-struct ProblemPlace
+struct ProblemLocation
 {
     std::optional<MetaDataId> connector; ///< Unset for the channel itself.
     ProblemPart part = ProblemPart::Summary;
@@ -59,7 +59,7 @@ struct ProblemPlace
     /// `line` is the row.
     QByteArray field = {};
 
-    bool operator==(const ProblemPlace &) const = default;
+    bool operator==(const ProblemLocation &) const = default;
 };
 
 /// One error or warning about a channel.
@@ -67,7 +67,7 @@ struct ChannelProblem
 {
     ProblemSeverity severity = ProblemSeverity::Error;
     ProblemKind kind = ProblemKind::Property;
-    ProblemPlace place;
+    ProblemLocation place;
     QString where; ///< The location for display. May be empty.
     QString text; ///< The description. Starts in lower case if it follows `where`.
 

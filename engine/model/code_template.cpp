@@ -124,8 +124,8 @@ void switchOffOtherVersions(std::vector<CodeTemplateLibrary> &libraries, const C
         if (library.id == of.id || originalId(library.id) != originalId(of.id))
             continue;
         for (const ChannelId &channel : of.enabledChannels) {
-            if (library.isOnFor(channel))
-                library.setOnFor(channel, false);
+            if (library.isEnabledFor(channel))
+                library.setEnabledFor(channel, false);
         }
     }
 }
@@ -208,12 +208,12 @@ const std::set<CodeContext> &allCodeContexts()
     return all;
 }
 
-bool CodeTemplateLibrary::isOnFor(const ChannelId &channel) const
+bool CodeTemplateLibrary::isEnabledFor(const ChannelId &channel) const
 {
     return enabledChannels.contains(channel) || (includeNewChannels && !disabledChannels.contains(channel));
 }
 
-void CodeTemplateLibrary::setOnFor(const ChannelId &channel, bool on)
+void CodeTemplateLibrary::setEnabledFor(const ChannelId &channel, bool on)
 {
     enabledChannels.erase(channel);
     disabledChannels.erase(channel);
@@ -224,7 +224,7 @@ std::vector<CodeTemplate> codeTemplatesOf(const ChannelId &channel, const std::v
 {
     std::vector<CodeTemplate> result;
     for (const CodeTemplateLibrary &library : libraries) {
-        if (library.isOnFor(channel))
+        if (library.isEnabledFor(channel))
             appendRunnable(result, library);
     }
     return result;

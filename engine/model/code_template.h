@@ -64,8 +64,8 @@ struct CodeTemplateLibrary
     std::vector<CodeTemplate> templates;
     PropertyTree document = {}; ///< The original element; preserves unknown settings.
 
-    bool isOnFor(const ChannelId &channel) const;
-    void setOnFor(const ChannelId &channel, bool on);
+    bool isEnabledFor(const ChannelId &channel) const;
+    void setEnabledFor(const ChannelId &channel, bool on);
     bool operator==(const CodeTemplateLibrary &) const = default;
 };
 

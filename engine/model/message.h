@@ -28,7 +28,7 @@ Q_DECLARE_FLAGS(ErrorKinds, ErrorKind)
 inline constexpr ErrorKinds allErrorKinds{ErrorKind::Processing, ErrorKind::Postprocessor, ErrorKind::Response};
 
 /// The position of a message in the batch that it was split from.
-struct BatchPlace
+struct BatchPosition
 {
     std::optional<MessageId> firstId; ///< The batch's first message; unset for that message.
     int sequenceId = 1;
@@ -53,7 +53,7 @@ struct RawMessage
     /// The channels whose processing permit this message holds, outermost first. Routing back into
     /// one of them could deadlock.
     std::vector<ChannelId> heldChannels;
-    std::optional<BatchPlace> batch = {};
+    std::optional<BatchPosition> batch = {};
     std::optional<Reprocessing> reprocessing = {};
 };
 

@@ -47,14 +47,14 @@ struct ExportRequest
     /// directory that receives one file per message.
     QString path;
     /// Selects one content of one connector for export.
-    struct OneContent
+    struct SingleContent
     {
         ContentType type = ContentType::Raw;
         MetaDataId connector = sourceMetaDataId;
         /// May contain ${messageId}, ${connector}, ${channelId} and ${channelName}.
         QString fileName = QStringLiteral("${messageId}.txt");
     };
-    std::optional<OneContent> content = {};
+    std::optional<SingleContent> content = {};
 };
 
 /// A message that a job could not handle.
@@ -67,17 +67,17 @@ struct MessageFailure
 /// The result of a job that continues after individual messages fail.
 struct JobOutcome
 {
-    static constexpr size_t failuresKept = 1000;
+    static constexpr size_t maxFailures = 1000;
 
     qint64 done = 0;
     qint64 failed = 0;
     std::vector<MessageFailure> failures; ///< At most the first `maxFailures`.
-    QString endedBecause; ///< Empty if the job ran to completion.
+    QString abortReason; ///< Empty if the job ran to completion.
 
-    void noteFailure(MessageId messageId, const QString &reason)
+    void addFailure(MessageId messageId, const QString &reason)
     {
         ++failed;
-        if (failures.size() < failuresKept)
+        if (failures.size() < maxFailures)
             failures.push_back({messageId, reason});
     }
 };

@@ -55,7 +55,7 @@ struct PropertySpec
 {
     QByteArray key; ///< The path below `<properties>`, separated by slashes.
     PropertyKind kind = PropertyKind::Text;
-    QByteArray fallback; ///< The same default as in OIE.
+    QByteArray defaultValue; ///< The same default as in OIE.
     QString label; ///< Without a trailing colon.
     QString help; ///< One or two sentences.
     PropertyUse use = PropertyUse::Literal;

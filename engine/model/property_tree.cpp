@@ -87,34 +87,34 @@ QByteArray PropertyTree::attribute(QByteArrayView attributeName) const
     return {};
 }
 
-QByteArray PropertyTree::value(QByteArrayView path, const QByteArray &fallback) const
+QByteArray PropertyTree::value(QByteArrayView path, const QByteArray &defaultValue) const
 {
     const PropertyTree *element = find(path);
-    return element ? element->text : fallback;
+    return element ? element->text : defaultValue;
 }
 
-QString PropertyTree::string(QByteArrayView path, const QString &fallback) const
+QString PropertyTree::string(QByteArrayView path, const QString &defaultValue) const
 {
     const PropertyTree *element = find(path);
-    return element ? QString::fromUtf8(element->text) : fallback;
+    return element ? QString::fromUtf8(element->text) : defaultValue;
 }
 
-QString PropertyTree::trimmed(QByteArrayView path, const QString &fallback) const
+QString PropertyTree::trimmed(QByteArrayView path, const QString &defaultValue) const
 {
-    return string(path, fallback).trimmed();
+    return string(path, defaultValue).trimmed();
 }
 
-bool PropertyTree::flag(QByteArrayView path, bool fallback) const
+bool PropertyTree::flag(QByteArrayView path, bool defaultValue) const
 {
     const QByteArray content = value(path).trimmed();
-    return content.isEmpty() ? fallback : content == "true";
+    return content.isEmpty() ? defaultValue : content == "true";
 }
 
-qint64 PropertyTree::number(QByteArrayView path, qint64 fallback) const
+qint64 PropertyTree::number(QByteArrayView path, qint64 defaultValue) const
 {
     bool ok = false;
     const qint64 parsed = value(path).trimmed().toLongLong(&ok);
-    return ok ? parsed : fallback;
+    return ok ? parsed : defaultValue;
 }
 
 void PropertyTree::set(QByteArrayView path, const QByteArray &newText)

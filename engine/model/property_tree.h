@@ -32,14 +32,14 @@ struct PropertyTree
     QByteArray attribute(QByteArrayView attributeName) const;
 
     /// Returns the text at `path`, or `defaultValue` if there is no such element.
-    QByteArray value(QByteArrayView path, const QByteArray &fallback = {}) const;
-    QString string(QByteArrayView path, const QString &fallback = {}) const;
+    QByteArray value(QByteArrayView path, const QByteArray &defaultValue = {}) const;
+    QString string(QByteArrayView path, const QString &defaultValue = {}) const;
     /// Like string(), without the surrounding whitespace that pretty-printed files may have.
-    QString trimmed(QByteArrayView path, const QString &fallback = {}) const;
+    QString trimmed(QByteArrayView path, const QString &defaultValue = {}) const;
     /// Returns whether the text is "true", or `defaultValue` if it is missing or blank.
-    bool flag(QByteArrayView path, bool fallback) const;
+    bool flag(QByteArrayView path, bool defaultValue) const;
     /// Returns the text as an integer, or `defaultValue` if it is missing or malformed.
-    qint64 number(QByteArrayView path, qint64 fallback) const;
+    qint64 number(QByteArrayView path, qint64 defaultValue) const;
 
     /// Sets the text at `path`. Missing elements are appended to their parents.
     void set(QByteArrayView path, const QByteArray &text);

@@ -3,7 +3,7 @@
 
 namespace millrace {
 
-bool countsAsNoScript(const QString &script)
+bool isEmptyScript(const QString &script)
 {
     // Strip comments. String literals need no handling, as any quote makes the script non-empty.
     QString rest;

@@ -7,6 +7,6 @@ namespace millrace {
 
 /// Returns whether `script` contains only comments, whitespace and at most a `return;` or `return
 /// message;`. Such scripts are not run. Returns false for an unterminated comment. Thread-safe.
-bool countsAsNoScript(const QString &script);
+bool isEmptyScript(const QString &script);
 
 } // namespace millrace

@@ -44,13 +44,13 @@ struct ChannelStatistics
 };
 
 /// Selects the counters to reset. The queue size cannot be reset.
-struct StatisticsClearing
+struct ClearStatisticsRequest
 {
     ChannelId channelId;
     std::vector<MessageStatus> statuses{MessageStatus::Received, MessageStatus::Filtered, MessageStatus::Sent, MessageStatus::Error};
     std::optional<std::vector<MetaDataId>> connectors = {}; ///< Unset means all.
     bool channelTotals = true;
-    bool lifetimeToo = false;
+    bool includeLifetime = false;
 };
 
 } // namespace millrace

@@ -11,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-constexpr int leastScriptMegabytes = 16; // Includes the runtime's own memory.
+constexpr int minScriptMegabytes = 16; // Includes the runtime's own memory.
 
 Error invalid(const QString &text)
 {
@@ -149,8 +149,8 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
 {
     if (settings.scriptSeconds < 0)
         return invalid(QStringLiteral("Scripts can't be limited to %1 seconds").arg(settings.scriptSeconds));
-    if (settings.scriptMegabytes < leastScriptMegabytes)
-        return invalid(QStringLiteral("Scripts need at least %1 MB of memory").arg(leastScriptMegabytes));
+    if (settings.scriptMegabytes < minScriptMegabytes)
+        return invalid(QStringLiteral("Scripts need at least %1 MB of memory").arg(minScriptMegabytes));
     std::set<QString> names;
     for (const MetaDataColumn &column : settings.newChannelColumns) {
         if (column.name.isEmpty() || !names.insert(column.name.toUpper()).second)

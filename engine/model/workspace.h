@@ -33,14 +33,14 @@ struct ChannelGroup
 };
 
 /// An RGBA color with components from 0 to 255.
-struct TagColour
+struct TagColor
 {
     int red = 0;
     int green = 0;
     int blue = 0;
     int alpha = 255;
 
-    bool operator==(const TagColour &) const = default;
+    bool operator==(const TagColor &) const = default;
 };
 
 /// A label that can be attached to any number of channels.
@@ -48,7 +48,7 @@ struct ChannelTag
 {
     QString id;
     QString name;
-    TagColour colour;
+    TagColor colour;
     std::set<ChannelId> channels;
 
     bool operator==(const ChannelTag &) const = default;

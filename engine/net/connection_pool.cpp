@@ -9,7 +9,7 @@ namespace millrace {
 namespace {
 
 // Threads come and go, and each may leave a connection behind.
-constexpr size_t mostIdle = 64;
+constexpr size_t maxIdleConnections = 64;
 
 } // namespace
 
@@ -22,7 +22,7 @@ void ConnectionPool::start(Socket::Timeout idleTime, Closed closed)
         m_isStarted = true;
     }
     if (m_idleTime > Socket::Timeout::zero())
-        m_closer = std::jthread([this](std::stop_token stop) { closeOldOnes(stop); });
+        m_closer = std::jthread([this](std::stop_token stop) { closeExpired(stop); });
 }
 
 void ConnectionPool::stop()
@@ -71,7 +71,7 @@ void ConnectionPool::put(const ConnectionKey &key, Socket socket)
         const std::lock_guard lock(m_mutex);
         if (!m_isStarted)
             unwanted.swap(wanted);
-        else if (m_idle.size() == mostIdle)
+        else if (m_idle.size() == maxIdleConnections)
             unwanted.splice(unwanted.end(), m_idle, m_idle.begin());
         m_idle.splice(m_idle.end(), wanted);
     }
@@ -79,7 +79,7 @@ void ConnectionPool::put(const ConnectionKey &key, Socket socket)
     close(std::move(unwanted));
 }
 
-void ConnectionPool::closeOldOnes(std::stop_token stop)
+void ConnectionPool::closeExpired(std::stop_token stop)
 {
     while (!stop.stop_requested()) {
         std::list<Idle> old;

@@ -54,7 +54,7 @@ private:
         std::thread::id thread;
         Clock::time_point since;
     };
-    void closeOldOnes(std::stop_token stop);
+    void closeExpired(std::stop_token stop);
     std::optional<Socket> pick(const ConnectionKey &key, ConnectionOwner owner);
     // Call without m_mutex.
     void close(std::list<Idle> connections);

@@ -209,24 +209,24 @@ Result<void> HttpClient::run(Transfer &transfer, std::stop_token stop)
 std::unique_ptr<HttpClient> HttpClientPool::take()
 {
     const std::lock_guard lock(m_mutex);
-    if (m_atRest.empty())
+    if (m_idle.empty())
         return std::make_unique<HttpClient>();
-    std::unique_ptr<HttpClient> client = std::move(m_atRest.back());
-    m_atRest.pop_back();
+    std::unique_ptr<HttpClient> client = std::move(m_idle.back());
+    m_idle.pop_back();
     return client;
 }
 
 void HttpClientPool::put(std::unique_ptr<HttpClient> client)
 {
     const std::lock_guard lock(m_mutex);
-    m_atRest.push_back(std::move(client));
+    m_idle.push_back(std::move(client));
 }
 
 void HttpClientPool::clear()
 {
     std::vector<std::unique_ptr<HttpClient>> closing;
     const std::lock_guard lock(m_mutex);
-    closing.swap(m_atRest);
+    closing.swap(m_idle);
 }
 
 } // namespace millrace

@@ -79,7 +79,7 @@ public:
 
 private:
     std::mutex m_mutex;
-    std::vector<std::unique_ptr<HttpClient>> m_atRest; ///< Guarded by m_mutex.
+    std::vector<std::unique_ptr<HttpClient>> m_idle; ///< Guarded by m_mutex.
 };
 
 } // namespace millrace

@@ -180,13 +180,13 @@ HttpContentType HttpContentType::parse(const QByteArray &text)
     return type;
 }
 
-Charset HttpContentType::charset(const Charset &fallback) const
+Charset HttpContentType::charset(const Charset &defaultValue) const
 {
     const QByteArray name = parameters.value("charset");
     if (name.isEmpty())
-        return fallback;
+        return defaultValue;
     const Result<Charset> named = Charset::named(QString::fromLatin1(name));
-    return named ? *named : fallback;
+    return named ? *named : defaultValue;
 }
 
 Result<BinaryMimeTypes> BinaryMimeTypes::from(const QString &text, bool isRegex)

@@ -23,7 +23,7 @@ struct HttpContentType
     QHash<QByteArray, QByteArray> parameters; ///< Names are in lower case.
     static HttpContentType parse(const QByteArray &text);
     /// Returns the charset parameter, or `defaultValue` if it is missing or unknown.
-    Charset charset(const Charset &fallback) const;
+    Charset charset(const Charset &defaultValue) const;
 };
 
 /// The set of MIME types whose content is treated as binary.

@@ -22,7 +22,7 @@ namespace millrace {
 namespace {
 
 constexpr int backlog = 256;
-constexpr ssize_t mostDiscarded = 1 << 20;
+constexpr ssize_t maxDiscardedBytes = 1 << 20;
 
 QString systemText(int error)
 {
@@ -280,7 +280,7 @@ SocketOutcome Socket::send(const QByteArray &bytes, Timeout stall, const StopSig
 SocketOutcome Socket::discardInput()
 {
     char bytes[4096];
-    for (ssize_t discarded = 0; discarded < mostDiscarded;) {
+    for (ssize_t discarded = 0; discarded < maxDiscardedBytes;) {
         const ssize_t count = ::recv(m_fd.get(), bytes, sizeof bytes, MSG_DONTWAIT);
         if (count == 0)
             return SocketOutcome::Closed;

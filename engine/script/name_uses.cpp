@@ -73,7 +73,7 @@ public:
 
 private:
     // Whether a value may begin here, which decides what `/` and `<` are.
-    bool isOperandPlace() const
+    bool isOperandPosition() const
     {
         if (m_tokens.empty())
             return true;
@@ -92,7 +92,7 @@ private:
             return std::nullopt;
         if (token.text.front() == '`')
             return templateEnd(token.start);
-        if (!isOperandPlace())
+        if (!isOperandPosition())
             return std::nullopt;
         if (token.text.front() == '/')
             return m_lexer.regularExpressionEnd(token.start);

@@ -14,7 +14,7 @@ std::unique_ptr<ScriptPool> ScriptPool::create(const QString &channelName, const
     return std::make_unique<QuickJsPool>(channelName, limits, std::move(templates));
 }
 
-QuickJsPool::Lease::Lease(QuickJsPool &pool) : m_pool(pool), m_realm(pool.takeRealm())
+QuickJsPool::Lease::Lease(QuickJsPool &pool) : m_pool(pool), m_realm(pool.acquireRealm())
 {
     if (m_realm)
         m_realm->enter();
@@ -23,10 +23,10 @@ QuickJsPool::Lease::Lease(QuickJsPool &pool) : m_pool(pool), m_realm(pool.takeRe
 QuickJsPool::Lease::~Lease()
 {
     if (m_realm)
-        m_pool.giveBack(std::move(m_realm));
+        m_pool.releaseRealm(std::move(m_realm));
 }
 
-std::unique_ptr<ScriptRealm> QuickJsPool::takeRealm()
+std::unique_ptr<ScriptRealm> QuickJsPool::acquireRealm()
 {
     {
         const std::lock_guard lock(m_mutex);
@@ -40,9 +40,9 @@ std::unique_ptr<ScriptRealm> QuickJsPool::takeRealm()
     return ScriptRealm::create(m_limits, m_stop, m_runtimeCode);
 }
 
-void QuickJsPool::giveBack(std::unique_ptr<ScriptRealm> realm)
+void QuickJsPool::releaseRealm(std::unique_ptr<ScriptRealm> realm)
 {
-    if (realm->isSpoiled())
+    if (realm->isInvalidated())
         return;
     const std::lock_guard lock(m_mutex);
     m_idle.push_back(std::move(realm));
@@ -218,7 +218,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
         outcome.failure = realm->takeFailure(noProgram);
     }
     if (!isClean || (script && (script->mayChangeBuiltIns || script->usesLegacyRegExp)))
-        realm->spoil();
+        realm->invalidate();
     return outcome;
 }
 

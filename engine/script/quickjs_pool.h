@@ -74,11 +74,11 @@ private:
     template<typename T, typename Body>
     ScriptOutcome<T> run(ScriptId id, ScriptContext &context, ScriptStage stage, const char *loggerName, Body body);
 
-    std::vector<ScriptPiece> templatesFor(CodeContext context) const;
+    std::vector<ScriptFragment> templatesFor(CodeContext context) const;
     // `pieces` are compiled one by one first, so that an error names its own script.
-    Result<ScriptId> compile(Script script, const std::vector<ScriptPiece> &pieces);
-    std::unique_ptr<ScriptRealm> takeRealm();
-    void giveBack(std::unique_ptr<ScriptRealm> realm);
+    Result<ScriptId> compile(Script script, const std::vector<ScriptFragment> &pieces);
+    std::unique_ptr<ScriptRealm> acquireRealm();
+    void releaseRealm(std::unique_ptr<ScriptRealm> realm);
     const Script *find(ScriptId id) const;
 
     std::optional<FilterTransformerOutput> filterAndTransform(ScriptRealm &realm, const Script *script, JSValueConst functions,

@@ -72,7 +72,7 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
     QString stackText;
     js::toQString(context.get(), stack, stackText);
     const auto [line, column] = placeIn(stackText);
-    const ScriptPlace place = program.placeOf(line);
+    const SourceLocation place = program.placeOf(line);
     problem.line = std::max(1, place.line);
     // An error past the end, such as a missing brace, is reported on the last line without a
     // column.

@@ -36,7 +36,7 @@ QByteArray compileProgram(ScriptRealm &realm, const ScriptProgram &program)
     return bytecode;
 }
 
-struct PieceBuilder
+struct FragmentRewriter
 {
     const QString &place;
     bool mayChangeBuiltIns = false;
@@ -44,18 +44,18 @@ struct PieceBuilder
     FunctionSources functions = {};
 
     // Rewrites E4X in fragments that run together and so may pass XML values to each other.
-    Result<std::vector<ScriptPiece>> rewrite(std::vector<ScriptPiece> pieces)
+    Result<std::vector<ScriptFragment>> rewrite(std::vector<ScriptFragment> pieces)
     {
         XmlValues values = XmlValues::None;
-        for (const ScriptPiece &piece : pieces)
+        for (const ScriptFragment &piece : pieces)
             values = std::max(values, xmlValuesIn(piece.source));
-        for (ScriptPiece &piece : pieces) {
+        for (ScriptFragment &piece : pieces) {
             const RewrittenScript rewritten = rewriteScript(piece.source, values);
             if (rewritten.problem) {
-                piece.doubt = QStringLiteral("%1line %2: %3").arg(piece.name.isEmpty() ? QString() : piece.name + QLatin1String(", "))
+                piece.parseWarning = QStringLiteral("%1line %2: %3").arg(piece.name.isEmpty() ? QString() : piece.name + QLatin1String(", "))
                                   .arg(rewritten.problem->line).arg(rewritten.problem->message);
                 if (rewritten.usesE4x)
-                    return Error{ErrorCode::Invalid, place + QLatin1String(", ") + piece.doubt};
+                    return Error{ErrorCode::Invalid, place + QLatin1String(", ") + piece.parseWarning};
             }
             piece.source = rewritten.source;
             mayChangeBuiltIns |= rewritten.mayChangeBuiltIns;
@@ -68,7 +68,7 @@ struct PieceBuilder
 
 } // namespace
 
-Result<ScriptId> QuickJsPool::compile(Script script, const std::vector<ScriptPiece> &pieces)
+Result<ScriptId> QuickJsPool::compile(Script script, const std::vector<ScriptFragment> &pieces)
 {
     const Lease realm(*this);
     if (!realm)
@@ -81,13 +81,13 @@ Result<ScriptId> QuickJsPool::compile(Script script, const std::vector<ScriptPie
         return scriptError(script.place, failure.place, message);
     };
     // Compile each fragment alone first: an extra closing brace would end the enclosing function.
-    for (const ScriptPiece &piece : pieces) {
+    for (const ScriptFragment &piece : pieces) {
         ScriptProgram alone;
         alone.addFunction({piece});
         if (!compileProgram(*realm, alone).isEmpty())
             continue;
         const Error error = failed(alone);
-        return piece.doubt.isEmpty() ? error : Error{ErrorCode::Invalid, script.place + QLatin1String(", ") + piece.doubt};
+        return piece.parseWarning.isEmpty() ? error : Error{ErrorCode::Invalid, script.place + QLatin1String(", ") + piece.parseWarning};
     }
     script.bytecode = compileProgram(*realm, script.program);
     if (script.bytecode.isEmpty())
@@ -98,9 +98,9 @@ Result<ScriptId> QuickJsPool::compile(Script script, const std::vector<ScriptPie
     return ScriptId{m_scripts.back().number};
 }
 
-std::vector<ScriptPiece> QuickJsPool::templatesFor(CodeContext context) const
+std::vector<ScriptFragment> QuickJsPool::templatesFor(CodeContext context) const
 {
-    std::vector<ScriptPiece> pieces;
+    std::vector<ScriptFragment> pieces;
     for (const CodeTemplate &codeTemplate : m_templates) {
         if (codeTemplate.contexts.contains(context))
             pieces.push_back({QStringLiteral("code template '%1'").arg(codeTemplate.name), codeTemplate.code, {}});
@@ -112,7 +112,7 @@ Result<ScriptId> QuickJsPool::compileFilterTransformer(const FilterTransformerSo
 {
     Script script;
     script.place = source.place;
-    std::vector<ScriptPiece> pieces;
+    std::vector<ScriptFragment> pieces;
     const auto collect = [&](const std::vector<ScriptElement> &elements, ElementList list, Result<QByteArray> (*generate)(const ScriptElement &)) -> Result<size_t> {
         size_t count = 0;
         for (size_t i = 0; i < elements.size(); ++i) {
@@ -136,14 +136,14 @@ Result<ScriptId> QuickJsPool::compileFilterTransformer(const FilterTransformerSo
     if (pieces.empty())
         return ScriptId{};
 
-    std::vector<ScriptPiece> sources = templatesFor(source.context);
+    std::vector<ScriptFragment> sources = templatesFor(source.context);
     const auto templateCount = qsizetype(sources.size());
     std::move(pieces.begin(), pieces.end(), std::back_inserter(sources));
-    PieceBuilder builder{source.place};
-    Result<std::vector<ScriptPiece>> rewritten = builder.rewrite(std::move(sources));
+    FragmentRewriter builder{source.place};
+    Result<std::vector<ScriptFragment>> rewritten = builder.rewrite(std::move(sources));
     if (!rewritten)
         return rewritten.error();
-    const std::vector<ScriptPiece> &all = rewritten.value();
+    const std::vector<ScriptFragment> &all = rewritten.value();
     const auto firstRule = all.begin() + templateCount;
     const auto firstStep = firstRule + qsizetype(rules.value());
     script.program.addShared({all.begin(), firstRule});
@@ -164,14 +164,14 @@ Result<ScriptId> QuickJsPool::compileFilterTransformer(const FilterTransformerSo
 
 Result<ScriptId> QuickJsPool::compileScript(const QString &place, const QString &source, CodeContext context)
 {
-    if (countsAsNoScript(source))
+    if (isEmptyScript(source))
         return ScriptId{};
     Script script;
     script.place = place;
-    PieceBuilder builder{place};
-    std::vector<ScriptPiece> sources = templatesFor(context);
+    FragmentRewriter builder{place};
+    std::vector<ScriptFragment> sources = templatesFor(context);
     sources.push_back({QString(), source.toUtf8(), {}});
-    Result<std::vector<ScriptPiece>> rewritten = builder.rewrite(std::move(sources));
+    Result<std::vector<ScriptFragment>> rewritten = builder.rewrite(std::move(sources));
     if (!rewritten)
         return rewritten.error();
     script.program.addShared({rewritten->begin(), rewritten->end() - 1});

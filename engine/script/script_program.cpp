@@ -11,16 +11,16 @@ void ScriptProgram::append(const QByteArray &text)
     m_line += int(text.count('\n'));
 }
 
-void ScriptProgram::append(const std::vector<ScriptPiece> &pieces)
+void ScriptProgram::append(const std::vector<ScriptFragment> &pieces)
 {
-    for (const ScriptPiece &piece : pieces) {
+    for (const ScriptFragment &piece : pieces) {
         m_sections.push_back({m_line, int(piece.source.count('\n')) + 1, piece.name});
         append(piece.source);
         append("\n;\n"); // ends a comment and a statement that the script left open
     }
 }
 
-void ScriptProgram::addShared(const std::vector<ScriptPiece> &pieces)
+void ScriptProgram::addShared(const std::vector<ScriptFragment> &pieces)
 {
     if (pieces.empty())
         return;
@@ -31,7 +31,7 @@ void ScriptProgram::addShared(const std::vector<ScriptPiece> &pieces)
     append("return [");
 }
 
-void ScriptProgram::addFunction(const std::vector<ScriptPiece> &pieces)
+void ScriptProgram::addFunction(const std::vector<ScriptFragment> &pieces)
 {
     append("function () {\n");
     append(pieces);
@@ -39,7 +39,7 @@ void ScriptProgram::addFunction(const std::vector<ScriptPiece> &pieces)
     ++m_functionCount;
 }
 
-ScriptPlace ScriptProgram::placeOf(int line) const
+SourceLocation ScriptProgram::placeOf(int line) const
 {
     const auto after = std::find_if(m_sections.begin(), m_sections.end(), [&](const Section &s) { return s.firstLine > line; });
     if (after == m_sections.begin())
@@ -50,7 +50,7 @@ ScriptPlace ScriptProgram::placeOf(int line) const
 
 QString ScriptProgram::place(int line) const
 {
-    const ScriptPlace place = placeOf(line);
+    const SourceLocation place = placeOf(line);
     if (place.line == 0)
         return {};
     const QString own = QStringLiteral("line %1").arg(place.line);

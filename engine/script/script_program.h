@@ -16,15 +16,15 @@
 namespace millrace {
 
 // One script as a person wrote it.
-struct ScriptPiece
+struct ScriptFragment
 {
     QString name; // "step 2 'edit'"; empty for a script that is alone in its place
     QByteArray source;
     // What the rewriter found wrong with it, with its place: "step 2 'edit', line 3: unexpected '}'". QuickJS may disagree.
-    QString doubt;
+    QString parseWarning;
 };
 
-struct ScriptPlace
+struct SourceLocation
 {
     QString name;
     int line = 0; // 0: none
@@ -34,9 +34,9 @@ class ScriptProgram
 {
 public:
     // Scripts around all functions, which see what these declare: code templates. Before any function.
-    void addShared(const std::vector<ScriptPiece> &pieces);
+    void addShared(const std::vector<ScriptFragment> &pieces);
     // A function whose body is `pieces`, one after the other.
-    void addFunction(const std::vector<ScriptPiece> &pieces);
+    void addFunction(const std::vector<ScriptFragment> &pieces);
 
     // The whole, to be compiled as one script. It evaluates to an array of functions; with shared scripts to a function that
     // runs these and returns the array.
@@ -44,7 +44,7 @@ public:
     int functionCount() const { return m_functionCount; }
 
     // The script that a line of the whole belongs to, and the line in it.
-    ScriptPlace placeOf(int line) const;
+    SourceLocation placeOf(int line) const;
     // "step 2 'edit', line 3", or "line 3". A line behind a script, where an error shows that began in it, is its last.
     QString place(int line) const;
 
@@ -57,7 +57,7 @@ private:
     };
 
     void append(const QByteArray &text);
-    void append(const std::vector<ScriptPiece> &pieces);
+    void append(const std::vector<ScriptFragment> &pieces);
 
     QByteArray m_source = "[";
     int m_line = 1;

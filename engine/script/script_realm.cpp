@@ -83,7 +83,7 @@ ScriptFailure ScriptRealm::takeFailure(const ScriptProgram &program)
         failure.message = interruptionText(*m_interruption);
     }
     if (m_interruption || failure.kind == ScriptFailure::Kind::OutOfMemory)
-        spoil();
+        invalidate();
     return failure;
 }
 

@@ -54,8 +54,8 @@ public:
     /// Returns true if a limit or a stop request interrupted a script since enter().
     bool wasInterrupted() const { return m_interruption.has_value(); }
     /// Marks the realm as unsafe to reuse.
-    void spoil() { m_isSpoiled = true; }
-    bool isSpoiled() const { return m_isSpoiled; }
+    void invalidate() { m_isInvalidated = true; }
+    bool isInvalidated() const { return m_isInvalidated; }
 
 private:
     ScriptRealm(const ScriptLimits &limits, const std::atomic<bool> &stop) : m_limits(limits), m_stop(stop), m_heap(limits.memoryBytes) {}
@@ -75,7 +75,7 @@ private:
     JSValue m_functionsOfRun = JS_UNDEFINED;
     std::chrono::steady_clock::time_point m_deadline = std::chrono::steady_clock::time_point::max();
     std::optional<ScriptFailure::Kind> m_interruption;
-    bool m_isSpoiled = false;
+    bool m_isInvalidated = false;
 };
 
 } // namespace millrace

@@ -97,7 +97,7 @@ public:
     /// Runs an INSERT and returns the generated keys.
     virtual Result<Rows> insertedKeys(const QString &statement, const ValueList &parameters) = 0;
     /// Whether each statement commits automatically.
-    enum class Commit { Each, ByHand };
+    enum class Commit { Each, Manual };
     virtual Result<void> setCommit(Commit commit) = 0;
     virtual Result<void> commit() = 0;
     virtual Result<void> rollback() = 0;

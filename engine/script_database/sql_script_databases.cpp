@@ -129,9 +129,9 @@ public:
 
     Result<void> setCommit(Commit commit) override
     {
-        if ((commit == Commit::ByHand) == m_isInTransaction)
+        if ((commit == Commit::Manual) == m_isInTransaction)
             return {};
-        return ended(m_isInTransaction ? m_database.commit() : m_database.transaction(), commit == Commit::ByHand);
+        return ended(m_isInTransaction ? m_database.commit() : m_database.transaction(), commit == Commit::Manual);
     }
     Result<void> commit() override { return m_isInTransaction ? next(m_database.commit()) : Result<void>(); }
     Result<void> rollback() override { return m_isInTransaction ? next(m_database.rollback()) : Result<void>(); }

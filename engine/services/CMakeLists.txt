@@ -12,7 +12,7 @@ millrace_add_module(millrace_services AUTOMOC
         millrace_channel
         millrace_connectors
     SOURCES
-        alert_service.cpp
+        alert_manager.cpp
         channel_deployment.cpp
         channel_directory.cpp
         channel_operations.cpp
@@ -25,10 +25,10 @@ millrace_add_module(millrace_services AUTOMOC
         global_scripts.cpp
         message_export.cpp
         message_jobs.cpp
-        pruner_service.cpp
+        prune_scheduler.cpp
         reader_thread.cpp
         script_channels.cpp
         shared_code.cpp
         workspace_keys.cpp
-        workspace_service.cpp
+        workspace_repository.cpp
 )

@@ -23,7 +23,7 @@ Error goesOnAsItIs(const ChannelConfig &config, const ChannelProblem &problem)
 std::vector<CodeTemplate> templatesFor(const ChannelConfig &config, const std::vector<CodeTemplateLibrary> &libraries)
 {
     const bool hasOwn = config.document.find("exportData/codeTemplateLibraries");
-    return hasOwn ? codeTemplatesOf(config.id, withOwnLibraries(config, libraries)) : codeTemplatesOf(config.id, libraries);
+    return hasOwn ? codeTemplatesOf(config.id, withBundledLibraries(config, libraries)) : codeTemplatesOf(config.id, libraries);
 }
 
 } // namespace
@@ -69,9 +69,9 @@ void ChannelDirectory::compareCode() const
     }
 }
 
-ChannelSurroundings ChannelDirectory::surroundings(const ChannelId &id) const
+ValidationContext ChannelDirectory::surroundings(const ChannelId &id) const
 {
-    ChannelSurroundings around;
+    ValidationContext around;
     const std::lock_guard lock(m_mutex);
     for (const auto &[otherId, entry] : m_entries) {
         if (otherId == id)
@@ -80,7 +80,7 @@ ChannelSurroundings ChannelDirectory::surroundings(const ChannelId &id) const
         const ChannelState state = channel ? channel->state() : ChannelState::Undeployed;
         const bool isRunning = state == ChannelState::Started || state == ChannelState::Starting;
         // Of a running one, what it was deployed with: it lives as long as its channel.
-        around.neighbours.push_back({isRunning ? std::shared_ptr<const ChannelConfig>(entry->channel, &channel->config()) : entry->config, isRunning});
+        around.otherChannels.push_back({isRunning ? std::shared_ptr<const ChannelConfig>(entry->channel, &channel->config()) : entry->config, isRunning});
     }
     return around;
 }
@@ -92,10 +92,10 @@ std::vector<ChannelProblem> ChannelDirectory::check(const ChannelConfig &config)
 
 // With what among channels keeps it from running.
 ChannelBuild ChannelDirectory::build(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap,
-                                     const ChannelSurroundings &around)
+                                     const ValidationContext &around)
 {
     ChannelBuild build = buildChannel(config, services, globalChannelMap);
-    for (ChannelProblem &problem : checkAmongChannels(config, m_connectors, around))
+    for (ChannelProblem &problem : checkChannelConflicts(config, m_connectors, around))
         build.problems.push_back(std::move(problem));
     return build;
 }
@@ -106,13 +106,13 @@ std::optional<Error> ChannelDirectory::refuseRedeploy(const ChannelId &id, const
     const View now = entry ? view(*entry) : View();
     if (!now.channel)
         return std::nullopt;
-    ChannelSurroundings around = surroundings(id);
-    std::erase_if(around.neighbours, [&along](const NeighbourChannel &neighbour) {
+    ValidationContext around = surroundings(id);
+    std::erase_if(around.otherChannels, [&along](const OtherChannel &neighbour) {
         return std::find(along.begin(), along.end(), neighbour.config->id) != along.end();
     });
     for (const ChannelId &other : before) {
         if (const std::shared_ptr<Entry> first = find(other))
-            around.neighbours.push_back({view(*first).config, true});
+            around.otherChannels.push_back({view(*first).config, true});
     }
     SharedMap map;
     const ChannelBuild tried = build(*now.config, servicesFor(*now.config), map, around);

@@ -64,7 +64,7 @@ std::optional<ChannelState> transitionOf(ChannelDirectory::Task task)
 
 } // namespace
 
-ChannelDirectory::ChannelDirectory(Stores stores, const ConnectorRegistry &connectors, const DataTypeRegistry &dataTypes, WorkspaceService &workspace,
+ChannelDirectory::ChannelDirectory(Stores stores, const ConnectorRegistry &connectors, const DataTypeRegistry &dataTypes, WorkspaceRepository &workspace,
                                    EventBus &events)
     : m_stores(stores), m_connectors(connectors), m_dataTypes(dataTypes), m_workspace(workspace), m_events(events)
     , m_globalScripts(stores.configuration, events, workspace, m_globalMap)
@@ -189,9 +189,9 @@ ChannelSnapshot ChannelDirectory::snapshot(const View &view) const
         shot.connectors.front().statistics.current.queued += waiting;
         shot.statistics.current.queued += waiting;
     }
-    std::map<MetaDataId, ChainPlace> places;
+    std::map<MetaDataId, ChainPosition> places;
     for (const auto &chain : destinationChains(shown)) {
-        for (const ChainPlace &place : chain)
+        for (const ChainPosition &place : chain)
             places[place.metaDataId] = place;
     }
     std::map<MetaDataId, const Destination *> destinations;
@@ -375,7 +375,7 @@ Result<void> ChannelDirectory::checkDependencies(const ChannelConfig &config) co
         for (const auto &[id, entry] : m_entries)
             all.push_back(entry->config);
     }
-    const QString circle = dependencyCircle(config, all);
+    const QString circle = describeDependencyCycle(config, all);
     if (circle.isEmpty())
         return {};
     return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\": the channels would depend on each other: %2").arg(config.name, circle)};
@@ -510,7 +510,7 @@ Result<DispatchResult> ChannelDirectory::dispatch(const ChannelId &id, RawMessag
     return channel ? (*channel)->dispatchPayload(std::move(raw), admission) : Result<DispatchResult>(channel.error());
 }
 
-Result<DispatchResult> ChannelDirectory::dispatchAnew(const ChannelId &id, RawMessage raw)
+Result<DispatchResult> ChannelDirectory::reprocess(const ChannelId &id, RawMessage raw)
 {
     const auto channel = deployedChannel(id);
     return channel ? (*channel)->dispatch(std::move(raw), Channel::Admission::Forced) : Result<DispatchResult>(channel.error());

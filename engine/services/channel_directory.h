@@ -20,7 +20,7 @@
 #include "engine/model/engine_state.h"
 #include "engine/store/message_store.h"
 #include "engine/services/workspace_keys.h"
-#include "engine/services/workspace_service.h"
+#include "engine/services/workspace_repository.h"
 
 #include <functional>
 #include <map>
@@ -37,7 +37,7 @@ public:
         MessageStore &messages;
         ConfigurationStore &configuration;
     };
-    ChannelDirectory(Stores stores, const ConnectorRegistry &connectors, const DataTypeRegistry &dataTypes, WorkspaceService &workspace,
+    ChannelDirectory(Stores stores, const ConnectorRegistry &connectors, const DataTypeRegistry &dataTypes, WorkspaceRepository &workspace,
                      EventBus &events);
     ~ChannelDirectory() override; // undeploys all
 
@@ -95,7 +95,7 @@ public:
 
     // Runs a stored message anew, also in a paused channel: `raw` as it is stored, with `raw.reprocessing`. It is not split
     // (spec section 16). Error: as dispatch().
-    Result<DispatchResult> dispatchAnew(const ChannelId &id, RawMessage raw);
+    Result<DispatchResult> reprocess(const ChannelId &id, RawMessage raw);
 
     // Of one channel, or of all with an empty id.
     std::vector<ConnectionEvent> connectionEvents(qint64 after, const ChannelId &id) const;
@@ -150,8 +150,8 @@ private:
     ChannelSnapshot snapshot(const View &view) const;
     Result<void> run(const std::shared_ptr<Entry> &entry, Task task, Scope scope, MetaDataId connector);
     ChannelServices servicesFor(const ChannelConfig &config);
-    ChannelSurroundings surroundings(const ChannelId &id) const; // of this channel
-    ChannelBuild build(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap, const ChannelSurroundings &around);
+    ValidationContext surroundings(const ChannelId &id) const; // of this channel
+    ChannelBuild build(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap, const ValidationContext &around);
     Result<void> deploy(const std::shared_ptr<Entry> &entry, Scope scope);
     void undeploy(const std::shared_ptr<Entry> &entry, Scope scope);
     Result<void> remove(const std::shared_ptr<Entry> &entry);
@@ -165,7 +165,7 @@ private:
     const Stores m_stores;
     const ConnectorRegistry &m_connectors;
     const DataTypeRegistry &m_dataTypes;
-    WorkspaceService &m_workspace;
+    WorkspaceRepository &m_workspace;
     EventBus &m_events;
     SharedMap m_globalMap;
     GlobalScripts m_globalScripts;

@@ -11,7 +11,7 @@ namespace {
 
 // Returns the channels to skip after `id` failed: its dependents when starting, its dependencies
 // when stopping.
-std::set<ChannelId> heldBackBy(const ChannelId &id, ChannelDirectory::Task task, const ChannelDependencies &dependencies)
+std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDirectory::Task task, const ChannelDependencies &dependencies)
 {
     switch (task) {
     case ChannelDirectory::Task::Deploy:
@@ -22,7 +22,7 @@ std::set<ChannelId> heldBackBy(const ChannelId &id, ChannelDirectory::Task task,
     }
 }
 
-bool goesUp(ChannelDirectory::Task task)
+bool isStartup(ChannelDirectory::Task task)
 {
     return task == ChannelDirectory::Task::Deploy || task == ChannelDirectory::Task::Start;
 }
@@ -41,9 +41,9 @@ void ChannelOperations::post(std::function<Failures(const std::stop_token &)> op
     });
 }
 
-void ChannelOperations::run(ChannelVerb verb, std::vector<ChannelId> ids, Done done)
+void ChannelOperations::run(ChannelAction verb, std::vector<ChannelId> ids, Done done)
 {
-    post([this, verb, ids = std::move(ids)](const std::stop_token &stop) { return runVerb(verb, ids, stop); }, std::move(done));
+    post([this, verb, ids = std::move(ids)](const std::stop_token &stop) { return runAction(verb, ids, stop); }, std::move(done));
 }
 
 void ChannelOperations::deployAll(Done done)
@@ -80,14 +80,14 @@ void ChannelOperations::undeployAll(Done done)
     post([this](const std::stop_token &stop) { return undeploy(m_directory.deployedIds(), stop); }, std::move(done));
 }
 
-ChannelOperations::Failures ChannelOperations::runVerb(ChannelVerb verb, const std::vector<ChannelId> &ids, const std::stop_token &stop)
+ChannelOperations::Failures ChannelOperations::runAction(ChannelAction verb, const std::vector<ChannelId> &ids, const std::stop_token &stop)
 {
     switch (verb) {
-    case ChannelVerb::Deploy: return deploy(ids, stop);
-    case ChannelVerb::Undeploy: return undeploy(ids, stop);
-    case ChannelVerb::Start: return runTiers(Task::Start, ids, stop);
-    case ChannelVerb::Stop: return runTiers(Task::Stop, ids, stop);
-    case ChannelVerb::Pause: return runTiers(Task::Pause, ids, stop);
+    case ChannelAction::Deploy: return deploy(ids, stop);
+    case ChannelAction::Undeploy: return undeploy(ids, stop);
+    case ChannelAction::Start: return runTiers(Task::Start, ids, stop);
+    case ChannelAction::Stop: return runTiers(Task::Stop, ids, stop);
+    case ChannelAction::Pause: return runTiers(Task::Pause, ids, stop);
     }
     return {};
 }
@@ -145,15 +145,15 @@ ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<Channe
 ChannelOperations::Failures ChannelOperations::runTiers(Task task, const std::vector<ChannelId> &ids, const std::stop_token &stop)
 {
     const ChannelDependencies dependencies = m_directory.dependencies();
-    const auto plan = dependencies.plan(ids, goesUp(task) ? ChannelDependencies::Order::DependenciesFirst : ChannelDependencies::Order::DependentsFirst);
+    const auto plan = dependencies.plan(ids, isStartup(task) ? ChannelDependencies::Order::DependenciesFirst : ChannelDependencies::Order::DependentsFirst);
     Failures failures;
-    std::map<ChannelId, ChannelId> heldBack; // Maps to the channel that failed.
+    std::map<ChannelId, ChannelId> blocked; // Maps to the channel that failed.
 
     using Running = std::vector<std::pair<ChannelId, std::future<Result<void>>>>;
     const auto begin = [&](const std::vector<ChannelId> &tier) {
         Running running;
         for (const ChannelId &id : tier) {
-            if (const auto found = heldBack.find(id); found != heldBack.end()) {
+            if (const auto found = blocked.find(id); found != blocked.end()) {
                 failures.push_back({id, m_directory.leaveOut(id, task, found->second)});
                 continue;
             }
@@ -169,8 +169,8 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task, const std::ve
             if (ended)
                 continue;
             failures.push_back({id, ended.error()});
-            for (const ChannelId &other : heldBackBy(id, task, dependencies))
-                heldBack.emplace(other, id);
+            for (const ChannelId &other : blockedBy(id, task, dependencies))
+                blocked.emplace(other, id);
         }
     };
 

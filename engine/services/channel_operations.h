@@ -30,7 +30,7 @@ public:
 
     /// Applies an action to exactly these channels. If a channel fails to deploy or start, its
     /// dependents are skipped. If it fails to stop or pause, its dependencies keep running.
-    void run(ChannelVerb verb, std::vector<ChannelId> ids, Done done);
+    void run(ChannelAction verb, std::vector<ChannelId> ids, Done done);
     /// Deploys all enabled channels.
     void deployAll(Done done);
     enum class GlobalMap { Keep, Clear };
@@ -42,7 +42,7 @@ public:
 private:
     using Task = ChannelDirectory::Task;
     void post(std::function<Failures(const std::stop_token &)> operation, Done done);
-    Failures runVerb(ChannelVerb verb, const std::vector<ChannelId> &ids, const std::stop_token &stop);
+    Failures runAction(ChannelAction verb, const std::vector<ChannelId> &ids, const std::stop_token &stop);
     Failures deploy(std::vector<ChannelId> ids, const std::stop_token &stop);
     Failures takeRefused(std::vector<ChannelId> &ids, std::vector<ChannelId> along);
     Failures undeploy(const std::vector<ChannelId> &ids, const std::stop_token &stop);

@@ -12,7 +12,7 @@ namespace {
 
 constexpr Socket::Timeout timeLimit{3000};
 
-std::optional<QString> whyNotReachable(const OutsideUse &use, const StopSignal &stop)
+std::optional<QString> connectionFailure(const ExternalResource &use, const StopSignal &stop)
 {
     const Result<Socket> socket = Socket::connectTo(use.host, use.port, {}, 0, timeLimit, stop);
     if (socket || socket.error().code == ErrorCode::Stopped)
@@ -29,12 +29,12 @@ std::vector<ChannelProblem> checkDestinations(const ChannelConfig &config, const
     const std::stop_callback whenStopped(stop, [&stopped] { stopped.raise(); });
     struct Attempt
     {
-        ConnectorUse use;
+        ConnectorResource use;
         std::optional<QString> failure;
     };
     std::vector<Attempt> attempts;
-    for (ConnectorUse &use : connectorUses(config, connectors)) {
-        const bool isPeer = use.use.kind == OutsideUse::Kind::Connects && !use.connector->isSource();
+    for (ConnectorResource &use : connectorResources(config, connectors)) {
+        const bool isPeer = use.use.kind == ExternalResource::Kind::Connects && !use.connector->isSource();
         if (isPeer && !use.use.host.isEmpty() && use.use.port != 0)
             attempts.push_back({std::move(use), {}});
     }
@@ -43,7 +43,7 @@ std::vector<ChannelProblem> checkDestinations(const ChannelConfig &config, const
         for (Attempt &attempt : attempts) {
             (void)pool.run([&attempt, &stopped] {
                 const ThreadName name(QStringLiteral("Destination Check Thread"));
-                attempt.failure = whyNotReachable(attempt.use.use, stopped);
+                attempt.failure = connectionFailure(attempt.use.use, stopped);
             });
         }
     }

@@ -35,11 +35,11 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
     const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
     if (!database)
         return database.error();
-    auto store = SqlMessageStore::open({*database, runs ? StoreAccess::ReadWrite : StoreAccess::ReadOnly});
+    auto store = SqlMessageStore::open({*database, runs ? DatabaseAccess::ReadWrite : DatabaseAccess::ReadOnly});
     if (!store)
         return store.error();
     if (runs) {
-        if (const Result<void> written = rememberDatabase(options.dataDir, *database); !written)
+        if (const Result<void> written = saveWorkspaceDatabase(options.dataDir, *database); !written)
             return written.error();
     }
 
@@ -221,7 +221,7 @@ QFuture<Result<void>> Engine::stopConnector(const ChannelId &id, MetaDataId conn
     return d->post(id, ChannelDirectory::Task::StopConnector, connector);
 }
 
-QFuture<std::vector<ChannelFailure>> Engine::forChannels(ChannelVerb verb, const std::vector<ChannelId> &ids)
+QFuture<std::vector<ChannelFailure>> Engine::forChannels(ChannelAction verb, const std::vector<ChannelId> &ids)
 {
     const Promised<std::vector<ChannelFailure>> answer;
     d->operations->run(verb, ids, answer);
@@ -392,3 +392,5 @@ std::vector<ConnectionEvent> Engine::connectionEvents(qint64 after, const Channe
 }
 
 } // namespace millrace
+
+#include "moc_engine.cpp"

@@ -138,7 +138,7 @@ public:
     QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector);
     // Of these channels and no others, in the order their dependencies ask for, side by side where they have none; with the
     // global deploy and undeploy scripts once. What did not succeed; empty: all did.
-    QFuture<std::vector<ChannelFailure>> forChannels(ChannelVerb verb, const std::vector<ChannelId> &ids);
+    QFuture<std::vector<ChannelFailure>> forChannels(ChannelAction verb, const std::vector<ChannelId> &ids);
     QFuture<std::vector<ChannelFailure>> deployAll(); // those that are enabled
     // Undeploys all first, but for those that could not be deployed again and so go on, as in deploy(); empties the global map
     // where the settings say so.
@@ -205,7 +205,7 @@ public:
     QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request); // error: Invalid (the channel runs)
     QFuture<Result<qint64>> exportMessages(const ExportRequest &request);
     QFuture<Result<JobOutcome>> importMessages(const ChannelId &id, const QStringList &files); // error: Stopped (not deployed)
-    QFuture<Result<void>> clearStatistics(const StatisticsClearing &clearing);
+    QFuture<Result<void>> clearStatistics(const ClearStatisticsRequest &clearing);
 
     // --- Data Pruner (spec/engine.md section 17) ----------------------------------------------------------------------------
     QFuture<Result<PrunerSettings>> prunerSettings();

@@ -73,7 +73,7 @@ QFuture<Result<JobOutcome>> Engine::importMessages(const ChannelId &id, const QS
                                 [p = d.get(), id, files](const JobControl &control) { return p->jobs.importMessages(id, files, control); });
 }
 
-QFuture<Result<void>> Engine::clearStatistics(const StatisticsClearing &clearing)
+QFuture<Result<void>> Engine::clearStatistics(const ClearStatisticsRequest &clearing)
 {
     return d->change(QStringLiteral("statistics"), QStringLiteral("Clear statistics"), {{QStringLiteral("channelId"), clearing.channelId}},
                      [p = d.get(), clearing] { return p->store->clearStatistics(clearing); });

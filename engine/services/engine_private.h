@@ -3,7 +3,7 @@
 
 // What an Engine is made of. For engine.cpp, engine_jobs.cpp and engine_workspace.cpp only.
 
-#include "engine/services/alert_service.h"
+#include "engine/services/alert_manager.h"
 #include "engine/base/folder_lock.h"
 #include "engine/base/ordered_tasks.h"
 #include "engine/base/worker_pool.h"
@@ -13,10 +13,10 @@
 #include "engine/services/engine.h"
 #include "engine/services/event_log.h"
 #include "engine/services/message_jobs.h"
-#include "engine/services/pruner_service.h"
+#include "engine/services/prune_scheduler.h"
 #include "engine/services/reader_thread.h"
 #include "engine/store/sql_message_store.h"
-#include "engine/services/workspace_service.h"
+#include "engine/services/workspace_repository.h"
 
 #include <QPromise>
 
@@ -66,11 +66,11 @@ public:
         , connectors(builtinConnectors({.maxFrameBytes = engineOptions.maxFrameBytes}))
         , workspace(*store)
         , channels(std::make_unique<ChannelDirectory>(ChannelDirectory::Stores{*store, *store}, connectors, dataTypes, workspace, events))
-        , alerts(std::make_unique<AlertService>(*store, *channels, events))
+        , alerts(std::make_unique<AlertManager>(*store, *channels, events))
         , operations(std::make_unique<ChannelOperations>(*channels))
         , reader(std::make_unique<ReaderThread>(*store))
         , jobs(*channels, *store)
-        , pruner(std::make_unique<PrunerService>(*channels, PrunerService::Stores{*store, *store, *store}, events))
+        , pruner(std::make_unique<PruneScheduler>(*channels, PruneScheduler::Stores{*store, *store, *store}, events))
     {}
 
     QFuture<Result<void>> post(const ChannelId &id, ChannelDirectory::Task task, MetaDataId connector = sourceMetaDataId)
@@ -124,13 +124,13 @@ public:
     std::unique_ptr<EventLog> eventLog; // none when reading only
     const ConnectorRegistry connectors;
     const DataTypeRegistry dataTypes;
-    WorkspaceService workspace;
+    WorkspaceRepository workspace;
     std::unique_ptr<ChannelDirectory> channels;
-    std::unique_ptr<AlertService> alerts;
+    std::unique_ptr<AlertManager> alerts;
     std::unique_ptr<ChannelOperations> operations;
     std::unique_ptr<ReaderThread> reader;
     MessageJobs jobs;
-    std::unique_ptr<PrunerService> pruner;
+    std::unique_ptr<PruneScheduler> pruner;
     std::stop_source closing; // ends jobs
     OrderedTasks changes{callers}; // what a person changes, in the order it was asked for
     WorkerPool callers; // threads that bring in a person's messages and files, and make changes

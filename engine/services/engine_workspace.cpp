@@ -88,7 +88,7 @@ Result<QByteArray> Engine::Private::exportWorkspace() const
     const Result<PrunerSettings> prunerSettings = pruner->settings();
     if (!prunerSettings)
         return prunerSettings.error();
-    file.settings = OwnSettings{workspace.settings(), *prunerSettings};
+    file.settings = MillraceSettings{workspace.settings(), *prunerSettings};
     return writeServerConfiguration(file, QDateTime::currentDateTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")));
 }
 

@@ -31,7 +31,7 @@ const std::vector<GlobalScriptSlot> &places()
 
 } // namespace
 
-GlobalScripts::GlobalScripts(ConfigurationStore &store, EventBus &events, const WorkspaceService &workspace, SharedMap &globalMap)
+GlobalScripts::GlobalScripts(ConfigurationStore &store, EventBus &events, const WorkspaceRepository &workspace, SharedMap &globalMap)
     : m_store(store), m_events(events), m_workspace(workspace), m_globalMap(globalMap)
 {}
 

@@ -5,7 +5,7 @@
 #include "engine/model/channel_config.h"
 #include "engine/script/script_pool.h"
 #include "engine/store/configuration_store.h"
-#include "engine/services/workspace_service.h"
+#include "engine/services/workspace_repository.h"
 
 #include <QStringList>
 
@@ -21,7 +21,7 @@ class GlobalScripts
 {
 public:
     /// The arguments must outlive this object.
-    GlobalScripts(ConfigurationStore &store, EventBus &events, const WorkspaceService &workspace, SharedMap &globalMap);
+    GlobalScripts(ConfigurationStore &store, EventBus &events, const WorkspaceRepository &workspace, SharedMap &globalMap);
 
     /// Loads the scripts from the store. Fails with Io.
     Result<void> load();
@@ -45,7 +45,7 @@ private:
 
     ConfigurationStore &m_store;
     EventBus &m_events;
-    const WorkspaceService &m_workspace;
+    const WorkspaceRepository &m_workspace;
     SharedMap &m_globalMap;
 
     mutable std::mutex m_mutex;

@@ -18,7 +18,7 @@ namespace millrace {
 
 namespace {
 
-constexpr size_t importsUnderWay = 100; // Submitted to the store but not yet awaited.
+constexpr size_t maxPendingImports = 100; // Submitted to the store but not yet awaited.
 
 Error ioError(const QFileDevice &file, const QString &what)
 {
@@ -53,7 +53,7 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
 }
 
 // Expands the user's pattern to a name that cannot escape the export directory.
-QString fileNameFor(const ExportRequest::OneContent &content, const ChannelConfig &channel, MessageId messageId)
+QString fileNameFor(const ExportRequest::SingleContent &content, const ChannelConfig &channel, MessageId messageId)
 {
     QString name = content.fileName;
     name.replace(QLatin1String("${messageId}"), QString::number(messageId));
@@ -128,7 +128,7 @@ Result<qint64> MessageJobs::exportMessages(const ExportRequest &request, const J
     qint64 written = 0;
     qint64 looked = 0;
     for (const MessageId id : *ids) {
-        if (!control.goesOn(looked++, qint64(ids->size())))
+        if (!control.checkpoint(looked++, qint64(ids->size())))
             return Error{ErrorCode::Stopped, JobControl::reason()};
         const Result<bool> exported = request.content ? exportContent(*reader, request, *channel, id) : exportDocument(*reader, channel->id, id, file);
         if (exported)
@@ -173,20 +173,20 @@ Result<void> MessageJobs::importFile(const ChannelConfig &channel, const QString
         return ioError(file, QStringLiteral("read"));
     const StorageSettings storage = StorageSettings::forMode(channel.storageMode);
     const auto failed = [&](qint64 line, const QString &reason) {
-        outcome.noteFailure(0, QStringLiteral("%1, line %2: %3").arg(path).arg(line).arg(reason));
+        outcome.addFailure(0, QStringLiteral("%1, line %2: %3").arg(path).arg(line).arg(reason));
     };
-    std::deque<std::pair<qint64, CommitTicket>> underWay;
+    std::deque<std::pair<qint64, CommitTicket>> pending;
     const auto settle = [&](size_t left) {
-        for (; underWay.size() > left; underWay.pop_front()) {
-            if (const Result<void> stored = m_store.wait(underWay.front().second); stored)
+        for (; pending.size() > left; pending.pop_front()) {
+            if (const Result<void> stored = m_store.wait(pending.front().second); stored)
                 ++outcome.done;
             else
-                failed(underWay.front().first, stored.error().message);
+                failed(pending.front().first, stored.error().message);
         }
     };
     // The last batch is committed durably, which also syncs all earlier ones.
     std::optional<std::pair<qint64, WriteBatch>> last;
-    for (qint64 number = 1; !file.atEnd() && control.goesOn(file.pos(), file.size()); ++number) {
+    for (qint64 number = 1; !file.atEnd() && control.checkpoint(file.pos(), file.size()); ++number) {
         const QByteArray line = file.readLine().trimmed();
         if (line.isEmpty())
             continue;
@@ -208,15 +208,15 @@ Result<void> MessageJobs::importFile(const ChannelConfig &channel, const QString
         WriteBatch batch(channel.id, storage);
         batch.importMessage(message, document->attachments, importId, message.channelId == channel.id ? ChannelId() : message.channelId);
         if (last)
-            underWay.emplace_back(last->first, m_store.submit(std::move(last->second), Durability::Relaxed));
+            pending.emplace_back(last->first, m_store.submit(std::move(last->second), Durability::Relaxed));
         last.emplace(number, std::move(batch));
-        settle(importsUnderWay);
+        settle(maxPendingImports);
     }
     if (last)
-        underWay.emplace_back(last->first, m_store.submit(std::move(last->second), Durability::Durable));
+        pending.emplace_back(last->first, m_store.submit(std::move(last->second), Durability::Durable));
     settle(0);
     if (control.isStopped())
-        outcome.endedBecause = JobControl::reason();
+        outcome.abortReason = JobControl::reason();
     return {};
 }
 

@@ -33,7 +33,7 @@ Result<std::vector<MessageId>> MessageJobs::selected(MessageReader &reader, cons
     MessageQuery query = selection.query;
     query.before.reset();
     query.limit = idsPerPage;
-    while (control.goesOn(0, 0)) {
+    while (control.checkpoint(0, 0)) {
         const Result<std::vector<MessageId>> page = reader.findIds(query);
         if (!page)
             return page.error();
@@ -58,8 +58,8 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request, const
         return ids.error();
     JobOutcome outcome;
     for (const MessageId id : *ids) {
-        if (!control.goesOn(outcome.done + outcome.failed, qint64(ids->size()))) {
-            outcome.endedBecause = JobControl::reason();
+        if (!control.checkpoint(outcome.done + outcome.failed, qint64(ids->size()))) {
+            outcome.abortReason = JobControl::reason();
             break;
         }
         const Result<void> ran = reprocessOne(*reader, request, id);
@@ -68,15 +68,15 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request, const
             continue;
         }
         if (ran.error().code == ErrorCode::Stopped) {
-            outcome.endedBecause = ran.error().message;
+            outcome.abortReason = ran.error().message;
             break;
         }
         Log::error("engine", QStringLiteral("A message was not reprocessed: ") + ran.error().message,
                    {{"channel", config->name}, {"message", QString::number(id)}});
-        outcome.noteFailure(id, ran.error().message);
+        outcome.addFailure(id, ran.error().message);
     }
-    if (outcome.done == 0 && outcome.failed == 0 && !outcome.endedBecause.isEmpty())
-        return Error{ErrorCode::Stopped, outcome.endedBecause};
+    if (outcome.done == 0 && outcome.failed == 0 && !outcome.abortReason.isEmpty())
+        return Error{ErrorCode::Stopped, outcome.abortReason};
     return outcome;
 }
 
@@ -99,7 +99,7 @@ Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessReq
     raw.sourceMap.insert(MapKey::replaced, overwrites);
     raw.destinationIds = request.destinations;
     raw.reprocessing = Reprocessing{messageId, overwrites ? Reprocessing::Target::Overwrite : Reprocessing::Target::NewMessage};
-    Result<DispatchResult> result = m_channels.dispatchAnew(channelId, std::move(raw));
+    Result<DispatchResult> result = m_channels.reprocess(channelId, std::move(raw));
     if (!result)
         return result.error();
     result->delivered({}); // There is no sender to reply to.
@@ -126,7 +126,7 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request, 
     if (!permit)
         return Error{ErrorCode::Stopped, JobControl::reason()};
     RemovalCounts counts;
-    for (size_t start = 0; start < ids->size() && control.goesOn(qint64(start), qint64(ids->size())); start += deletedPerTask) {
+    for (size_t start = 0; start < ids->size() && control.checkpoint(qint64(start), qint64(ids->size())); start += deletedPerTask) {
         const auto first = ids->begin() + qsizetype(start);
         removal.ids.assign(first, first + qsizetype(std::min(deletedPerTask, ids->size() - start)));
         const Result<void> removed = m_channels.runJob(channelId, QStringLiteral("RemoveMessages"), [&](Channel *channel) -> Result<void> {

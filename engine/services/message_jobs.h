@@ -27,7 +27,7 @@ struct JobControl
 
     bool isStopped() const { return stop.stop_requested(); }
     // Tells how far it is, which is when a cancel is heard; false: end here, before the next piece of work.
-    bool goesOn(qint64 done, qint64 total) const
+    bool checkpoint(qint64 done, qint64 total) const
     {
         report(done, total);
         return !isStopped();

@@ -12,7 +12,7 @@ constexpr MessageId idsPerRead = 100'000;
 
 } // namespace
 
-Result<void> DataPruner::prune(const PruneRules &rules, const Archive &archive, const std::stop_token &stop, PruneFigures &figures)
+Result<void> DataPruner::prune(const PruneRules &rules, const Archive &archive, const std::stop_token &stop, PruneStatistics &statistics)
 {
     MessageRemoval messages;
     messages.channelId = rules.channelId;
@@ -46,11 +46,11 @@ Result<void> DataPruner::prune(const PruneRules &rules, const Archive &archive, 
         if (const Result<void> archived = archive(*reader, all); !archived)
             return archived;
     }
-    const Result<void> removed = remove(std::move(messages), *whole, rules.blockSize, stop, figures.messages);
+    const Result<void> removed = remove(std::move(messages), *whole, rules.blockSize, stop, statistics.messages);
     if (!removed)
         return removed;
-    const Result<void> emptied = remove(std::move(contents), staying, rules.blockSize, stop, figures.contents);
-    figures.isHalted = stop.stop_requested();
+    const Result<void> emptied = remove(std::move(contents), staying, rules.blockSize, stop, statistics.contents);
+    statistics.isHalted = stop.stop_requested();
     return emptied;
 }
 

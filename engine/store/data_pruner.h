@@ -22,7 +22,7 @@ struct PruneRules
 };
 
 /// The result of pruning one channel.
-struct PruneFigures
+struct PruneStatistics
 {
     qint64 messages = 0; ///< Messages deleted.
     qint64 contents = 0; ///< Messages that were kept but lost their content.
@@ -47,7 +47,7 @@ public:
     ///
     /// Fails with NotFound (unknown channel), Io, Corrupt or the error of `archive`. `statistics`
     /// counts what was removed, even after a failure.
-    Result<void> prune(const PruneRules &rules, const Archive &archive, const std::stop_token &stop, PruneFigures &figures);
+    Result<void> prune(const PruneRules &rules, const Archive &archive, const std::stop_token &stop, PruneStatistics &statistics);
 
 private:
     Result<std::vector<MessageId>> candidates(MessageReader &reader, const MessageRemoval &removal, MessageId upTo, const std::stop_token &stop);

@@ -65,7 +65,7 @@ QString likePattern(const QString &wildcards)
     return like;
 }
 
-bool MessageMatcher::isForSql(const ColumnCondition &condition)
+bool MessageMatcher::isEvaluatedInSql(const ColumnCondition &condition)
 {
     using enum ColumnCondition::Comparison;
     const QString *text = condition.value.get<QString>();
@@ -94,7 +94,7 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query)
         matcher.m_contents.push_back(std::move(text));
     }
     for (const ColumnCondition &condition : query.columns) {
-        if (isForSql(condition))
+        if (isEvaluatedInSql(condition))
             continue;
         const QString text = condition.value.toText();
         const Result<QRegularExpression> pattern = condition.comparison == ColumnCondition::Comparison::Pattern
@@ -151,7 +151,7 @@ Result<bool> MessageMatcher::Column::isMet(const Value &value) const
     return value.isNull() ? Result<bool>(false) : isFound(pattern, condition.value.toText(), value.toText());
 }
 
-Result<void> MessageMatcher::ContentLook::take(ContentType type, const QByteArray &content)
+Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArray &content)
 {
     for (size_t i = 0; i < m_found.size(); ++i) {
         const Text &text = m_matcher.m_contents[i];
@@ -166,7 +166,7 @@ Result<void> MessageMatcher::ContentLook::take(ContentType type, const QByteArra
     return {};
 }
 
-bool MessageMatcher::ContentLook::isDecided() const
+bool MessageMatcher::ContentScan::isDecided() const
 {
     bool allFound = true;
     for (size_t i = 0; i < m_found.size(); ++i) {
@@ -177,7 +177,7 @@ bool MessageMatcher::ContentLook::isDecided() const
     return allFound;
 }
 
-bool MessageMatcher::ContentLook::matches() const
+bool MessageMatcher::ContentScan::matches() const
 {
     for (size_t i = 0; i < m_found.size(); ++i) {
         if (m_found[i] != (m_matcher.m_contents[i].condition.wanted == Wanted::Present))

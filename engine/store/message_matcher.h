@@ -19,7 +19,7 @@ public:
     /// Compiles the conditions. Fails with Invalid if a regular expression is malformed.
     static Result<MessageMatcher> of(const MessageQuery &query);
     /// Returns true if the SQL query must evaluate `condition`; the matcher then skips it.
-    static bool isForSql(const ColumnCondition &condition);
+    static bool isEvaluatedInSql(const ColumnCondition &condition);
 
     /// Returns true if messages must be checked with a ContentScan.
     bool readsContents() const { return !m_contents.empty(); }
@@ -33,10 +33,10 @@ public:
     Result<bool> columnsMatch(const std::vector<std::pair<MetaDataId, const ValueMap *>> &rows) const;
 
     /// Tests one message's content, a row at a time. The matcher must outlive the scan.
-    class ContentLook
+    class ContentScan
     {
     public:
-        explicit ContentLook(const MessageMatcher &matcher) : m_matcher(matcher), m_found(matcher.m_contents.size(), false) {}
+        explicit ContentScan(const MessageMatcher &matcher) : m_matcher(matcher), m_found(matcher.m_contents.size(), false) {}
         /// Scans one uncompressed row. Fails like columnsMatch().
         Result<void> take(ContentType type, const QByteArray &content);
         /// Returns true if further rows cannot change matches().

@@ -20,7 +20,7 @@ Result<std::vector<MessageId>> removableIds(SqlConnection &connection, LocalChan
                                            std::span<const MessageId> ids)
 {
     Result<QSqlQuery> rows = connection.query(
-        QStringLiteral("SELECT m.id FROM d_m%1 m WHERE m.id IN (%2)").arg(QString::number(local), listOf(ids)) + mayBeRemoved(local, removal));
+        QStringLiteral("SELECT m.id FROM d_m%1 m WHERE m.id IN (%2)").arg(QString::number(local), listOf(ids)) + removableCondition(local, removal));
     if (!rows)
         return rows.error();
     std::vector<MessageId> found;
@@ -48,7 +48,7 @@ Result<int> deleteFrom(SqlConnection &connection, const char *table, LocalChanne
 
 } // namespace
 
-QString mayBeRemoved(LocalChannelId local, const MessageRemoval &removal)
+QString removableCondition(LocalChannelId local, const MessageRemoval &removal)
 {
     using Spare = MessageRemoval::Spare;
     QString condition;
@@ -113,7 +113,7 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
     return committed ? Result<RemovedSlice>(std::move(slice)) : Result<RemovedSlice>(committed.error());
 }
 
-QByteArray clearingSql(LocalChannelId local, const StatisticsClearing &clearing)
+QByteArray clearingSql(LocalChannelId local, const ClearStatisticsRequest &clearing)
 {
     static const std::pair<MessageStatus, const char *> columns[] = {
         {MessageStatus::Received, "received"}, {MessageStatus::Filtered, "filtered"}, {MessageStatus::Sent, "sent"}, {MessageStatus::Error, "error"}};
@@ -122,7 +122,7 @@ QByteArray clearingSql(LocalChannelId local, const StatisticsClearing &clearing)
         if (std::find(clearing.statuses.begin(), clearing.statuses.end(), status) == clearing.statuses.end())
             continue;
         zeroes += column + QByteArray(" = 0");
-        if (clearing.lifetimeToo)
+        if (clearing.includeLifetime)
             zeroes += column + QByteArray("_lifetime = 0");
     }
     QByteArrayList rows;

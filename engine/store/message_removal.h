@@ -25,9 +25,9 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
 
 /// Returns the `AND` terms that restrict the message table, aliased `m`, to the rows that `removal`
 /// may delete.
-QString mayBeRemoved(LocalChannelId local, const MessageRemoval &removal);
+QString removableCondition(LocalChannelId local, const MessageRemoval &removal);
 
 /// Returns the statement that resets the selected counters, or an empty array if none is selected.
-QByteArray clearingSql(LocalChannelId local, const StatisticsClearing &clearing);
+QByteArray clearingSql(LocalChannelId local, const ClearStatisticsRequest &clearing);
 
 } // namespace millrace

@@ -35,7 +35,7 @@ Result<QByteArray> contentOf(const QSqlQuery &row, int compressedColumn, int con
     return row.value(compressedColumn).toBool() ? decompressContent(stored) : Result<QByteArray>(stored);
 }
 
-Result<void> placeContent(ConnectorMessage &owner, ContentType type, const QByteArray &content, const QString &dataType)
+Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content, const QString &dataType)
 {
     const auto placeMap = [&content](ValueMap &map) -> Result<void> {
         Result<ValueMap> read = mapFromStored(content);

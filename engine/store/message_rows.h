@@ -27,6 +27,6 @@ MessageStatus statusOf(const QVariant &letter);
 Result<QByteArray> contentOf(const QSqlQuery &row, int compressedColumn, int contentColumn);
 /// Sets the member of `owner` that corresponds to `type`. Fails with Corrupt if a stored map or
 /// response cannot be decoded.
-Result<void> placeContent(ConnectorMessage &owner, ContentType type, const QByteArray &content, const QString &dataType);
+Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content, const QString &dataType);
 
 } // namespace millrace

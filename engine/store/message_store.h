@@ -178,7 +178,7 @@ public:
     /// a read error, which is logged.
     virtual ChannelStatistics statistics(const ChannelId &channelId) = 0;
     /// Resets the selected counters. Fails with NotFound for an unknown channel.
-    virtual Result<void> clearStatistics(const StatisticsClearing &clearing) = 0;
+    virtual Result<void> clearStatistics(const ClearStatisticsRequest &clearing) = 0;
 
     /// Returns a new reader for the calling thread. It connects on first use.
     virtual std::unique_ptr<MessageReader> openReader() = 0;

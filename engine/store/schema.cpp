@@ -107,7 +107,7 @@ Result<void> checkColumnNames(const std::vector<MetaDataColumn> &columns, const 
             return Error{ErrorCode::Invalid, QStringLiteral("a custom metadata column has no name")};
         if (!seen.insert(column.name.toUpper()).second)
             return Error{ErrorCode::Invalid, QStringLiteral("custom metadata column %1: the name is taken").arg(column.name)};
-        if (dialect.longestName > 0 && column.name.toUpper().toUtf8().size() > dialect.longestName)
+        if (dialect.maxColumnNameBytes > 0 && column.name.toUpper().toUtf8().size() > dialect.maxColumnNameBytes)
             return Error{ErrorCode::Invalid, QStringLiteral("custom metadata column %1: the name is too long for the database").arg(column.name)};
     }
     return {};
@@ -165,7 +165,7 @@ Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection, 
     return firstNumber(connection, QStringLiteral("SELECT local_channel_id FROM d_channels WHERE channel_id = ?"), {channelId});
 }
 
-Result<LocalChannelId> makeChannelTables(SqlConnection &connection, const ChannelId &channelId)
+Result<LocalChannelId> createChannelTables(SqlConnection &connection, const ChannelId &channelId)
 {
     auto existing = localChannelId(connection, channelId);
     if (!existing)
@@ -203,7 +203,7 @@ Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &cha
                               "DELETE FROM d_channels WHERE local_channel_id = " + number + ";");
 }
 
-Result<LocalChannelId> renewChannelTables(SqlConnection &connection, const ChannelId &channelId, MessageId nextId)
+Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId, MessageId nextId)
 {
     const auto old = localChannelId(connection, channelId);
     if (!old)
@@ -215,7 +215,7 @@ Result<LocalChannelId> renewChannelTables(SqlConnection &connection, const Chann
         return columns.error();
     if (const Result<void> removed = removeChannelNumber(connection, channelId); !removed)
         return removed.error();
-    const Result<LocalChannelId> renewed = makeChannelTables(connection, channelId);
+    const Result<LocalChannelId> renewed = createChannelTables(connection, channelId);
     if (!renewed)
         return renewed.error();
     if (const Result<void> made = reconcileMetaDataColumns(connection, *renewed, *columns); !made)
@@ -232,7 +232,7 @@ Result<bool> freeRemovedSlice(SqlConnection &connection)
     const auto local = firstNumber(connection, QStringLiteral("SELECT min(local_channel_id) FROM removed_channels"));
     if (!local || !local->has_value())
         return local ? Result<bool>(false) : Result<bool>(local.error());
-    const auto oldest = connection.dialect().dropsAtOnce ? Result<std::optional<qint64>>(std::optional<qint64>())
+    const auto oldest = connection.dialect().dropsTablesQuickly ? Result<std::optional<qint64>>(std::optional<qint64>())
                                                          : firstNumber(connection, QStringLiteral("SELECT min(id) FROM d_m%1").arg(**local));
     if (!oldest)
         return oldest.error();

@@ -40,13 +40,13 @@ Result<void> checkVersion(SqlConnection &connection);
 /// Returns the channel's local number, or std::nullopt if it has no tables.
 Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection, const ChannelId &channelId);
 /// Creates the channel's number and tables if they are missing. Returns the number.
-Result<LocalChannelId> makeChannelTables(SqlConnection &connection, const ChannelId &channelId);
+Result<LocalChannelId> createChannelTables(SqlConnection &connection, const ChannelId &channelId);
 /// Detaches the channel from its tables and leaves them to freeRemovedSlice(). Dropping large
 /// tables at once would block all other channels.
 Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &channelId);
 /// Moves the channel to new, empty tables, keeping its custom metadata columns and statistics.
 /// Returns the new number. Fails with NotFound if the channel has no tables.
-Result<LocalChannelId> renewChannelTables(SqlConnection &connection, const ChannelId &channelId, MessageId nextId);
+Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId, MessageId nextId);
 /// Deletes a small part of the detached tables. Returns false if nothing was left.
 Result<bool> freeRemovedSlice(SqlConnection &connection);
 

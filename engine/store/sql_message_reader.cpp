@@ -90,7 +90,7 @@ Result<std::vector<MessageId>> SqlMessageReader::removableIds(const MessageRemov
     const Result<LocalChannelId> local = tablesOf(removal.channelId);
     if (!local)
         return local.error();
-    QString sql = QStringLiteral("SELECT m.id FROM d_m%1 m WHERE m.id > ? AND m.id <= ?").arg(*local) + mayBeRemoved(*local, removal);
+    QString sql = QStringLiteral("SELECT m.id FROM d_m%1 m WHERE m.id > ? AND m.id <= ?").arg(*local) + removableCondition(*local, removal);
     QVariantList values{after, upTo};
     // Most old messages may have no content left.
     if (removal.part == MessageRemoval::Part::Contents) {
@@ -147,7 +147,7 @@ Result<void> SqlMessageReader::connect()
     if (m_connection && !m_connection->isLost())
         return {};
     m_connection.reset();
-    Result<std::unique_ptr<SqlConnection>> opened = SqlConnection::open(m_database, StoreAccess::ReadOnly);
+    Result<std::unique_ptr<SqlConnection>> opened = SqlConnection::open(m_database, DatabaseAccess::ReadOnly);
     if (!opened)
         return opened.error();
     Result<QSqlQuery> row = (*opened)->query(
@@ -343,7 +343,7 @@ Result<void> SqlMessageReader::loadContents(LocalChannelId local, Message &messa
         const Result<QByteArray> content = contentOf(*rows, 3, 4);
         const Result<void> placed = !content ? Result<void>(content.error())
             : connector == connectors.end()  ? Result<void>()
-                                             : placeContent(*connector, ContentType(type), *content, rows->value(2).toString());
+                                             : assignContent(*connector, ContentType(type), *content, rows->value(2).toString());
         if (!placed)
             return Error{placed.error().code, QStringLiteral("connector %1, content %2: %3").arg(owner).arg(type).arg(placed.error().message)};
     }

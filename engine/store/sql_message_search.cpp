@@ -272,7 +272,7 @@ Result<QStringList> SqlMessageReader::columnClauses(LocalChannelId local, const 
     if (!columns)
         return columns.error();
     for (const ColumnCondition &condition : query.columns) {
-        if (!MessageMatcher::isForSql(condition))
+        if (!MessageMatcher::isEvaluatedInSql(condition))
             continue;
         const QString name = condition.column.toUpper();
         const bool exists = std::any_of(columns->begin(), columns->end(), [&name](const MetaDataColumn &column) { return column.name == name; });
@@ -292,7 +292,7 @@ Result<QStringList> SqlMessageReader::columnClauses(LocalChannelId local, const 
 namespace {
 
 // Keeps the IDs that match. Stops at the first error and adds the message ID to it.
-Result<void> keepThose(std::vector<MessageId> &ids, const std::function<Result<bool>(MessageId)> &matches)
+Result<void> filterIds(std::vector<MessageId> &ids, const std::function<Result<bool>(MessageId)> &matches)
 {
     std::vector<MessageId> kept;
     for (const MessageId id : ids) {
@@ -323,10 +323,10 @@ Result<void> SqlMessageReader::keepMatching(LocalChannelId local, const MessageM
                 rows.emplace_back(row->first.second, &row->second);
             return matcher.columnsMatch(rows);
         };
-        if (const Result<void> kept = keepThose(ids, columnsMatch); !kept)
+        if (const Result<void> kept = filterIds(ids, columnsMatch); !kept)
             return kept;
     }
-    return matcher.readsContents() ? keepThose(ids, [&](MessageId id) { return contentsMatch(local, id, matcher); }) : Result<void>();
+    return matcher.readsContents() ? filterIds(ids, [&](MessageId id) { return contentsMatch(local, id, matcher); }) : Result<void>();
 }
 
 Result<bool> SqlMessageReader::contentsMatch(LocalChannelId local, MessageId messageId, const MessageMatcher &matcher)
@@ -335,15 +335,15 @@ Result<bool> SqlMessageReader::contentsMatch(LocalChannelId local, MessageId mes
         QStringLiteral("SELECT content_type, is_compressed, content FROM d_mc%1 WHERE message_id = ?").arg(local) + matcher.contentClause(), {messageId});
     if (!rows)
         return rows.error();
-    MessageMatcher::ContentLook look(matcher);
-    while (!look.isDecided() && rows->next()) {
+    MessageMatcher::ContentScan scan(matcher);
+    while (!scan.isDecided() && rows->next()) {
         const Result<QByteArray> content = contentOf(*rows, 1, 2);
         if (!content)
             return content.error();
-        if (const Result<void> taken = look.take(ContentType(rows->value(0).toInt()), *content); !taken)
+        if (const Result<void> taken = scan.take(ContentType(rows->value(0).toInt()), *content); !taken)
             return taken.error();
     }
-    return look.matches();
+    return scan.matches();
 }
 
 Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &channelId, std::optional<Timestamp> from, std::optional<Timestamp> before)

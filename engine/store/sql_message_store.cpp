@@ -108,7 +108,7 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
 {
     auto store = std::unique_ptr<SqlMessageStore>(new SqlMessageStore(options));
     WriterPool::Options pool{.database = options.database, .access = options.access, .prepare = {}, .join = {}};
-    if (options.access == StoreAccess::ReadOnly) {
+    if (options.access == DatabaseAccess::ReadOnly) {
         pool.prepare = pool.join = [](SqlConnection &connection) { return Schema::checkVersion(connection); };
     } else {
         pool.prepare = [store = store.get()](SqlConnection &connection) { return store->prepare(connection); };
@@ -166,7 +166,7 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId, const std:
         SqlTransaction transaction(connection);
         if (const Result<void> begun = transaction.begin(); !begun)
             return begun;
-        const Result<LocalChannelId> local = Schema::makeChannelTables(connection, channelId);
+        const Result<LocalChannelId> local = Schema::createChannelTables(connection, channelId);
         if (!local)
             return local.error();
         if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, *local, columns); !reconciled)
@@ -236,7 +236,7 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
         const Result<MessageId> nextId = loadNextId(connection, **old);
         if (!nextId)
             return nextId.error();
-        const Result<LocalChannelId> local = Schema::renewChannelTables(connection, channelId, *nextId);
+        const Result<LocalChannelId> local = Schema::recreateChannelTables(connection, channelId, *nextId);
         if (!local)
             return local.error();
         const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(connection, *local);
@@ -354,7 +354,7 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
     return statistics;
 }
 
-Result<void> SqlMessageStore::clearStatistics(const StatisticsClearing &clearing)
+Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clearing)
 {
     if (const Result<void> writable = refuseReadOnly(); !writable)
         return writable;
@@ -487,7 +487,7 @@ Result<void> SqlMessageStore::write(const QString &sql, const QVariantList &valu
 
 Result<void> SqlMessageStore::refuseReadOnly() const
 {
-    if (m_options.access == StoreAccess::ReadOnly)
+    if (m_options.access == DatabaseAccess::ReadOnly)
         return Error{ErrorCode::Io, QStringLiteral("%1 is open for reading only").arg(m_name)};
     return {};
 }

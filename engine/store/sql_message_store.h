@@ -25,7 +25,7 @@ struct OpenChannel;
 
 struct SqlStoreOptions
 {
-    using Access = StoreAccess;
+    using Access = DatabaseAccess;
     // The path of a SQLite file, which ReadWrite makes where it is missing, or the postgresql:// address of a database that is
     // there and empty, or ours. A password that is not in the address: PGPASSWORD, or libpq's password file.
     QString database;
@@ -50,7 +50,7 @@ public:
     CommitTicket submit(WriteBatch batch, Durability durability) override;
     Result<void> wait(const CommitTicket &ticket) override;
     ChannelStatistics statistics(const ChannelId &channelId) override;
-    Result<void> clearStatistics(const StatisticsClearing &clearing) override;
+    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override;
     std::unique_ptr<MessageReader> openReader() override;
 
     Result<std::vector<StoredChannel>> channels() override;

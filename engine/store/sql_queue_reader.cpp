@@ -114,7 +114,7 @@ Result<std::vector<ConnectorMessage>> SqlMessageReader::queueRows(LocalChannelId
 // If the driver buffers whole results, the page must be cut by stored size before it is fetched.
 Result<void> SqlMessageReader::dropBeyondBytes(LocalChannelId local, const ConnectorMessageQuery &query, std::vector<ConnectorMessage> &rows)
 {
-    if (!m_connection->dialect().fetchesWhole)
+    if (!m_connection->dialect().buffersResults)
         return {};
     const QueueRows wanted = queueContentsOf(local, query, m_serverId, rows.back().messageId);
     Result<QSqlQuery> sizes = m_connection->query(
@@ -158,7 +158,7 @@ Result<void> SqlMessageReader::addQueueContents(LocalChannelId local, const Conn
             return Error{content.error().code, QStringLiteral("message %1: %2").arg(id).arg(content.error().message)};
         bytes += content->size();
         const bool isSourcesEncoded = !row->isSource() && type == ContentType::Encoded && contents->value(1).toInt() == sourceMetaDataId;
-        const Result<void> placed = placeContent(*row, isSourcesEncoded ? ContentType::Raw : type, *content, contents->value(3).toString());
+        const Result<void> placed = assignContent(*row, isSourcesEncoded ? ContentType::Raw : type, *content, contents->value(3).toString());
         if (!placed)
             return Error{placed.error().code, QStringLiteral("message %1: %2").arg(id).arg(placed.error().message)};
     }

@@ -88,7 +88,7 @@ void countReplaced(ChannelStatistics &statistics, MetaDataId connector, MessageS
     countStatus(statistics, connector, status, -1, queue);
 }
 
-void clearCounters(ChannelStatistics &statistics, const StatisticsClearing &clearing)
+void clearCounters(ChannelStatistics &statistics, const ClearStatisticsRequest &clearing)
 {
     const auto clear = [&clearing](ConnectorStatistics &row) {
         for (const MessageStatus status : clearing.statuses) {
@@ -96,7 +96,7 @@ void clearCounters(ChannelStatistics &statistics, const StatisticsClearing &clea
             if (!counter || status == MessageStatus::Queued)
                 continue;
             row.current.*counter = 0;
-            if (clearing.lifetimeToo)
+            if (clearing.includeLifetime)
                 row.lifetime.*counter = 0;
         }
     };

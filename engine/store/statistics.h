@@ -27,7 +27,7 @@ void countTransition(ChannelStatistics &statistics, MetaDataId connector, std::o
 /// Undoes the counts of a connector message that reprocessing overwrites.
 void countReplaced(ChannelStatistics &statistics, MetaDataId connector, MessageStatus status, QueueCounting queue);
 /// Resets the selected counters. Queued is never reset.
-void clearCounters(ChannelStatistics &statistics, const StatisticsClearing &clearing);
+void clearCounters(ChannelStatistics &statistics, const ClearStatisticsRequest &clearing);
 
 /// Returns `now` minus `before`, omitting unchanged connectors. Values can be negative.
 ChannelStatistics difference(const ChannelStatistics &now, const ChannelStatistics &before);

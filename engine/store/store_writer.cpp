@@ -98,7 +98,7 @@ CommitTicket StoreWriter::submit(std::shared_ptr<OpenChannel> channel, WriteBatc
     return enqueue(std::move(job));
 }
 
-CommitTicket StoreWriter::submit(std::shared_ptr<WritersPause> pause, Task task)
+CommitTicket StoreWriter::submit(std::shared_ptr<WriterBarrier> pause, Task task)
 {
     auto job = std::make_shared<CommitTicket::State>();
     job->pause = std::move(pause);

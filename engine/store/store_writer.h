@@ -52,9 +52,9 @@ struct OpenChannel
 };
 
 // Holds all writers still while a task runs on one of them.
-struct WritersPause
+struct WriterBarrier
 {
-    explicit WritersPause(std::ptrdiff_t others) : arrived(others) {}
+    explicit WriterBarrier(std::ptrdiff_t others) : arrived(others) {}
     std::latch arrived;
     std::latch over{1};
 };
@@ -66,7 +66,7 @@ public:
     struct Options
     {
         QString database;
-        StoreAccess access = StoreAccess::ReadWrite;
+        DatabaseAccess access = DatabaseAccess::ReadWrite;
         Task prepare;   // runs on the first connection
         Task reconnect; // runs on each later one
         bool frees = false; // removed channels' tables, whenever there is nothing else to do
@@ -80,7 +80,7 @@ public:
     CommitTicket submit(std::shared_ptr<OpenChannel> channel, WriteBatch batch, Durability durability);
     static Result<void> wait(const CommitTicket &ticket);
     // The writer stands still until the pause is over; with a task, it runs it, after all others have come to a halt.
-    CommitTicket submit(std::shared_ptr<WritersPause> pause, Task task);
+    CommitTicket submit(std::shared_ptr<WriterBarrier> pause, Task task);
     // A ticket that is done already.
     static CommitTicket failed(Error error);
 
@@ -166,7 +166,7 @@ struct CommitTicket::State
     std::shared_ptr<OpenChannel> channel;
     WriteBatch batch{{}, {}};
     Durability durability = Durability::Durable;
-    std::shared_ptr<WritersPause> pause; // in place of a batch
+    std::shared_ptr<WriterBarrier> pause; // in place of a batch
     StoreWriter::Task task;              // in the pause
 
     // The writing thread's until done:

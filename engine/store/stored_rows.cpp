@@ -74,7 +74,7 @@ private:
     std::map<std::pair<MessageId, MetaDataId>, Row> &m_rows;
 };
 
-void StoredRows::leaveOutRepeated(WriteBatch &batch)
+void StoredRows::removeRedundantWrites(WriteBatch &batch)
 {
     const std::lock_guard lock(m_mutex);
     Filter changes(*this);

@@ -23,7 +23,7 @@ class StoredRows
 {
 public:
     /// Removes the redundant operations and records the rest. Call it in submission order.
-    void leaveOutRepeated(WriteBatch &batch);
+    void removeRedundantWrites(WriteBatch &batch);
 
 private:
     struct Row

@@ -32,25 +32,25 @@ Result<QString> remembered(const QString &folder)
 
 } // namespace
 
-Result<QString> workspaceDatabase(const QString &folder, const QString &asked)
+Result<QString> workspaceDatabase(const QString &folder, const QString &requested)
 {
     const Result<QString> known = remembered(folder);
     if (!known)
         return known;
     const QString file = QDir(folder).filePath(QStringLiteral("millrace.db"));
-    if (asked.isEmpty())
+    if (requested.isEmpty())
         return known->isEmpty() ? file : *known;
-    if (!SqlConnection::isAddress(asked))
+    if (!SqlConnection::isAddress(requested))
         return Error{ErrorCode::Invalid, QStringLiteral("a database is given as postgresql://user@host:port/name")};
     if (known->isEmpty() && QFileInfo::exists(file))
         return Error{ErrorCode::Invalid, QStringLiteral("the workspace %1 already stores its messages in millrace.db; use an empty folder").arg(folder)};
-    if (!known->isEmpty() && SqlConnection::nameOf(*known) != SqlConnection::nameOf(asked))
+    if (!known->isEmpty() && SqlConnection::nameOf(*known) != SqlConnection::nameOf(requested))
         return Error{ErrorCode::Invalid, QStringLiteral("the workspace %1 already uses %2 (see its file \"database\")")
                                              .arg(folder, SqlConnection::nameOf(*known))};
-    return asked;
+    return requested;
 }
 
-Result<void> rememberDatabase(const QString &folder, const QString &database)
+Result<void> saveWorkspaceDatabase(const QString &folder, const QString &database)
 {
     if (!SqlConnection::isAddress(database) || QFileInfo::exists(fileOf(folder)))
         return {};

@@ -12,9 +12,9 @@ namespace millrace {
 /// Returns the path or URI to open. `requested` is a URI given by the user, or empty. Fails with
 /// Invalid if a URI is not a PostgreSQL URI or the workspace already uses another database, and
 /// with Io if the file cannot be read.
-Result<QString> workspaceDatabase(const QString &folder, const QString &asked);
+Result<QString> workspaceDatabase(const QString &folder, const QString &requested);
 /// Records a PostgreSQL URI, without its password, for later starts. Does nothing for SQLite or if
 /// one is already recorded. Fails with Io.
-Result<void> rememberDatabase(const QString &folder, const QString &database);
+Result<void> saveWorkspaceDatabase(const QString &folder, const QString &database);
 
 } // namespace millrace

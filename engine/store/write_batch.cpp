@@ -188,7 +188,7 @@ void WriteBatch::setSeries(std::shared_ptr<BatchSeries> series)
 {
     m_series = std::move(series);
     if (m_series && m_settings.enabled)
-        m_series->rows.leaveOutRepeated(*this);
+        m_series->rows.removeRedundantWrites(*this);
 }
 
 void WriteBatch::storeMap(const ConnectorMessage &owner, ContentType type, const ValueMap &map)

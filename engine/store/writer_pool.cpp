@@ -6,7 +6,7 @@ namespace millrace {
 Result<std::unique_ptr<WriterPool>> WriterPool::start(const Options &options)
 {
     auto pool = std::unique_ptr<WriterPool>(new WriterPool);
-    const bool writes = options.access == StoreAccess::ReadWrite;
+    const bool writes = options.access == DatabaseAccess::ReadWrite;
     const int count = writes ? SqlConnection::dialectOf(options.database).writers : 1;
     for (int i = 0; i < count; ++i) {
         auto writer = StoreWriter::start({.database = options.database, .access = options.access,
@@ -27,7 +27,7 @@ CommitTicket WriterPool::submit(std::shared_ptr<OpenChannel> channel, WriteBatch
 
 Result<void> WriterPool::run(StoreWriter::Task task)
 {
-    const auto pause = std::make_shared<WritersPause>(std::ptrdiff_t(m_writers.size()) - 1);
+    const auto pause = std::make_shared<WriterBarrier>(std::ptrdiff_t(m_writers.size()) - 1);
     CommitTicket ticket;
     {
         const std::lock_guard lock(m_pausing);

@@ -15,7 +15,7 @@ public:
     struct Options
     {
         QString database;
-        StoreAccess access = StoreAccess::ReadWrite; // ReadOnly: tasks only
+        DatabaseAccess access = DatabaseAccess::ReadWrite; // ReadOnly: tasks only
         StoreWriter::Task prepare; // runs once, on the first connection
         StoreWriter::Task join;    // runs on each of the others, also where one was lost and is opened anew
     };

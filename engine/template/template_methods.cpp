@@ -78,7 +78,7 @@ TemplateCall readList(TemplateList &list, const QByteArray &method, const Templa
         if (method == "isEmpty")
             return Done::done(items.empty());
         if (method == "toArray")
-            return Done::done(frozen(std::make_shared<TemplateList>(list)));
+            return Done::done(deepCopy(std::make_shared<TemplateList>(list)));
         return {};
     }
     if (method == "get" && arguments.size() == 1) {
@@ -101,7 +101,7 @@ TemplateCall readList(TemplateList &list, const QByteArray &method, const Templa
             return outOfBounds(*from < 0 ? *from : *to, items.size());
         auto part = std::make_shared<TemplateList>();
         part->items.assign(items.begin() + *from, items.begin() + *to);
-        return Done::done(frozen(part));
+        return Done::done(deepCopy(part));
     }
     return {};
 }
@@ -114,11 +114,11 @@ TemplateCall changeList(TemplateList &list, const QByteArray &method, const Temp
         return Done::done(QByteArray());
     }
     if (method == "add" && arguments.size() == 1) {
-        items.push_back(frozen(arguments[0]));
+        items.push_back(deepCopy(arguments[0]));
         return Done::done(true);
     }
     if (method == "addAll" && arguments.size() == 1 && arguments[0].list()) {
-        const TemplateValue added = frozen(arguments[0]);
+        const TemplateValue added = deepCopy(arguments[0]);
         items.insert(items.end(), added.list()->items.begin(), added.list()->items.end());
         return Done::done(!added.list()->items.empty());
     }
@@ -130,11 +130,11 @@ TemplateCall changeList(TemplateList &list, const QByteArray &method, const Temp
     if (*index < 0 || *index >= end)
         return outOfBounds(*index, items.size());
     if (method == "add") {
-        items.insert(items.begin() + *index, frozen(arguments[1]));
+        items.insert(items.begin() + *index, deepCopy(arguments[1]));
         return Done::done(QByteArray());
     }
     if (method == "set")
-        return Done::done(std::exchange(items[size_t(*index)], frozen(arguments[1])));
+        return Done::done(std::exchange(items[size_t(*index)], deepCopy(arguments[1])));
     TemplateValue old = std::move(items[size_t(*index)]);
     items.erase(items.begin() + *index);
     return Done::done(std::move(old));
@@ -166,10 +166,10 @@ TemplateCall callMap(TemplateMap &map, const QByteArray &method, const TemplateA
         if (method == "keySet")
             return mapView(map, [](const Entry &entry) { return entry.first; });
         if (method == "values")
-            return mapView(map, [](const Entry &entry) { return frozen(entry.second); });
+            return mapView(map, [](const Entry &entry) { return deepCopy(entry.second); });
         if (method == "entrySet") {
             return mapView(map, [](const Entry &entry) {
-                return TemplateValue(std::shared_ptr<TemplateObject>(std::make_shared<MapEntry>(entry.first, frozen(entry.second))));
+                return TemplateValue(std::shared_ptr<TemplateObject>(std::make_shared<MapEntry>(entry.first, deepCopy(entry.second))));
             });
         }
         if (method == "clear") {
@@ -191,7 +191,7 @@ TemplateCall callMap(TemplateMap &map, const QByteArray &method, const TemplateA
         if (method == "remove")
             return Done::done(map.remove(arguments[0]));
         if (method == "putAll" && arguments[0].map()) {
-            const TemplateValue added = frozen(arguments[0]);
+            const TemplateValue added = deepCopy(arguments[0]);
             for (const auto &[key, value] : added.map()->entries)
                 map.put(key, value);
             return Done::done(QByteArray());
@@ -199,7 +199,7 @@ TemplateCall callMap(TemplateMap &map, const QByteArray &method, const TemplateA
         return {};
     case 2:
         if (method == "put")
-            return Done::done(map.put(arguments[0], frozen(arguments[1])));
+            return Done::done(map.put(arguments[0], deepCopy(arguments[1])));
         if (method == "getOrDefault")
             return Done::done(map.find(arguments[0]) ? valueOf(arguments[0]) : arguments[1]);
         return {};

@@ -361,9 +361,9 @@ bool TemplateParser::addMacro(TemplateStatement statement, std::vector<Argument>
         Argument &argument = arguments[i];
         if (argument.kind != Argument::Kind::Reference && argument.kind != Argument::Kind::Default)
             return fail(QStringLiteral("a parameter of #macro must be a reference"));
-        if (!argument.fallback && !macro.parameters.empty() && macro.parameters.back().fallback)
+        if (!argument.defaultValue && !macro.parameters.empty() && macro.parameters.back().defaultValue)
             return fail(QStringLiteral("a parameter with a default must be among the last of #macro"));
-        macro.parameters.push_back({argument.expression.reference.root, std::move(argument.fallback)});
+        macro.parameters.push_back({argument.expression.reference.root, std::move(argument.defaultValue)});
     }
     macro.body = std::make_shared<const TemplateBlock>(std::move(statement.branches[0].block));
     m_macros.push_back(std::move(macro));
@@ -408,11 +408,11 @@ bool TemplateParser::parseArgument(Argument &argument, const Word &word)
     argument.kind = Argument::Kind::Reference;
     if (const qsizetype equals = skipWhiteSpace(m_at); word.name == "macro" && peek(equals) == '=') {
         m_at = skipWhiteSpace(equals + 1);
-        TemplateExpression fallback;
-        if (!parsePrimary(fallback))
+        TemplateExpression defaultValue;
+        if (!parsePrimary(defaultValue))
             return false;
         argument.kind = Argument::Kind::Default;
-        argument.fallback = std::make_shared<const TemplateExpression>(std::move(fallback));
+        argument.defaultValue = std::make_shared<const TemplateExpression>(std::move(defaultValue));
     }
     return true;
 }

@@ -35,7 +35,7 @@ private:
         Kind kind = Kind::Value;
         QByteArray word;
         TemplateExpression expression;
-        std::shared_ptr<const TemplateExpression> fallback; ///< For Kind::Default.
+        std::shared_ptr<const TemplateExpression> defaultValue; ///< For Kind::Default.
     };
     enum class Found { No, Yes, Bad };
     class Nesting;

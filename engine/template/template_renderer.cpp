@@ -237,7 +237,7 @@ TemplateRenderer::Flow TemplateRenderer::renderMacro(const TemplateMacro &macro,
 {
     std::vector<TemplateValue> values;
     for (size_t i = 0; i < macro.parameters.size(); ++i) {
-        const TemplateExpression *given = i < call.arguments.size() ? &call.arguments[i] : macro.parameters[i].fallback.get();
+        const TemplateExpression *given = i < call.arguments.size() ? &call.arguments[i] : macro.parameters[i].defaultValue.get();
         values.push_back(given ? evaluate(*given) : TemplateValue());
     }
     std::vector<std::unique_ptr<Scoped>> parameters;
@@ -295,9 +295,9 @@ void TemplateRenderer::assign(const TemplateReference &target, const TemplateVal
         return;
     const TemplateValue key = last.kind == TemplateStep::Kind::Index ? evaluate(last.arguments.front()) : TemplateValue(last.name);
     if (TemplateMap *map = holder.map())
-        map->put(key, kept(value));
+        map->put(key, copyForContainer(value));
     else if (holder.list() && last.kind == TemplateStep::Kind::Index)
-        (void)finished(callMethod(holder, "set", {key, kept(value)}), "set");
+        (void)finished(callMethod(holder, "set", {key, copyForContainer(value)}), "set");
 }
 
 TemplateValue TemplateRenderer::evaluate(const TemplateExpression &expression)
@@ -327,7 +327,7 @@ TemplateValue TemplateRenderer::evaluateList(const TemplateExpression &expressio
 {
     std::vector<TemplateValue> values;
     for (const TemplateExpression &operand : expression.operands)
-        values.push_back(kept(evaluate(operand)));
+        values.push_back(copyForContainer(evaluate(operand)));
     if (expression.kind == TemplateExpression::Kind::List) {
         auto list = std::make_shared<TemplateList>();
         list->items = std::move(values);
@@ -450,10 +450,10 @@ TemplateValue TemplateRenderer::lookUp(const QByteArray &name)
     return *value;
 }
 
-TemplateValue TemplateRenderer::kept(const TemplateValue &value)
+TemplateValue TemplateRenderer::copyForContainer(const TemplateValue &value)
 {
     const bool isCopied = value.list() || value.map();
-    return !isCopied || spend(4 * value.weight()) ? frozen(value) : TemplateValue();
+    return !isCopied || spend(4 * value.weight()) ? deepCopy(value) : TemplateValue();
 }
 
 QByteArray TemplateRenderer::textOf(const TemplateValue &value)
@@ -475,16 +475,16 @@ void TemplateRenderer::put(QByteArray &out, QByteArrayView text)
 
 bool TemplateRenderer::spend(qint64 steps)
 {
-    m_left.steps -= steps;
-    if (m_left.steps < 0)
+    m_remaining.steps -= steps;
+    if (m_remaining.steps < 0)
         fail(QStringLiteral("it takes too many steps"));
     return !hasFailed();
 }
 
 bool TemplateRenderer::spendBytes(qint64 bytes)
 {
-    m_left.bytes -= bytes;
-    if (m_left.bytes < 0)
+    m_remaining.bytes -= bytes;
+    if (m_remaining.bytes < 0)
         fail(QStringLiteral("the output is too large"));
     return !hasFailed();
 }

@@ -17,7 +17,7 @@ namespace millrace {
 class TemplateRenderer
 {
 public:
-    TemplateRenderer(TemplateContext &context, const TemplateLimits &limits) : m_context(context), m_left(limits) {}
+    TemplateRenderer(TemplateContext &context, const TemplateLimits &limits) : m_context(context), m_remaining(limits) {}
 
     /// Returns the UTF-8 output. Fails with ErrorCode::Invalid if a method fails, the template
     /// includes a file, or a limit is exceeded.
@@ -49,7 +49,7 @@ private:
     std::optional<TemplateValue> takeStep(const TemplateValue &value, const TemplateStep &step);
     std::optional<TemplateValue> finished(TemplateCall call, const QByteArray &what);
     TemplateValue lookUp(const QByteArray &name);
-    TemplateValue kept(const TemplateValue &value);
+    TemplateValue copyForContainer(const TemplateValue &value);
     QByteArray textOf(const TemplateValue &value);
 
     void put(QByteArray &out, QByteArrayView text);
@@ -59,7 +59,7 @@ private:
     bool hasFailed() const { return m_error.has_value(); }
 
     TemplateContext &m_context;
-    TemplateLimits m_left;
+    TemplateLimits m_remaining;
     QHash<QByteArray, TemplateValue> m_variables; ///< Assigned variables and cached lookups.
     QHash<QByteArray, const TemplateMacro *> m_macros;
     /// Keeps the trees of #evaluate alive, because m_macros may point into them.

@@ -62,7 +62,7 @@ struct TemplateExpression
 struct TemplateParameter
 {
     QByteArray name = {};
-    std::shared_ptr<const TemplateExpression> fallback = {};
+    std::shared_ptr<const TemplateExpression> defaultValue = {};
 };
 
 /// A #macro definition.

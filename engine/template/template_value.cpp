@@ -59,7 +59,7 @@ QByteArray mapText(const TemplateMap &map)
 }
 
 // The class keeps 1 and "1" apart.
-QByteArray placeKey(const TemplateValue &key)
+QByteArray indexKey(const TemplateValue &key)
 {
     return char('a' + key.variant().index()) + key.text();
 }
@@ -215,50 +215,50 @@ bool equalValues(const TemplateValue &left, const TemplateValue &right)
 
 const TemplateValue *TemplateMap::find(const TemplateValue &key) const
 {
-    const auto place = m_places.constFind(placeKey(key));
-    return place == m_places.constEnd() ? nullptr : &entries[*place].second;
+    const auto place = m_indexByKey.constFind(indexKey(key));
+    return place == m_indexByKey.constEnd() ? nullptr : &entries[*place].second;
 }
 
 TemplateValue TemplateMap::put(const TemplateValue &key, TemplateValue value)
 {
-    const QByteArray place = placeKey(key);
-    if (const auto found = m_places.constFind(place); found != m_places.constEnd())
+    const QByteArray place = indexKey(key);
+    if (const auto found = m_indexByKey.constFind(place); found != m_indexByKey.constEnd())
         return std::exchange(entries[*found].second, std::move(value));
-    m_places.insert(place, entries.size());
+    m_indexByKey.insert(place, entries.size());
     entries.emplace_back(key, std::move(value));
     return {};
 }
 
 TemplateValue TemplateMap::remove(const TemplateValue &key)
 {
-    const auto found = m_places.constFind(placeKey(key));
-    if (found == m_places.constEnd())
+    const auto found = m_indexByKey.constFind(indexKey(key));
+    if (found == m_indexByKey.constEnd())
         return {};
     const size_t place = *found;
     TemplateValue old = std::move(entries[place].second);
-    m_places.erase(found);
+    m_indexByKey.erase(found);
     entries.erase(entries.begin() + ptrdiff_t(place));
-    for (size_t &other : m_places) {
+    for (size_t &other : m_indexByKey) {
         if (other > place)
             --other;
     }
     return old;
 }
 
-TemplateValue frozen(const TemplateValue &value)
+TemplateValue deepCopy(const TemplateValue &value)
 {
     if (const TemplateList *list = value.list()) {
         auto copy = std::make_shared<TemplateList>();
         copy->kind = list->kind;
         copy->items.reserve(list->items.size());
         for (const TemplateValue &item : list->items)
-            copy->items.push_back(frozen(item));
+            copy->items.push_back(deepCopy(item));
         return copy;
     }
     if (const TemplateMap *map = value.map()) {
         auto copy = std::make_shared<TemplateMap>(*map);
         for (auto &[key, item] : copy->entries)
-            item = frozen(item);
+            item = deepCopy(item);
         return copy;
     }
     return value;

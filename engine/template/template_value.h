@@ -101,11 +101,11 @@ struct TemplateMap
     TemplateValue remove(const TemplateValue &key);
 
 private:
-    QHash<QByteArray, size_t> m_places;
+    QHash<QByteArray, size_t> m_indexByKey;
 };
 
 /// Copies a list or map recursively. Returns any other value unchanged.
-TemplateValue frozen(const TemplateValue &value);
+TemplateValue deepCopy(const TemplateValue &value);
 
 /// The result of a method call. NoSuchMethod outputs the reference literally; Failed aborts the
 /// whole rendering with the reason in `failure`.

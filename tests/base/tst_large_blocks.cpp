@@ -24,7 +24,7 @@ void tst_LargeBlocks::stayApart()
 #if !defined(__GLIBC__) || defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
     QSKIP("needs glibc's own allocator");
 #else
-    keepLargeBlocksApart();
+    pinMmapThreshold();
     const std::unique_ptr<void, decltype(&std::free)> freed(std::malloc(24 << 20), &std::free);
     QVERIFY(freed);
     const size_t before = mallinfo2().hblks;

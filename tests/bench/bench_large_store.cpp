@@ -100,7 +100,7 @@ private:
 
 bool isFreeing(const QString &path)
 {
-    const auto connection = need(SqlConnection::open(path, StoreAccess::ReadOnly));
+    const auto connection = need(SqlConnection::open(path, DatabaseAccess::ReadOnly));
     QSqlQuery rows = need(connection->query(QStringLiteral("SELECT count(*) FROM removed_channels")));
     return rows.next() && rows.value(0).toInt() > 0;
 }
@@ -153,7 +153,7 @@ void prune(SqlMessageStore &store)
     rules.channelId = large;
     rules.messagesBefore = oldest + day;
     rules.pruneErrored = true;
-    PruneFigures figures;
+    PruneStatistics figures;
     QElapsedTimer timer;
     timer.start();
     const OtherChannel atWork(store);
@@ -184,7 +184,7 @@ void measure(const QString &parent, StorageMode mode, qint64 count, bool keep)
     QTemporaryDir folder(parent + QStringLiteral("/bench_large_store-XXXXXX"));
     folder.setAutoRemove(!keep);
     const QString path = folder.filePath(QStringLiteral("millrace.db"));
-    const auto store = need(SqlMessageStore::open({path, StoreAccess::ReadWrite}));
+    const auto store = need(SqlMessageStore::open({path, DatabaseAccess::ReadWrite}));
     need(store->openChannel(large, {}));
     need(store->openChannel(other, {}));
     FillPlan plan;

@@ -188,7 +188,7 @@ void measure(const QString &parent, StorageMode mode, int threads, int seconds, 
 {
     const QTemporaryDir folder(parent + QStringLiteral("/bench_store-XXXXXX"));
     const QString path = folder.filePath(QStringLiteral("millrace.db"));
-    auto opened = SqlMessageStore::open({path, StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({path, DatabaseAccess::ReadWrite});
     if (!opened) {
         std::fprintf(stderr, "%s\n", qPrintable(opened.error().message));
         return;

@@ -235,7 +235,7 @@ void importFilled(Engine &engine, const Filled &filled)
 
 MessageBrowser *openMessages(MainWindow &window, const ChannelId &id)
 {
-    window.openPlace(messagesPlace(id));
+    window.navigateTo(messagesPlace(id));
     auto *page = qobject_cast<MessagesPage *>(window.pages()->current());
     if (!page)
         qFatal("no such channel");
@@ -435,7 +435,7 @@ void benchEditor()
     for (const char *part : {"summary", "destinations", "scripts"}) {
         for (int round = 0; round < 5; ++round) {
             const Stopwatch timer;
-            window->openPlace({QStringLiteral("channel"), id, {QString::fromLatin1(part)}});
+            window->navigateTo({QStringLiteral("channel"), id, {QString::fromLatin1(part)}});
             line(QStringLiteral("open a large channel's editor at %1").arg(QLatin1String(part)), timer);
             settle(500);
             window->pages()->close({window->pages()->current()});
@@ -492,10 +492,10 @@ public:
 private:
     ChannelId tenMillionsOr(const ChannelId &other) const { return m_engine.channelConfig(tenMillions.id) ? tenMillions.id : other; }
 
-    void go(const QString &phase, const Place &place)
+    void go(const QString &phase, const NavigationTarget &place)
     {
         m_meter.setPhase(phase);
-        QTimer::singleShot(0, &m_window, [this, place] { m_window.openPlace(place); });
+        QTimer::singleShot(0, &m_window, [this, place] { m_window.navigateTo(place); });
         settle(700);
     }
     // As from the keyboard: an event for itself.
@@ -707,7 +707,7 @@ void benchStalls(StallMeter &meter, const QString &store, const QString &load, i
 
 int main(int argc, char **argv)
 {
-    keepLargeBlocksApart(); // as the program does
+    pinMmapThreshold(); // as the program does
     StallMeter app(argc, argv);
     QCommandLineParser parser;
     parser.addHelpOption();

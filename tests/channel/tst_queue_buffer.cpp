@@ -129,7 +129,7 @@ struct Queue
         }
         buffer.finish(id);
     }
-    void giveBack(MessageId id) { buffer.giveBack(Rows::message(id)); }
+    void requeue(MessageId id) { buffer.requeue(Rows::message(id)); }
     Ids drain(int bucket = 0)
     {
         Ids ids;
@@ -226,7 +226,7 @@ void TestQueueBuffer::whatIsGivenBackComesFirstAgain()
     q.start();
     q.addRange(1, 3);
     QCOMPARE(q.take(), 1);
-    q.giveBack(1);
+    q.requeue(1);
     QCOMPARE(q.drain(), range(1, 3));
 }
 
@@ -332,7 +332,7 @@ void TestQueueBuffer::whatComesBackDuringAReadIsTakenAsItIsNow()
     q.buffer.invalidate();
     q.rows.afterSnapshot = [&q] {
         q.rows.insert(Rows::message(1, "second attempt"));
-        q.buffer.giveBack(Rows::message(1, "second attempt"));
+        q.buffer.requeue(Rows::message(1, "second attempt"));
     };
     QCOMPARE(q.take(), 1);
     QCOMPARE(q.text, QByteArray("second attempt"));
@@ -398,15 +398,15 @@ void TestQueueBuffer::withdrawnMessagesAreNotHandedOut()
 
     // One that a thread has: withdraw() waits until it is back.
     std::atomic<bool> done = false;
-    std::thread person([&] {
+    std::thread user([&] {
         QVERIFY(q.buffer.withdraw(1, {}));
         done = true;
     });
     while (!q.buffer.isWithdrawn(1))
         std::this_thread::yield();
     QVERIFY(!done);
-    q.giveBack(1);
-    person.join();
+    q.requeue(1);
+    user.join();
     QCOMPARE(q.take(), 0);
 
     std::stop_source stop;
@@ -450,12 +450,12 @@ void TestQueueBuffer::rotationTakesTheOthersFirst()
         if (id == 2 && q.lap == 1)
             q.finish(id);
         else
-            q.giveBack(id);
+            q.requeue(id);
     }
     QCOMPARE(seen, (Ids{1, 2, 3, 1, 2}));
     QCOMPARE(q.lap, 1);
     QCOMPARE(q.take(), 3);
-    q.giveBack(3);
+    q.requeue(3);
     QCOMPARE(q.take(), 1);
     QCOMPARE(q.lap, 2);
 }
@@ -466,14 +466,14 @@ void TestQueueBuffer::aLapDoesNotTakeInWhatIsNew()
     q.start();
     q.addRange(1, 2);
     QCOMPARE(q.take(), 1);
-    q.giveBack(1); // the lap ends with 2
+    q.requeue(1); // the lap ends with 2
     q.add(3);
     QCOMPARE(q.take(), 2);
-    q.giveBack(2);
+    q.requeue(2);
     QCOMPARE(q.take(), 1);
-    q.giveBack(1); // this one ends with 3
+    q.requeue(1); // this one ends with 3
     QCOMPARE(q.take(), 2);
-    q.giveBack(2);
+    q.requeue(2);
     QCOMPARE(q.take(), 3);
 }
 
@@ -486,7 +486,7 @@ void TestQueueBuffer::aLapMayBeLongerThanTheBuffer()
     Ids seen;
     for (int i = 0; i < 16; ++i) {
         seen.push_back(q.take());
-        q.giveBack(seen.back());
+        q.requeue(seen.back());
     }
     Ids twice = range(1, 8);
     const Ids again = range(1, 8);
@@ -592,7 +592,7 @@ void TestQueueBuffer::manyThreadsLoseAndDoubleNothing()
                 doubled = doubled || holders[size_t(id)].fetch_add(1) != 0 || finished[size_t(id)] != 0;
                 if (random() % 8 == 0) {
                     --holders[size_t(id)];
-                    q.giveBack(id);
+                    q.requeue(id);
                     continue;
                 }
                 // The writer commits pairs as 2, 1, 4, 3 …, so neighbours may come in either order.

@@ -97,8 +97,8 @@ private Q_SLOTS:
         QCOMPARE(library->name, QStringLiteral("Dates"));
         QCOMPARE(library->revision, 7);
         QVERIFY(library->includeNewChannels);
-        QVERIFY(library->isOnFor(QStringLiteral("anything")));
-        QVERIFY(!library->isOnFor(QStringLiteral("two")));
+        QVERIFY(library->isEnabledFor(QStringLiteral("anything")));
+        QVERIFY(!library->isEnabledFor(QStringLiteral("two")));
         QCOMPARE(library->templates.size(), size_t(1));
         QCOMPARE(library->templates[0].code, QByteArray("if (a < b) c();"));
         QVERIFY(library->templates[0].type == CodeTemplateType::CompiledCode);
@@ -154,7 +154,7 @@ private Q_SLOTS:
         QVERIFY(parts.libraries[0].enabledChannels == std::set<ChannelId>{QStringLiteral("three")});
         QCOMPARE(parts.tags.size(), size_t(1));
         QVERIFY(parts.tags[0].channels.contains(QStringLiteral("three")));
-        QCOMPARE(parts.tags[0].colour, (TagColour{250, 10, 0, 255}));
+        QCOMPARE(parts.tags[0].colour, (TagColor{250, 10, 0, 255}));
         QVERIFY(!channel.document.find("exportData/codeTemplateLibraries"));
         QVERIFY(!channel.document.find("exportData/channelTags"));
         QVERIFY(channel.document.find("exportData/metadata"));
@@ -176,7 +176,7 @@ private Q_SLOTS:
         const Result<ImportFile> file = readChannels(smallChannel("two", "<codeTemplateLibraries>" + libraryXml + "</codeTemplateLibraries>"));
         QVERIFY(file);
         ChannelConfig channel = file->channels[0];
-        QVERIFY(!takeBundledParts(channel).libraries[0].isOnFor(QStringLiteral("two")));
+        QVERIFY(!takeBundledParts(channel).libraries[0].isEnabledFor(QStringLiteral("two")));
     }
 
     void whatCannotBeReadStaysAndIsNamed()
@@ -263,7 +263,7 @@ private Q_SLOTS:
         mergeLibraries(libraries, {changed});
         QCOMPARE(libraries.size(), size_t(1));
         QCOMPARE(libraries[0].name, QStringLiteral("Days"));
-        QVERIFY(libraries[0].isOnFor(QStringLiteral("one")) && libraries[0].isOnFor(QStringLiteral("two")));
+        QVERIFY(libraries[0].isEnabledFor(QStringLiteral("one")) && libraries[0].isEnabledFor(QStringLiteral("two")));
         QCOMPARE(libraries[0].templates.size(), size_t(2));
         QCOMPARE(libraries[0].templates[0].code, QByteArray("d();"));
         QCOMPARE(libraries[0].templates[1].code, QByteArray("1;"));
@@ -306,7 +306,7 @@ private Q_SLOTS:
         workspace.configurationMap = ConfigurationMap{{QStringLiteral("key"), QStringLiteral("<value>"), QStringLiteral("why")}};
         workspace.globalScripts = ChannelScripts{QStringLiteral("pre"), QStringLiteral("post"), QStringLiteral("deploy\n"), {}};
         workspace.clearGlobalMap = false;
-        OwnSettings own;
+        MillraceSettings own;
         own.workspace.clearGlobalMapAtRedeploy = false;
         own.workspace.scriptsMayUseNetwork = false;
         own.workspace.scriptSeconds = 30;

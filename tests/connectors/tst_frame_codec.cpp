@@ -116,14 +116,14 @@ private Q_SLOTS:
         QVERIFY(readAll(reader, "\013abc").isEmpty());
         QVERIFY(readAll(reader, "def").isEmpty());
         QCOMPARE(reader.pendingBytes(), 6);
-        QCOMPARE(reader.takeUnended(), QByteArray("abcdef"));
-        QVERIFY(!reader.takeUnended());
+        QCOMPARE(reader.takeUnterminated(), QByteArray("abcdef"));
+        QVERIFY(!reader.takeUnterminated());
         QVERIFY(readAll(reader, "\013next").isEmpty());
-        QCOMPARE(reader.takeUnended(), QByteArray("next"));
+        QCOMPARE(reader.takeUnterminated(), QByteArray("next"));
 
         FrameReader withEnd({"\x0b", "\x1c\r"}, noLimit);
         QVERIFY(readAll(withEnd, "\013abc").isEmpty());
-        QVERIFY(!withEnd.takeUnended());
+        QVERIFY(!withEnd.takeUnterminated());
     }
 
     void sizeLimit_data()

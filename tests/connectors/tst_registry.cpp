@@ -69,17 +69,17 @@ private Q_SLOTS:
         QCOMPARE(keys, expected);
 
         for (const PropertySpec &spec : type->properties) {
-            QCOMPARE(spec.fallback, defaults.value(spec.key));
+            QCOMPARE(spec.defaultValue, defaults.value(spec.key));
             QVERIFY2(!spec.label.isEmpty() && !spec.label.endsWith(QLatin1Char(':')), spec.key.constData());
             QVERIFY2(spec.help.endsWith(QLatin1Char('.')), spec.key.constData());
             QVERIFY2(spec.shownWhenKey.isEmpty() || keys.contains(spec.shownWhenKey), spec.key.constData());
             QCOMPARE(spec.shownWhenKey.isEmpty(), spec.shownWhenValues.empty());
-            if (spec.validate && !spec.fallback.isEmpty())
-                QVERIFY2(!spec.validate(spec.fallback), spec.key.constData());
+            if (spec.validate && !spec.defaultValue.isEmpty())
+                QVERIFY2(!spec.validate(spec.defaultValue), spec.key.constData());
             if (spec.kind == PropertyKind::Flag)
-                QVERIFY2(spec.fallback == "true" || spec.fallback == "false", spec.key.constData());
+                QVERIFY2(spec.defaultValue == "true" || spec.defaultValue == "false", spec.key.constData());
             if (spec.kind == PropertyKind::Choice)
-                QVERIFY2(std::any_of(spec.choices.begin(), spec.choices.end(), [&](const PropertyChoice &c) { return c.value == spec.fallback; }), spec.key.constData());
+                QVERIFY2(std::any_of(spec.choices.begin(), spec.choices.end(), [&](const PropertyChoice &c) { return c.value == spec.defaultValue; }), spec.key.constData());
         }
     }
 

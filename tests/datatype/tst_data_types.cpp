@@ -121,21 +121,21 @@ void TestDataTypes::registry()
 void TestDataTypes::specsHaveTheReferencesDefaults()
 {
     const DataTypeRegistry registry;
-    const auto fallback = [&](const char *type, const char *key) {
+    const auto defaultValue = [&](const char *type, const char *key) {
         for (const PropertySpec &spec : registry.find(QString::fromLatin1(type))->properties) {
             if (spec.key == key)
-                return spec.fallback;
+                return spec.defaultValue;
         }
         return QByteArray("(none)");
     };
     QCOMPARE(registry.find(QStringLiteral("HL7V2"))->properties.size(), size_t(27));
-    QCOMPARE(fallback("HL7V2", "serializationProperties/segmentDelimiter"), "\\r");
-    QCOMPARE(fallback("HL7V2", "serializationProperties/handleRepetitions"), "true");
-    QCOMPARE(fallback("HL7V2", "responseGenerationProperties/errorACKMessage"), "An Error Occurred Processing Message.");
-    QCOMPARE(fallback("HL7V2", "responseGenerationProperties/dateFormat"), "yyyyMMddHHmmss.SSS");
-    QCOMPARE(fallback("HL7V2", "responseValidationProperties/rejectedACKCode"), "AR,CR");
-    QCOMPARE(fallback("XML", "batchProperties/splitType"), "Element_Name");
-    QCOMPARE(fallback("XML", "batchProperties/level"), "1");
+    QCOMPARE(defaultValue("HL7V2", "serializationProperties/segmentDelimiter"), "\\r");
+    QCOMPARE(defaultValue("HL7V2", "serializationProperties/handleRepetitions"), "true");
+    QCOMPARE(defaultValue("HL7V2", "responseGenerationProperties/errorACKMessage"), "An Error Occurred Processing Message.");
+    QCOMPARE(defaultValue("HL7V2", "responseGenerationProperties/dateFormat"), "yyyyMMddHHmmss.SSS");
+    QCOMPARE(defaultValue("HL7V2", "responseValidationProperties/rejectedACKCode"), "AR,CR");
+    QCOMPARE(defaultValue("XML", "batchProperties/splitType"), "Element_Name");
+    QCOMPARE(defaultValue("XML", "batchProperties/level"), "1");
     for (const DataTypeInfo &info : registry.all()) {
         for (const PropertySpec &spec : info.properties)
             QVERIFY2(!spec.label.isEmpty() && spec.help.endsWith(QLatin1Char('.')), spec.key.constData());

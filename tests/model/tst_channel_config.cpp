@@ -58,7 +58,7 @@ void TestChannelConfig::chains()
     QStringList found;
     for (const auto &chain : destinationChains(channel)) {
         QStringList places;
-        for (const ChainPlace &place : chain)
+        for (const ChainPosition &place : chain)
             places += QStringLiteral("%1:%2.%3").arg(place.metaDataId).arg(place.chainId).arg(place.orderId);
         found += places.join(QLatin1Char(' '));
     }

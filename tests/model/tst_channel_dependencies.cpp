@@ -59,12 +59,12 @@ private Q_SLOTS:
         };
         const auto saved = [](const ChannelConfig &config) { return std::make_shared<const ChannelConfig>(config); };
         const std::vector others{saved(channel("a", {QStringLiteral("b")})), saved(channel("b", {QStringLiteral("c")})), saved(channel("c", {QStringLiteral("b")}))};
-        QCOMPARE(dependencyCircle(channel("c", {}), others), QString());
-        QCOMPARE(dependencyCircle(channel("c", {QStringLiteral("a")}), others), QStringLiteral("A \u2192 B \u2192 C \u2192 A"));
+        QCOMPARE(describeDependencyCycle(channel("c", {}), others), QString());
+        QCOMPARE(describeDependencyCycle(channel("c", {QStringLiteral("a")}), others), QStringLiteral("A \u2192 B \u2192 C \u2192 A"));
         ChannelConfig needed = channel("c", {});
         needed.dependentIds = {QStringLiteral("c")};
-        QCOMPARE(dependencyCircle(needed, others), QStringLiteral("C \u2192 C"));
-        QCOMPARE(dependencyCircle(channel("d", {QStringLiteral("gone")}), {}), QString());
+        QCOMPARE(describeDependencyCycle(needed, others), QStringLiteral("C \u2192 C"));
+        QCOMPARE(describeDependencyCycle(channel("d", {QStringLiteral("gone")}), {}), QString());
     }
 
     void plans_data()

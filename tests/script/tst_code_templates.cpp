@@ -29,7 +29,7 @@ private Q_SLOTS:
     {
         CodeTemplateLibrary one = library(CodeTemplateType::Function);
         QVERIFY(codeTemplatesOf(QStringLiteral("here"), {one}).empty());
-        one.setOnFor(QStringLiteral("here"), true);
+        one.setEnabledFor(QStringLiteral("here"), true);
         const auto found = codeTemplatesOf(QStringLiteral("here"), {one});
         QCOMPARE(found.size(), size_t(1));
         QCOMPARE(found[0].name, QStringLiteral("Lib / f"));
@@ -37,7 +37,7 @@ private Q_SLOTS:
         QVERIFY(codeTemplatesOf(QStringLiteral("other"), {one}).empty());
         one.includeNewChannels = true;
         QCOMPARE(codeTemplatesOf(QStringLiteral("other"), {one}).size(), size_t(1));
-        one.setOnFor(QStringLiteral("here"), false);
+        one.setEnabledFor(QStringLiteral("here"), false);
         QVERIFY(codeTemplatesOf(QStringLiteral("here"), {one}).empty());
         QCOMPARE(codeTemplatesOf({one}).size(), size_t(1)); // global scripts
     }

@@ -29,9 +29,9 @@ ScriptElement javaScript(const QByteArray &script)
     return element("com.mirth.connect.plugins.javascriptstep.JavaScriptStep", {{"script", script}});
 }
 
-ScriptElement mapper(const QByteArray &variable, const QByteArray &mapping, const QByteArray &fallback = {})
+ScriptElement mapper(const QByteArray &variable, const QByteArray &mapping, const QByteArray &defaultValue = {})
 {
-    return element("com.mirth.connect.plugins.mapper.MapperStep", {{"variable", variable}, {"mapping", mapping}, {"defaultValue", fallback}, {"scope", "CHANNEL"}});
+    return element("com.mirth.connect.plugins.mapper.MapperStep", {{"variable", variable}, {"mapping", mapping}, {"defaultValue", defaultValue}, {"scope", "CHANNEL"}});
 }
 
 ScriptElement builder(const QByteArray &segment, const QByteArray &mapping)

@@ -168,7 +168,7 @@ void TestEngine::redeployedTogetherNoChannelTakesAnothersPlace()
     // The first is broken and stays, so the second can't have its port.
     make(first, firstPort, "var a = ;");
     make(second, firstPort);
-    QCOMPARE(m_engine->forChannels(ChannelVerb::Deploy, {second, first}).result().size(), size_t(2));
+    QCOMPARE(m_engine->forChannels(ChannelAction::Deploy, {second, first}).result().size(), size_t(2));
     QVERIFY(bothRun());
 
     // Both want the same one.

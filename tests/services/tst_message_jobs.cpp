@@ -514,7 +514,7 @@ void TestMessageJobs::exportsOneContent()
     send("fail");
     const QString folder = m_folder->filePath(QStringLiteral("contents"));
     ExportRequest request{matching({}), folder};
-    request.content = ExportRequest::OneContent{ContentType::Encoded, 1, QStringLiteral("${channelName}/${messageId}-${connector}.txt")};
+    request.content = ExportRequest::SingleContent{ContentType::Encoded, 1, QStringLiteral("${channelName}/${messageId}-${connector}.txt")};
     QCOMPARE(*m_engine->exportMessages(request).result(), 1); // the other one has no destination
     QCOMPARE(QDir(folder).entryList(QDir::Files), QStringList{QStringLiteral("raw_raw_1-1.txt")});
     QFile file(QDir(folder).filePath(QStringLiteral("raw_raw_1-1.txt")));

@@ -236,7 +236,7 @@ void tst_Operations::aFailureHoldsBackWhatDependsOnIt()
     QVERIFY2(problem.contains(QStringLiteral("\"bottom\"")), qPrintable(problem));
 
     make({.name = QStringLiteral("bottom"), .needs = {}});
-    QVERIFY(m_engine->forChannels(ChannelVerb::Deploy, {QStringLiteral("top"), QStringLiteral("middle"), QStringLiteral("bottom")}).result().empty());
+    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {QStringLiteral("top"), QStringLiteral("middle"), QStringLiteral("bottom")}).result().empty());
     QCOMPARE(said(), QStringLiteral("up bottom, up middle, up top"));
     QVERIFY(snapshot(QStringLiteral("top")).problem.isEmpty());
 }
@@ -246,14 +246,14 @@ void tst_Operations::whatWillNotStopKeepsItsDependenciesRunning()
     make({.name = QStringLiteral("above"), .needs = {QStringLiteral("below")}});
     make({.name = QStringLiteral("below"), .needs = {}});
     make({.name = QStringLiteral("other"), .needs = {}});
-    QVERIFY(m_engine->forChannels(ChannelVerb::Deploy, {QStringLiteral("below"), QStringLiteral("other")}).result().empty());
+    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {QStringLiteral("below"), QStringLiteral("other")}).result().empty());
     // "above" is not deployed: it can't be stopped.
-    const auto failures = m_engine->forChannels(ChannelVerb::Stop, {QStringLiteral("above"), QStringLiteral("below"), QStringLiteral("other")}).result();
+    const auto failures = m_engine->forChannels(ChannelAction::Stop, {QStringLiteral("above"), QStringLiteral("below"), QStringLiteral("other")}).result();
     QCOMPARE(idsOf(failures), QStringList({QStringLiteral("above"), QStringLiteral("below")}));
     QCOMPARE(snapshot(QStringLiteral("below")).state, ChannelState::Started);
     QCOMPARE(snapshot(QStringLiteral("other")).state, ChannelState::Stopped);
-    QVERIFY(m_engine->forChannels(ChannelVerb::Pause, {QStringLiteral("below")}).result().empty());
-    QVERIFY(m_engine->forChannels(ChannelVerb::Start, {QStringLiteral("below"), QStringLiteral("other")}).result().empty());
+    QVERIFY(m_engine->forChannels(ChannelAction::Pause, {QStringLiteral("below")}).result().empty());
+    QVERIFY(m_engine->forChannels(ChannelAction::Start, {QStringLiteral("below"), QStringLiteral("other")}).result().empty());
     QCOMPARE(snapshot(QStringLiteral("below")).state, ChannelState::Started);
     QCOMPARE(snapshot(QStringLiteral("other")).state, ChannelState::Started);
 }
@@ -263,9 +263,9 @@ void tst_Operations::onlyTheChannelsAskedForAreTouched()
     make({.name = QStringLiteral("a"), .needs = {QStringLiteral("b")}});
     make({.name = QStringLiteral("b"), .needs = {QStringLiteral("c")}});
     make({.name = QStringLiteral("c"), .needs = {}});
-    QVERIFY(m_engine->forChannels(ChannelVerb::Deploy, {QStringLiteral("a"), QStringLiteral("c")}).result().empty());
+    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {QStringLiteral("a"), QStringLiteral("c")}).result().empty());
     QCOMPARE(said(), QStringLiteral("up c, up a"));
-    QVERIFY(m_engine->forChannels(ChannelVerb::Undeploy, {QStringLiteral("c")}).result().empty());
+    QVERIFY(m_engine->forChannels(ChannelAction::Undeploy, {QStringLiteral("c")}).result().empty());
     QCOMPARE(snapshot(QStringLiteral("a")).state, ChannelState::Started);
 }
 
@@ -356,7 +356,7 @@ void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
     QVERIFY(goesOn());
     QCOMPARE(said(), QString());
 
-    QCOMPARE(idsOf(m_engine->forChannels(ChannelVerb::Deploy, {broken, other}).result()), QStringList{broken});
+    QCOMPARE(idsOf(m_engine->forChannels(ChannelAction::Deploy, {broken, other}).result()), QStringList{broken});
     QVERIFY(goesOn());
     QCOMPARE(said(), QStringLiteral("down other, up other"));
 

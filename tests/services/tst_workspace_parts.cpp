@@ -157,7 +157,7 @@ void tst_WorkspaceParts::channelsShareTheWorkspacesLibraries()
     import(channelXml("one", "f()"));
     import(channelXml("two", "typeof f"));
     CodeTemplateLibrary dates = library(QStringLiteral("dates"), "function f() { return 'first'; }");
-    dates.setOnFor(QStringLiteral("one"), true);
+    dates.setEnabledFor(QStringLiteral("one"), true);
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
     deploy(QStringLiteral("one"));
     deploy(QStringLiteral("two"));
@@ -213,7 +213,7 @@ void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
         return *std::find_if(all.begin(), all.end(), [id](const ChannelSnapshot &shot) { return shot.id == QLatin1String(id); });
     };
     CodeTemplateLibrary dates = library(QStringLiteral("dates"), "function f() { return 'first'; }");
-    dates.setOnFor(QStringLiteral("one"), true);
+    dates.setEnabledFor(QStringLiteral("one"), true);
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
     deploy(QStringLiteral("one"));
     deploy(QStringLiteral("two"));
@@ -242,7 +242,7 @@ void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode, QStringList());
     const auto on = m_engine->exportCodeTemplateLibrary(dates.id);
-    dates.setOnFor(QStringLiteral("one"), false);
+    dates.setEnabledFor(QStringLiteral("one"), false);
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode.size(), 1);
     deploy(QStringLiteral("one"));
@@ -250,7 +250,7 @@ void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
     // A file that brings it back.
     import(*on);
     QCOMPARE(snapshot("one").changedCode.size(), 1);
-    dates.setOnFor(QStringLiteral("one"), false);
+    dates.setEnabledFor(QStringLiteral("one"), false);
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode, QStringList());
 
@@ -302,7 +302,7 @@ void tst_WorkspaceParts::libraryOfAChannelsFileGoesToTheWorkspace()
 {
     import(channelXml("one", "f()", bundled("lib", "function f() { return 'bundled'; }")));
     QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QVERIFY(m_engine->codeTemplateLibraries()[0].isOnFor(QStringLiteral("one")));
+    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(QStringLiteral("one")));
     QCOMPARE(m_engine->channelTags().size(), size_t(1));
     QVERIFY(m_engine->channelTags()[0].channels.contains(QStringLiteral("one")));
     QVERIFY(!m_engine->channelConfig(QStringLiteral("one"))->document.find("exportData/codeTemplateLibraries"));
@@ -320,8 +320,8 @@ void tst_WorkspaceParts::libraryOfAChannelsFileGoesToTheWorkspace()
     // Another channel with the same library: one library for both.
     QVERIFY(import(channelXml("two", "f()", bundled("lib", "function f() { return 'bundled'; }"))).warnings.isEmpty());
     QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QVERIFY(m_engine->codeTemplateLibraries()[0].isOnFor(QStringLiteral("two")));
-    QVERIFY(m_engine->codeTemplateLibraries()[0].isOnFor(QStringLiteral("one")));
+    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(QStringLiteral("two")));
+    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(QStringLiteral("one")));
 }
 
 // Each was changed on a server of its own: no code is lost, and each channel goes on with its own.
@@ -500,7 +500,7 @@ void tst_WorkspaceParts::groupsAndTagsAreKept()
     QCOMPARE(kept[0].name, QStringLiteral("Laboratory"));
     QCOMPARE(kept[0].revision, 2);
     QCOMPARE(kept[1].channels, (std::vector<ChannelId>{QStringLiteral("one"), QStringLiteral("two")}));
-    QCOMPARE(m_engine->channelTags()[0].colour, (TagColour{9, 8, 7, 255}));
+    QCOMPARE(m_engine->channelTags()[0].colour, (TagColor{9, 8, 7, 255}));
 }
 
 void tst_WorkspaceParts::groupsAreExportedWithTheirChannels()

@@ -58,7 +58,7 @@ public:
     // One number from it, beside the store.
     qint64 number(const QString &sql) const
     {
-        auto connection = SqlConnection::open(m_current, StoreAccess::ReadOnly);
+        auto connection = SqlConnection::open(m_current, DatabaseAccess::ReadOnly);
         if (!connection)
             return -1;
         auto query = (*connection)->query(sql);

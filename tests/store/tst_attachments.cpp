@@ -51,7 +51,7 @@ void TestAttachments::init()
     m_reader.reset();
     m_store.reset();
     NEW_DATABASE(m_databases);
-    auto opened = SqlMessageStore::open({m_databases.current(), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, {}));
@@ -62,7 +62,7 @@ void TestAttachments::init()
 std::vector<std::pair<int, qint64>> TestAttachments::segments(MessageId messageId)
 {
     std::vector<std::pair<int, qint64>> found;
-    auto connection = SqlConnection::open(m_databases.current(), StoreAccess::ReadOnly);
+    auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly);
     auto rows = (*connection)->query(QStringLiteral("SELECT segment_id, attachment_size FROM d_ma1 WHERE message_id = ? AND"
                                                     " attachment_size = length(content) ORDER BY segment_id"), {messageId});
     while (rows->next())

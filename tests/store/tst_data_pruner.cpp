@@ -39,7 +39,7 @@ private Q_SLOTS:
 private:
     // Received `days` ago, with contents and an attachment; processed.
     void storeMessage(MessageId id, int days, MessageStatus destination = Sent);
-    PruneFigures prune(PruneRules rules, const DataPruner::Archive &archive = {}, const std::stop_token &stop = {});
+    PruneStatistics prune(PruneRules rules, const DataPruner::Archive &archive = {}, const std::stop_token &stop = {});
     PruneRules rules(std::optional<int> metadataDays, std::optional<int> contentDays);
     std::vector<MessageId> ids() { return *m_reader->ids(channelA, 0, 100'000); }
     bool hasContent(MessageId id) { return m_reader->load(channelA, id)->connectorMessages[0].raw.has_value(); }
@@ -72,7 +72,7 @@ StorageSettings development()
 void TestDataPruner::init()
 {
     NEW_DATABASE(m_databases);
-    auto opened = SqlMessageStore::open({m_databases.current(), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}}}));
@@ -119,10 +119,10 @@ PruneRules TestDataPruner::rules(std::optional<int> metadataDays, std::optional<
     return rules;
 }
 
-PruneFigures TestDataPruner::prune(PruneRules rules, const DataPruner::Archive &archive, const std::stop_token &stop)
+PruneStatistics TestDataPruner::prune(PruneRules rules, const DataPruner::Archive &archive, const std::stop_token &stop)
 {
     settle();
-    PruneFigures figures;
+    PruneStatistics figures;
     const Result<void> pruned = DataPruner(*m_store).prune(rules, archive, stop, figures);
     if (!pruned)
         qWarning("%s", qPrintable(pruned.error().message));
@@ -132,7 +132,7 @@ PruneFigures TestDataPruner::prune(PruneRules rules, const DataPruner::Archive &
 // Rows of messages that are not there any more.
 int TestDataPruner::orphans()
 {
-    auto connection = SqlConnection::open(m_databases.current(), StoreAccess::ReadOnly);
+    auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly);
     int found = 0;
     for (const char *table : {"d_mm1", "d_mc1", "d_mcm1", "d_ma1"}) {
         auto rows = (*connection)->query(QStringLiteral("SELECT count(*) FROM %1 WHERE message_id NOT IN (SELECT id FROM d_m1)").arg(QLatin1String(table)));
@@ -147,7 +147,7 @@ void TestDataPruner::bug20_contentGoesWithItsAttachments()
     storeMessage(1, 4);
     storeMessage(2, 2);
     storeMessage(3, 0);
-    const PruneFigures figures = prune(rules(3, 1));
+    const PruneStatistics figures = prune(rules(3, 1));
     QCOMPARE(figures.messages, 1);
     QCOMPARE(figures.contents, 1);
     QVERIFY(!figures.isHalted);
@@ -209,9 +209,9 @@ void TestDataPruner::bug20_haltedRunLeavesNoOrphans()
         storeMessage(id, id <= old ? 4 : 2);
     settle();
     std::stop_source halt;
-    PruneFigures figures;
+    PruneStatistics figures;
     {
-        const std::jthread person([this, &halt](const std::stop_token &given) { // halts when it sees that something went
+        const std::jthread user([this, &halt](const std::stop_token &given) { // halts when it sees that something went
             const auto reader = m_store->openReader();
             while (!given.stop_requested() && *reader->count(channelA) == old + newer)
                 std::this_thread::yield();
@@ -228,7 +228,7 @@ void TestDataPruner::bug20_haltedRunLeavesNoOrphans()
         QVERIFY(figures.isHalted);
         QCOMPARE(figures.contents, 0); // whole messages go first
     }
-    const PruneFigures rest = prune(rules(3, 1));
+    const PruneStatistics rest = prune(rules(3, 1));
     QCOMPARE(figures.messages + rest.messages, old);
     QCOMPARE(figures.contents + rest.contents, newer);
     QCOMPARE(qint64(ids().size()), newer);
@@ -243,7 +243,7 @@ void TestDataPruner::bug20_archiveHoldsAllThatLeft()
     storeMessage(4, 0);
     storeMessage(5, 4, Queued);
     std::vector<MessageId> archived;
-    const PruneFigures figures = prune(rules(3, 1), [&](MessageReader &reader, const std::vector<MessageId> &going) -> Result<void> {
+    const PruneStatistics figures = prune(rules(3, 1), [&](MessageReader &reader, const std::vector<MessageId> &going) -> Result<void> {
         archived = going;
         for (const MessageId id : going) { // all still there
             const Result<Message> message = reader.load(channelA, id);
@@ -263,7 +263,7 @@ void TestDataPruner::failedArchivePrunesNothing()
     storeMessage(1, 4);
     storeMessage(2, 2);
     settle();
-    PruneFigures figures;
+    PruneStatistics figures;
     const Result<void> pruned = DataPruner(*m_store).prune(rules(3, 1), [](MessageReader &, const std::vector<MessageId> &) -> Result<void> {
         return millrace::Error{ErrorCode::Io, QStringLiteral("disk full")};
     }, {}, figures);
@@ -290,11 +290,11 @@ void TestDataPruner::secondRunFindsNothing()
     storeMessage(1, 4);
     storeMessage(2, 2);
     QCOMPARE(prune(rules(3, 1)).contents, 1);
-    const PruneFigures again = prune(rules(3, 1), [](MessageReader &, const std::vector<MessageId> &) -> Result<void> {
+    const PruneStatistics again = prune(rules(3, 1), [](MessageReader &, const std::vector<MessageId> &) -> Result<void> {
         return millrace::Error{ErrorCode::Invalid, QStringLiteral("there is nothing to archive")};
     });
     QCOMPARE(again.messages + again.contents, 0);
-    PruneFigures figures;
+    PruneStatistics figures;
     PruneRules unknown = rules(3, 1);
     unknown.channelId = QStringLiteral("unknown");
     QCOMPARE(DataPruner(*m_store).prune(unknown, {}, {}, figures).error().code, ErrorCode::NotFound);
@@ -315,7 +315,7 @@ void TestDataPruner::messageThatIsRunAnewMeanwhileStays()
 {
     storeMessage(1, 4);
     storeMessage(2, 4);
-    const PruneFigures figures = prune(rules(3, {}), [this](MessageReader &, const std::vector<MessageId> &) {
+    const PruneStatistics figures = prune(rules(3, {}), [this](MessageReader &, const std::vector<MessageId> &) {
         ConnectorMessage source = connectorMessage(1, 0);
         source.receivedDate = now;
         WriteBatch batch(channelA, development());

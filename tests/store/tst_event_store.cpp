@@ -18,7 +18,7 @@ private Q_SLOTS:
     void init()
     {
         NEW_DATABASE(m_databases);
-        open(StoreAccess::ReadWrite);
+        open(DatabaseAccess::ReadWrite);
     }
     void cleanup() { m_store.reset(); }
 
@@ -88,15 +88,15 @@ private Q_SLOTS:
     void anOldWorkspaceGetsItsTable()
     {
         m_store.reset();
-        QVERIFY((*SqlConnection::open(m_databases.current(), StoreAccess::ReadWrite))->execute("DROP TABLE event"));
-        open(StoreAccess::ReadWrite);
+        QVERIFY((*SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite))->execute("DROP TABLE event"));
+        open(DatabaseAccess::ReadWrite);
         QVERIFY(m_store->appendEvents({at(1)}));
     }
 
     void readOnlyReadsAndWritesNothing()
     {
         QVERIFY(m_store->appendEvents({at(1000)}));
-        open(StoreAccess::ReadOnly);
+        open(DatabaseAccess::ReadOnly);
         QCOMPARE(m_store->events({})->size(), size_t(1));
         QVERIFY(!m_store->appendEvents({at(2000)}));
         QVERIFY(!m_store->pruneEvents(2000));
@@ -123,7 +123,7 @@ private:
         event.name = QStringLiteral("event");
         return event;
     }
-    void open(StoreAccess access)
+    void open(DatabaseAccess access)
     {
         m_store.reset(); // one engine at a time
         auto opened = SqlMessageStore::open({m_databases.current(), access});

@@ -96,7 +96,7 @@ void TestMessageRemoval::cleanup()
 void TestMessageRemoval::open()
 {
     m_store.reset();
-    auto opened = SqlMessageStore::open({m_databases.current(), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
 }
@@ -125,7 +125,7 @@ void TestMessageRemoval::storeMessage(MessageId id, std::vector<MessageStatus> d
     }
     batch.markProcessed(id);
     QVERIFY_OK(commit(std::move(batch)));
-    auto connection = SqlConnection::open(m_databases.current(), StoreAccess::ReadWrite);
+    auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite);
     QVERIFY_OK((*connection)->execute("INSERT INTO d_ma1 (id, message_id, type, segment_id, attachment_size, content) VALUES ('a', "
                                       + QByteArray::number(id) + ", 'text/plain', 1, 3, 'abc')"));
 }
@@ -140,7 +140,7 @@ Message TestMessageRemoval::load(MessageId id)
 
 qint64 TestMessageRemoval::rowsOf(const char *table, MessageId id)
 {
-    auto connection = SqlConnection::open(m_databases.current(), StoreAccess::ReadOnly);
+    auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly);
     auto query = (*connection)->query(QStringLiteral("SELECT count(*) FROM %1 WHERE %2 = ?")
                                           .arg(QLatin1String(table), qstrcmp(table, "d_m1") == 0 ? QStringLiteral("id") : QStringLiteral("message_id")), {id});
     query->next();
@@ -549,7 +549,7 @@ void TestMessageRemoval::importedMessageIsProcessedAndNotCounted()
     QCOMPARE(imported.connectorMessages[0].raw->data, QByteArray("raw"));
     QCOMPARE(m_store->openReader()->attachment(channelA, 4, QStringLiteral("a1"))->content, QByteArray("attached"));
     QCOMPARE(*m_store->nextMessageId(channelA), 1); // the batch says which id; the caller takes it from the counter
-    auto connection = SqlConnection::open(m_databases.current(), StoreAccess::ReadOnly);
+    auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly);
     auto query = (*connection)->query(QStringLiteral("SELECT import_channel_id, (SELECT error_code FROM d_mm1 WHERE id = 1) FROM d_m1"));
     QVERIFY(query->next());
     QCOMPARE(query->value(0).toString(), channelB);
@@ -582,7 +582,7 @@ void TestMessageRemoval::clearsWhatIsChosen()
 {
     storeMessage(1, {Sent, Error, Queued});
     const ChannelStatistics before = m_store->statistics(channelA);
-    StatisticsClearing clearing;
+    ClearStatisticsRequest clearing;
     clearing.channelId = channelA;
     clearing.statuses = {Error, Received, Queued};
     clearing.connectors = std::vector<MetaDataId>{0, 2, 3};
@@ -608,9 +608,9 @@ void TestMessageRemoval::clearsLifetimeToo()
     storeMessage(1, {Sent, Queued});
     open(); // of a channel that is not open
     QCOMPARE(m_store->statistics(channelA).channel.current.received, 1);
-    StatisticsClearing clearing;
+    ClearStatisticsRequest clearing;
     clearing.channelId = channelA;
-    clearing.lifetimeToo = true;
+    clearing.includeLifetime = true;
     QVERIFY_OK(m_store->clearStatistics(clearing));
     for (int round = 0; round < 2; ++round) {
         const ChannelStatistics now = m_store->statistics(channelA);

@@ -65,7 +65,7 @@ void TestMessageSearch::init()
 {
     m_store.reset();
     NEW_DATABASE(m_databases);
-    auto opened = SqlMessageStore::open({m_databases.current(), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}},

@@ -111,7 +111,7 @@ void TestMessageStore::cleanup()
 void TestMessageStore::reopen()
 {
     m_store.reset();
-    auto opened = SqlMessageStore::open({m_databases.current(), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, {{mrn, MetaDataColumnType::String, {}}}));
@@ -693,7 +693,7 @@ void TestMessageStore::countersOfDisabledModeReachTheDatabase()
 
     // Without a close they follow within about a second.
     QVERIFY_OK(commit(received(2, "raw", channelA, StorageMode::Disabled)));
-    auto beside = SqlMessageStore::open({m_databases.current(), StoreAccess::ReadOnly});
+    auto beside = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadOnly});
     QVERIFY_OK(beside);
     QTRY_COMPARE_WITH_TIMEOUT((*beside)->statistics(channelA).channel.current.received, 2, 20'000);
 }
@@ -877,7 +877,7 @@ void TestMessageStore::removedChannelIsFreedInSlices()
     QVERIFY_OK(m_store->removeChannel(channelA));
     // The number is taken until the tables are gone, and a store that closes meanwhile goes on when it opens again.
     m_store.reset();
-    auto opened = SqlMessageStore::open({m_databases.current(), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelB, {}));

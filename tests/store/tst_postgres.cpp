@@ -45,7 +45,7 @@ private Q_SLOTS:
     void anyNumberIsStored();
 
 private:
-    Result<std::unique_ptr<SqlMessageStore>> open(StoreAccess access = StoreAccess::ReadWrite) const
+    Result<std::unique_ptr<SqlMessageStore>> open(DatabaseAccess access = DatabaseAccess::ReadWrite) const
     {
         return SqlMessageStore::open({m_address, access});
     }
@@ -290,7 +290,7 @@ void TestPostgres::engineThatLostItsPlaceIsRefused()
 
 void TestPostgres::readOnlyBesideAnEngine()
 {
-    auto beside = open(StoreAccess::ReadOnly);
+    auto beside = open(DatabaseAccess::ReadOnly);
     QVERIFY_OK(beside);
     QVERIFY_OK(m_store->commit(received(1), Durability::Durable));
     QVERIFY_OK((*beside)->openReader()->load(channelA, 1));
@@ -334,7 +334,7 @@ void TestPostgres::newerVersionAndForeignDatabaseAreRefused()
     m_store.reset();
     QVERIFY_OK(m_server->run(m_address, QStringLiteral("UPDATE schema_version SET version = %1").arg(Schema::currentVersion + 1)));
     QCOMPARE(open().error().code, ErrorCode::Newer);
-    QCOMPARE(open(StoreAccess::ReadOnly).error().code, ErrorCode::Newer);
+    QCOMPARE(open(DatabaseAccess::ReadOnly).error().code, ErrorCode::Newer);
     QVERIFY_OK(m_server->run(m_address, QStringLiteral("DROP TABLE schema_version")));
     QCOMPARE(open().error().code, ErrorCode::Corrupt);
 }
@@ -345,7 +345,7 @@ void TestPostgres::passwordIsNeverTold()
     for (const QString &address : {QStringLiteral("postgresql://user:%1@127.0.0.1:1/db").arg(secret),
                                    QStringLiteral("postgresql://127.0.0.1:1/db?password=%1").arg(secret),
                                    QStringLiteral("postgresql://user:%1@[bad").arg(secret)}) {
-        const auto store = SqlMessageStore::open({address, StoreAccess::ReadWrite});
+        const auto store = SqlMessageStore::open({address, DatabaseAccess::ReadWrite});
         QVERIFY(!store);
         QVERIFY2(!store.error().message.contains(secret), qPrintable(store.error().message));
     }

@@ -94,7 +94,7 @@ void TestPowerLoss::checkDatabase(const QString &folder, const std::vector<Messa
 {
     const QString path = folder + u'/' + databaseName;
     {
-        auto store = SqlMessageStore::open({path, StoreAccess::ReadWrite});
+        auto store = SqlMessageStore::open({path, DatabaseAccess::ReadWrite});
         QVERIFY_OK(store);
         QVERIFY_OK((*store)->openChannel(channelA, {}));
         const auto reader = (*store)->openReader();
@@ -110,7 +110,7 @@ void TestPowerLoss::checkDatabase(const QString &folder, const std::vector<Messa
         const Result<std::vector<MessageId>> ids = reader->ids(channelA, 1, 1'000'000);
         QVERIFY(ids->empty() || *(*store)->nextMessageId(channelA) > ids->back());
     }
-    auto connection = SqlConnection::open(path, StoreAccess::ReadWrite);
+    auto connection = SqlConnection::open(path, DatabaseAccess::ReadWrite);
     QVERIFY_OK(connection);
     auto check = (*connection)->query(QStringLiteral("PRAGMA integrity_check"));
     QVERIFY_OK(check);
@@ -130,7 +130,7 @@ void TestPowerLoss::durableCommitsSurvive()
     QFETCH(PowerLossVfs::Lost, lost);
     PowerLossVfs disk;
     const QTemporaryDir folder;
-    auto opened = SqlMessageStore::open({folder.filePath(databaseName), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({folder.filePath(databaseName), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     SqlMessageStore &store = **opened;
     QVERIFY_OK(store.openChannel(channelA, {}));
@@ -173,7 +173,7 @@ void TestPowerLoss::relaxedCommitsMayBeLostInOrder()
     QFETCH(PowerLossVfs::Lost, lost);
     PowerLossVfs disk;
     const QTemporaryDir folder;
-    auto opened = SqlMessageStore::open({folder.filePath(databaseName), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({folder.filePath(databaseName), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     SqlMessageStore &store = **opened;
     QVERIFY_OK(store.openChannel(channelA, {}));
@@ -185,7 +185,7 @@ void TestPowerLoss::relaxedCommitsMayBeLostInOrder()
         const QTemporaryDir after;
         QVERIFY(disk.saveAfterPowerLoss(folder.path(), after.path(), lost, std::uint32_t(id)));
         checkDatabase(after.path(), {1});
-        auto found = SqlMessageStore::open({after.filePath(databaseName), StoreAccess::ReadOnly});
+        auto found = SqlMessageStore::open({after.filePath(databaseName), DatabaseAccess::ReadOnly});
         QVERIFY_OK(found);
         const Result<std::vector<MessageId>> ids = (*found)->openReader()->ids(channelA, 1, 10'000);
         QVERIFY_OK(ids);
@@ -206,7 +206,7 @@ void TestPowerLoss::durableCommitSyncsOnceForAGroup()
 {
     PowerLossVfs disk;
     const QTemporaryDir folder;
-    auto opened = SqlMessageStore::open({folder.filePath(databaseName), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({folder.filePath(databaseName), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     SqlMessageStore &store = **opened;
     QVERIFY_OK(store.openChannel(channelA, {}));
@@ -239,7 +239,7 @@ void TestPowerLoss::failingDiskFailsTheGroup()
     QFETCH(PowerLossVfs::Fault, fault);
     PowerLossVfs disk;
     const QTemporaryDir folder;
-    auto opened = SqlMessageStore::open({folder.filePath(databaseName), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({folder.filePath(databaseName), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     SqlMessageStore &store = **opened;
     QVERIFY_OK(store.openChannel(channelA, {}));

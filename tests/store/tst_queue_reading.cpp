@@ -67,7 +67,7 @@ ConnectorMessageQuery queueOf(MetaDataId connector, MessageStatus status = Messa
 void TestQueueReading::init()
 {
     NEW_DATABASE(m_databases);
-    auto opened = SqlMessageStore::open({m_databases.current(), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelA, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}}}));
@@ -318,7 +318,7 @@ void TestQueueReading::rowsOfOtherServersAreNotSeen()
     for (MessageId id = 1; id <= 6; ++id)
         storeMessage(id, id <= 2 ? Received : Transformed, {id <= 4 ? Queued : Pending});
     {
-        auto connection = SqlConnection::open(m_databases.current(), StoreAccess::ReadWrite);
+        auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite);
         QVERIFY_OK(connection);
         QVERIFY_OK((*connection)->execute("UPDATE d_mm1 SET server_id = 'another' WHERE message_id IN (1, 3, 5)"));
     }

@@ -41,7 +41,7 @@ private Q_SLOTS:
 
 private:
     QString path() const { return m_folder->filePath(QStringLiteral("millrace.db")); }
-    Result<std::unique_ptr<SqlMessageStore>> open(StoreAccess access = StoreAccess::ReadWrite) const { return SqlMessageStore::open({path(), access}); }
+    Result<std::unique_ptr<SqlMessageStore>> open(DatabaseAccess access = DatabaseAccess::ReadWrite) const { return SqlMessageStore::open({path(), access}); }
     void makeDatabaseWithOneMessage() const;
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -67,7 +67,7 @@ bool canWriteEverywhere() // as root: file permissions mean nothing then
 // The process that gets killed: prints each id whose durable commit returned.
 int commitUntilKilled(const QString &path)
 {
-    auto opened = SqlMessageStore::open({path, StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({path, DatabaseAccess::ReadWrite});
     if (!opened || !(*opened)->openChannel(channelA, {}))
         return 1;
     SqlMessageStore &store = **opened;
@@ -140,18 +140,18 @@ void TestWorkspace::serverIdStays()
 
 void TestWorkspace::badFileIsRefused_data()
 {
-    QTest::addColumn<StoreAccess>("access");
+    QTest::addColumn<DatabaseAccess>("access");
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<ErrorCode>("expected");
     const QByteArray noise = QByteArray("this is no database at all. ").repeated(100);
-    QTest::newRow("no database, written") << StoreAccess::ReadWrite << noise << ErrorCode::Corrupt;
-    QTest::newRow("no database, read") << StoreAccess::ReadOnly << noise << ErrorCode::Corrupt;
-    QTest::newRow("missing, read") << StoreAccess::ReadOnly << QByteArray() << ErrorCode::NotFound;
+    QTest::newRow("no database, written") << DatabaseAccess::ReadWrite << noise << ErrorCode::Corrupt;
+    QTest::newRow("no database, read") << DatabaseAccess::ReadOnly << noise << ErrorCode::Corrupt;
+    QTest::newRow("missing, read") << DatabaseAccess::ReadOnly << QByteArray() << ErrorCode::NotFound;
 }
 
 void TestWorkspace::badFileIsRefused()
 {
-    QFETCH(StoreAccess, access);
+    QFETCH(DatabaseAccess, access);
     QFETCH(QByteArray, content);
     QFETCH(ErrorCode, expected);
     if (!content.isNull()) {
@@ -169,18 +169,18 @@ void TestWorkspace::newerVersionIsRefused()
 {
     makeDatabaseWithOneMessage();
     {
-        auto connection = SqlConnection::open(path(), StoreAccess::ReadWrite);
+        auto connection = SqlConnection::open(path(), DatabaseAccess::ReadWrite);
         QVERIFY_OK(connection);
         QVERIFY_OK((*connection)->execute("UPDATE schema_version SET version = " + QByteArray::number(Schema::currentVersion + 1)));
     }
-    for (const StoreAccess access : {StoreAccess::ReadWrite, StoreAccess::ReadOnly}) {
+    for (const DatabaseAccess access : {DatabaseAccess::ReadWrite, DatabaseAccess::ReadOnly}) {
         const auto store = open(access);
         QVERIFY(!store);
         QCOMPARE(store.error().code, ErrorCode::Newer);
         QVERIFY(store.error().message.contains(path()));
     }
     {
-        auto connection = SqlConnection::open(path(), StoreAccess::ReadWrite);
+        auto connection = SqlConnection::open(path(), DatabaseAccess::ReadWrite);
         QVERIFY_OK(connection);
         QVERIFY_OK((*connection)->execute("DROP TABLE schema_version")); // somebody else's database
     }
@@ -189,7 +189,7 @@ void TestWorkspace::newerVersionIsRefused()
 
 void TestWorkspace::folderThatCannotBeWrittenIsRefused()
 {
-    const auto missing = SqlMessageStore::open({m_folder->filePath(QStringLiteral("no/such/folder/millrace.db")), StoreAccess::ReadWrite});
+    const auto missing = SqlMessageStore::open({m_folder->filePath(QStringLiteral("no/such/folder/millrace.db")), DatabaseAccess::ReadWrite});
     QVERIFY(!missing);
     QCOMPARE(missing.error().code, ErrorCode::Io);
     QVERIFY(missing.error().message.contains(QStringLiteral("no/such/folder")));
@@ -206,7 +206,7 @@ void TestWorkspace::folderThatCannotBeWrittenIsRefused()
 void TestWorkspace::lockedDatabaseIsRefused()
 {
     makeDatabaseWithOneMessage();
-    auto connection = SqlConnection::open(path(), StoreAccess::ReadWrite);
+    auto connection = SqlConnection::open(path(), DatabaseAccess::ReadWrite);
     QVERIFY_OK(connection);
     QVERIFY_OK((*connection)->execute("PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; DELETE FROM configuration WHERE name = 'x'; COMMIT"));
     const auto store = open();
@@ -220,7 +220,7 @@ void TestWorkspace::readOnlyBesideAWriter()
     auto writer = open();
     QVERIFY_OK(writer);
     QVERIFY_OK((*writer)->openChannel(channelA, {}));
-    auto beside = open(StoreAccess::ReadOnly);
+    auto beside = open(DatabaseAccess::ReadOnly);
     QVERIFY_OK(beside);
     const auto reader = (*beside)->openReader();
     for (MessageId id = 1; id <= 3; ++id) {
@@ -239,7 +239,7 @@ void TestWorkspace::readOnlyBesideAWriter()
 void TestWorkspace::readOnlyWithoutAWriter()
 {
     makeDatabaseWithOneMessage();
-    auto store = open(StoreAccess::ReadOnly);
+    auto store = open(DatabaseAccess::ReadOnly);
     QVERIFY_OK(store);
     QVERIFY_OK((*store)->openReader()->load(channelA, 1));
     QCOMPARE((*store)->statistics(channelA).channel.lifetime.received, 1);
@@ -257,7 +257,7 @@ void TestWorkspace::readOnlyInAFolderThatCannotBeWritten()
     makeDatabaseWithOneMessage();
     QFile::setPermissions(m_folder->path(), QFile::ReadOwner | QFile::ExeOwner);
     {
-        auto store = open(StoreAccess::ReadOnly);
+        auto store = open(DatabaseAccess::ReadOnly);
         QVERIFY_OK(store);
         QVERIFY_OK((*store)->openReader()->load(channelA, 1));
     }
@@ -284,7 +284,7 @@ void TestWorkspace::killedProcessLosesNothing()
             QVERIFY(acknowledged.insert(line.toLongLong()).second); // no id is given twice
 
         // Read-only first, over the log that the dead process left.
-        for (const StoreAccess access : {StoreAccess::ReadOnly, StoreAccess::ReadWrite}) {
+        for (const DatabaseAccess access : {DatabaseAccess::ReadOnly, DatabaseAccess::ReadWrite}) {
             auto store = open(access);
             QVERIFY_OK(store);
             const auto reader = (*store)->openReader();
@@ -306,7 +306,7 @@ void TestWorkspace::folderRemembersItsDatabase()
     QCOMPARE(*workspaceDatabase(folder, {}), path()); // SQLite, where nothing else is said
     QCOMPARE(workspaceDatabase(folder, QStringLiteral("mysql://x/y")).error().code, ErrorCode::Invalid);
     QCOMPARE(*workspaceDatabase(folder, withPassword), withPassword);
-    QVERIFY_OK(rememberDatabase(folder, withPassword));
+    QVERIFY_OK(saveWorkspaceDatabase(folder, withPassword));
     QCOMPARE(*workspaceDatabase(folder, {}), address); // without the password
     QCOMPARE(*workspaceDatabase(folder, withPassword), withPassword);
     const Result<QString> other = workspaceDatabase(folder, QStringLiteral("postgresql://user@db.example/other"));
@@ -314,7 +314,7 @@ void TestWorkspace::folderRemembersItsDatabase()
     QVERIFY(other.error().message.contains(address));
 
     QVERIFY(QFile::remove(m_folder->filePath(QStringLiteral("database"))));
-    QVERIFY_OK(rememberDatabase(folder, path())); // SQLite needs no note
+    QVERIFY_OK(saveWorkspaceDatabase(folder, path())); // SQLite needs no note
     makeDatabaseWithOneMessage();
     QCOMPARE(*workspaceDatabase(folder, {}), path());
     QCOMPARE(workspaceDatabase(folder, address).error().code, ErrorCode::Invalid); // its messages would be out of sight

@@ -126,7 +126,7 @@ void TestWriteBatch::modeKeepsItsRows()
     QFETCH(QString, destination);
     QFETCH(bool, sourceMapFollows);
     const QTemporaryDir folder;
-    auto opened = SqlMessageStore::open({folder.filePath(QStringLiteral("millrace.db")), StoreAccess::ReadWrite});
+    auto opened = SqlMessageStore::open({folder.filePath(QStringLiteral("millrace.db")), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     SqlMessageStore &store = **opened;
     QVERIFY_OK(store.openChannel(channelA, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}}}));

@@ -6,7 +6,7 @@ millrace_add_module_tests(stories_tests
         Qt6::Network
     SOURCES
         monkey.cpp
-        person.cpp
+        simulated_user.cpp
 )
 set_tests_properties(
     tst_build_a_channel

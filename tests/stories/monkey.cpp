@@ -215,7 +215,7 @@ void Monkey::goSomewhere()
 {
     static const QStringList ofAll{QStringLiteral("dashboard"), QStringLiteral("start"), QStringLiteral("keys"), QStringLiteral("globalScripts"),
                                    QStringLiteral("codeTemplates"), QStringLiteral("configurationMap"), QStringLiteral("settings")};
-    static const QList<Place> ofChannels{{QStringLiteral("messages"), {}, {}},
+    static const QList<NavigationTarget> ofChannels{{QStringLiteral("messages"), {}, {}},
                                          {QStringLiteral("messages"), {}, {}},
                                          {QStringLiteral("channel"), {}, {QStringLiteral("summary")}},
                                          {QStringLiteral("channel"), {}, {QStringLiteral("source")}},
@@ -225,13 +225,13 @@ void Monkey::goSomewhere()
                                          {QStringLiteral("steps"), {}, {QStringLiteral("0"), QStringLiteral("filter")}},
                                          {QStringLiteral("steps"), {}, {QStringLiteral("1"), QStringLiteral("response")}}};
     const auto channels = m_workspace.engine().channels();
-    Place place{anyOf(ofAll), {}, {}};
+    NavigationTarget place{anyOf(ofAll), {}, {}};
     if (!channels.empty() && chance(80)) {
         place = anyOf(ofChannels);
         place.subject = anyOf(channels).id;
     }
     note(QStringLiteral("go to %1").arg(place.toString()));
-    m_window->openPlace(place);
+    m_window->navigateTo(place);
 }
 
 void Monkey::drag()
@@ -497,3 +497,5 @@ void Monkey::find(const QString &finding)
 }
 
 } // namespace millrace::ui::test
+
+#include "moc_monkey.cpp"

@@ -3,7 +3,7 @@
 // came of three messages from a real socket read in the dashboard and the Message Browser. Issue 5, story 2.
 #include "tests/support/test_main.h"
 #include "tests/support/mllp_peer.h"
-#include "tests/stories/person.h"
+#include "tests/stories/simulated_user.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destination_table_model.h"
@@ -59,7 +59,7 @@ private:
     bool dragField(const QString &name);
 
     std::unique_ptr<Workspace> m_workspace;
-    std::unique_ptr<Person> m_person;
+    std::unique_ptr<SimulatedUser> m_person;
     quint16 m_port = 0;
     QString m_folder;
 };
@@ -71,10 +71,10 @@ bool tst_BuildAChannel::dragField(const QString &name)
         return false;
     auto *tree = m_person->see<QTreeView>("sampleTree");
     auto *list = m_person->see<QTreeView>("stepTree");
-    const auto row = [&] { return Person::row(tree, name + QLatin1Char(' '), Qt::MatchStartsWith); }; // its description follows
+    const auto row = [&] { return SimulatedUser::row(tree, name + QLatin1Char(' '), Qt::MatchStartsWith); }; // its description follows
     const int before = list->model()->rowCount();
-    return Person::waitFor(name, [&] { return row().isValid(); }) && m_person->drag(tree, row(), list->viewport(), QPoint(40, 200))
-        && Person::waitFor(QStringLiteral("a step of %1").arg(name), [&] { return list->model()->rowCount() == before + 1; });
+    return SimulatedUser::waitFor(name, [&] { return row().isValid(); }) && m_person->drag(tree, row(), list->viewport(), QPoint(40, 200))
+        && SimulatedUser::waitFor(QStringLiteral("a step of %1").arg(name), [&] { return list->model()->rowCount() == before + 1; });
 }
 
 void tst_BuildAChannel::makeTheSource()
@@ -104,7 +104,7 @@ void tst_BuildAChannel::filterAdmissions()
     QVERIFY(m_person->clickItem(values, values->model()->index(0, 0)));
     m_person->type(QStringLiteral("'A01'"));
     m_person->press(Qt::Key_Return);
-    QVERIFY(Person::waitFor(QStringLiteral("the value"), [&] { return values->model()->rowCount() == 2; }));
+    QVERIFY(SimulatedUser::waitFor(QStringLiteral("the value"), [&] { return values->model()->rowCount() == 2; }));
     m_person->keepScreen("build-5-filter");
 }
 
@@ -151,7 +151,7 @@ void tst_BuildAChannel::chainTwoDestinations(quint16 labPort)
     QVERIFY(waits());
     m_person->keepScreen("build-8-chain");
     QVERIFY(m_person->click("saveAndDeploy"));
-    QTRY_COMPARE_WITH_TIMEOUT(m_person->see<QLabel>("channelState")->text(), QStringLiteral("Started"), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_person->see<QLabel>("channelState")->text(), QStringLiteral("Started"), SimulatedUser::patienceMs);
     QVERIFY(!m_person->page()->isModified());
     m_person->keepScreen("build-9-deployed");
 }
@@ -161,18 +161,18 @@ void tst_BuildAChannel::readWhatCameOfThem()
     const QString name = QStringLiteral("Admissions");
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
     const auto count = [&](const char *heading) { return m_person->cell("dashboardTree", name, QLatin1String(heading)); };
-    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), QStringLiteral("3"), Person::patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(count("Filtered"), QStringLiteral("1"), Person::patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), QStringLiteral("4"), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), QStringLiteral("3"), SimulatedUser::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("Filtered"), QStringLiteral("1"), SimulatedUser::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), QStringLiteral("4"), SimulatedUser::patienceMs);
     QCOMPARE(count("Errors"), QStringLiteral("0"));
     m_person->keepScreen("build-10-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
-    QVERIFY(m_person->clickItem(dashboard, Person::row(dashboard, name)));
+    QVERIFY(m_person->clickItem(dashboard, SimulatedUser::row(dashboard, name)));
     m_person->press(Qt::Key_Return);
     auto *messages = qobject_cast<MessagesPage *>(m_person->page());
     QVERIFY(messages);
     MessageTableView *table = messages->browser()->table();
-    QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), 3, Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), 3, SimulatedUser::patienceMs);
     const auto statuses = [table](int row) {
         std::vector<MessageStatus> found;
         for (const ConnectorSummary &connector : table->messages()->summary(table->model()->index(row, 0))->connectors)
@@ -181,12 +181,12 @@ void tst_BuildAChannel::readWhatCameOfThem()
     };
     using enum MessageStatus;
     const std::vector<MessageStatus> through{Transformed, Sent, Sent};
-    QTRY_COMPARE_WITH_TIMEOUT(statuses(0), through, Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(statuses(0), through, SimulatedUser::patienceMs);
     QCOMPARE(statuses(1), std::vector<MessageStatus>{Filtered}); // the update
     QCOMPARE(statuses(2), through);
 
     QVERIFY(m_person->clickItem(table, table->model()->index(2, 0)));
-    QTRY_COMPARE_WITH_TIMEOUT(messages->browser()->shownMessage(), MessageId(1), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(messages->browser()->shownMessage(), MessageId(1), SimulatedUser::patienceMs);
     MessagePanes *panes = messages->browser()->panes();
     const auto shown = [panes](const StageKey &stage) {
         for (int number = 1; number <= panes->paneCount(); ++number) {
@@ -195,14 +195,14 @@ void tst_BuildAChannel::readWhatCameOfThem()
         }
         return QString();
     };
-    QTRY_VERIFY_WITH_TIMEOUT(shown({0, ContentType::Raw}).contains(QStringLiteral("Sampleson^Robin")), Person::patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(shown({0, ContentType::Raw}).contains(QStringLiteral("Sampleson^Robin")), SimulatedUser::patienceMs);
     QVERIFY(shown({0, ContentType::Transformed}).contains(QStringLiteral("<PID.5.1>SAMPLESON</PID.5.1>")));
     QVERIFY(shown({0, ContentType::Encoded}).contains(QStringLiteral("SAMPLESON^Robin")));
     QVERIFY(m_person->clickTab("detailTabs", QStringLiteral("Maps")));
-    QVERIFY(Person::row(m_person->see<QTreeView>("maps"), QStringLiteral("family")).isValid());
+    QVERIFY(SimulatedUser::row(m_person->see<QTreeView>("maps"), QStringLiteral("family")).isValid());
     m_person->keepScreen("build-11-messages");
     QVERIFY(m_person->clickItem(table, table->model()->index(1, 0)));
-    QTRY_COMPARE_WITH_TIMEOUT(messages->browser()->shownMessage(), MessageId(2), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(messages->browser()->shownMessage(), MessageId(2), SimulatedUser::patienceMs);
     m_person->keepScreen("build-12-filtered");
 }
 
@@ -211,7 +211,7 @@ void tst_BuildAChannel::fromNothingToTwoChainedDestinations()
     m_workspace = std::make_unique<Workspace>();
     m_folder = QDir(m_workspace->engine().dataDir()).filePath(QStringLiteral("archive"));
     m_port = freePort();
-    m_person = std::make_unique<Person>(m_workspace->engine());
+    m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
     // The second of the chain gets a message when the first has written it, and not before.
     std::atomic<int> late = 0;
     const MllpResponder lab([&](const QByteArray &content) {

@@ -113,7 +113,7 @@ void tst_ContactSheet::screens()
     open(theme, scale);
     if (state == QLatin1String("empty")) {
         look(QStringLiteral("start"));
-        m_window->openPlace({QStringLiteral("dashboard"), {}, {}});
+        m_window->navigateTo({QStringLiteral("dashboard"), {}, {}});
         look(QStringLiteral("dashboard-without-channels"));
     }
     goThrough(fill(state));
@@ -299,7 +299,7 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
 {
     const QString channelPage = QStringLiteral("channel");
     const QString stepsPage = QStringLiteral("steps");
-    const std::pair<const char *, Place> places[] = {
+    const std::pair<const char *, NavigationTarget> places[] = {
         {"dashboard", {QStringLiteral("dashboard"), {}, {channel}}},
         {"summary", {channelPage, channel, {QStringLiteral("summary")}}},
         {"source", {channelPage, channel, {QStringLiteral("source")}}},
@@ -314,7 +314,7 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
         {"keys", {QStringLiteral("keys"), {}, {}}},
     };
     for (const auto &[screen, place] : places) {
-        m_window->openPlace(place);
+        m_window->navigateTo(place);
         QTest::qWait(300); // checks are back, models filled
         look(QLatin1String(screen));
     }
@@ -322,15 +322,15 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
 
 void tst_ContactSheet::showMessages(const ChannelId &channel)
 {
-    m_window->openPlace({QStringLiteral("messages"), channel, {}});
+    m_window->navigateTo({QStringLiteral("messages"), channel, {}});
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
     QVERIFY(page);
     QTest::qWait(700);
     look(QStringLiteral("messages"));
-    for (const PaneLayout layout : {PaneLayout::SourceStory, PaneLayout::Everything}) {
+    for (const PaneLayout layout : {PaneLayout::SourceStages, PaneLayout::Everything}) {
         page->browser()->panes()->setPaneLayout(layout);
         QTest::qWait(200);
-        look(layout == PaneLayout::SourceStory ? QStringLiteral("messages-source-story") : QStringLiteral("messages-everything"));
+        look(layout == PaneLayout::SourceStages ? QStringLiteral("messages-source-story") : QStringLiteral("messages-everything"));
     }
     for (const char *job : {"reprocess", "export", "import", "delete"}) {
         QAction *action = m_window->registry()->find(QStringLiteral("messages.") + QLatin1String(job));
@@ -345,7 +345,7 @@ void tst_ContactSheet::showMessages(const ChannelId &channel)
 
 void tst_ContactSheet::showPanels(const ChannelId &channel)
 {
-    m_window->openPlace({QStringLiteral("dashboard"), {}, {channel}});
+    m_window->navigateTo({QStringLiteral("dashboard"), {}, {channel}});
     for (const char *panel : {"problems", "log", "connections", "queues", "maps", "threads"}) {
         m_window->registry()->run(QStringLiteral("view.panel.") + QLatin1String(panel));
         QTest::qWait(200);
@@ -361,7 +361,7 @@ void tst_ContactSheet::showDialogs(const ChannelId &channel)
     look(QStringLiteral("locator"));
     QTest::keyClick(locator, Qt::Key_Escape);
     locator->hide();
-    m_window->openPlace({QStringLiteral("dashboard"), {}, {channel}});
+    m_window->navigateTo({QStringLiteral("dashboard"), {}, {channel}});
     for (const char *command : {"channel.sendMessage", "channel.clearStatistics"}) {
         QAction *action = m_window->registry()->find(QLatin1String(command));
         if (!action || !action->isEnabled())
@@ -369,9 +369,9 @@ void tst_ContactSheet::showDialogs(const ChannelId &channel)
         action->trigger();
         closeDialog(QString::fromLatin1(command).section(QLatin1Char('.'), 1));
     }
-    m_window->openPlace({QStringLiteral("channel"), channel, {QStringLiteral("summary"), QStringLiteral("dataTypes")}});
+    m_window->navigateTo({QStringLiteral("channel"), channel, {QStringLiteral("summary"), QStringLiteral("dataTypes")}});
     closeDialog(QStringLiteral("data-types"));
-    m_window->openPlace({QStringLiteral("start"), {}, {QStringLiteral("template"), QStringLiteral("0")}});
+    m_window->navigateTo({QStringLiteral("start"), {}, {QStringLiteral("template"), QStringLiteral("0")}});
     look(QStringLiteral("new-from-template"));
 }
 

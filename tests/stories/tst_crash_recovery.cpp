@@ -3,7 +3,7 @@
 // acknowledged is missing. The test starts itself as the process that is killed. Issue 5, story 5.
 #include "tests/support/test_main.h"
 #include "tests/support/mllp_peer.h"
-#include "tests/stories/person.h"
+#include "tests/stories/simulated_user.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/widgets/message_bar.h"
@@ -39,13 +39,13 @@ QByteArray message(int number)
     return "MSH|^~\\&|WARD|HOSP|MILLRACE|LAB|20260102||ADT^A01|" + QByteArray::number(number) + "|P|2.5\rPID|1||" + QByteArray::number(number) + "\r";
 }
 
-bool openTheSummary(Person &person)
+bool openTheSummary(SimulatedUser &user)
 {
-    auto *dashboard = person.see<QTreeView>("dashboardTree");
-    if (!person.clickItem(dashboard, Person::row(dashboard, channelName)))
+    auto *dashboard = user.see<QTreeView>("dashboardTree");
+    if (!user.clickItem(dashboard, SimulatedUser::row(dashboard, channelName)))
         return false;
-    person.press(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
-    return person.see("channelPage") && person.clickTab("editorTabs", QStringLiteral("Summary"));
+    user.press(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
+    return user.see("channelPage") && user.clickTab("editorTabs", QStringLiteral("Summary"));
 }
 
 // The other process: a person who gets as far as half a sentence.
@@ -55,8 +55,8 @@ int edit(QApplication &application, const QString &folder)
     const auto engine = Engine::open({.dataDir = folder});
     if (!engine || !(*engine)->deployAll().result().empty())
         return 1;
-    Person person(**engine);
-    if (!openTheSummary(person) || !person.write(descriptionField, sentence))
+    SimulatedUser user(**engine);
+    if (!openTheSummary(user) || !user.write(descriptionField, sentence))
         return 1;
     std::puts("edited");
     std::fflush(stdout);
@@ -80,7 +80,7 @@ private:
     QString description() const { return m_person->see<QPlainTextEdit>(descriptionField)->toPlainText(); }
 
     std::unique_ptr<Workspace> m_workspace;
-    std::unique_ptr<Person> m_person;
+    std::unique_ptr<SimulatedUser> m_person;
     QString m_folder;
     ChannelId m_channel;
     quint16 m_port = 0;
@@ -94,7 +94,7 @@ void tst_CrashRecovery::editAndKill()
     workbench.start(QCoreApplication::applicationFilePath(), {QStringLiteral("tst_crash_recovery"), editOption, m_folder});
     QVERIFY(workbench.waitForStarted());
     QByteArray said;
-    QVERIFY(Person::waitFor(QStringLiteral("the edit"), [&] {
+    QVERIFY(SimulatedUser::waitFor(QStringLiteral("the edit"), [&] {
         said += workbench.readAllStandardOutput();
         return said.contains("edited") || workbench.state() == QProcess::NotRunning;
     }));
@@ -113,8 +113,8 @@ void tst_CrashRecovery::editAndKill()
         QFile file(recoveryFile());
         return file.open(QIODevice::ReadOnly) && file.readAll().contains(sentence.toUtf8());
     };
-    const bool isReady = Person::waitFor(QStringLiteral("the copy of the edits"), isCopied)
-        && Person::waitFor(QStringLiteral("messages"), [this] { return m_acknowledged >= 20; });
+    const bool isReady = SimulatedUser::waitFor(QStringLiteral("the copy of the edits"), isCopied)
+        && SimulatedUser::waitFor(QStringLiteral("messages"), [this] { return m_acknowledged >= 20; });
     workbench.kill(); // SIGKILL
     workbench.waitForFinished();
     sender.join();
@@ -142,7 +142,7 @@ void tst_CrashRecovery::recoverTheEdit()
     QCOMPARE(description(), sentence);
     QVERIFY(m_person->page()->isModified());
     m_person->press(Qt::Key_S, Qt::ControlModifier);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_person->page()->isModified(), Person::patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_person->page()->isModified(), SimulatedUser::patienceMs);
     QCOMPARE(m_workspace->engine().channelConfig(m_channel)->document.string("description"), sentence);
     QVERIFY(!QFileInfo::exists(recoveryFile()));
     m_person->keepScreen("crash-3-saved");
@@ -157,7 +157,7 @@ void tst_CrashRecovery::findAllMessages()
         const auto page = m_workspace->engine().findMessages(query).result();
         return page && std::all_of(page->messages.begin(), page->messages.end(), [](const MessageSummary &summary) { return summary.processed; });
     };
-    QVERIFY(Person::waitFor(QStringLiteral("what was under way to be brought to its end"), isComplete));
+    QVERIFY(SimulatedUser::waitFor(QStringLiteral("what was under way to be brought to its end"), isComplete));
     const auto page = m_workspace->engine().findMessages(query).result();
     QVERIFY(page);
     std::set<int> stored;
@@ -189,16 +189,16 @@ void tst_CrashRecovery::editsAndMessagesOutliveTheCrash()
 
     m_workspace->reopen();
     const auto deployed = m_workspace->engine().deployAll();
-    QTRY_VERIFY_WITH_TIMEOUT(deployed.isFinished(), Person::patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(deployed.isFinished(), SimulatedUser::patienceMs);
     QVERIFY(deployed.result().empty());
-    m_person = std::make_unique<Person>(m_workspace->engine());
+    m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
     recoverTheEdit();
     if (!QTest::currentTestFailed())
         findAllMessages();
     if (QTest::currentTestFailed())
         return;
     QVERIFY(m_person->leave());
-    m_person = std::make_unique<Person>(m_workspace->engine());
+    m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
     QVERIFY(!m_person->find("recovery")); // nothing is left to be offered
     m_person.reset();
 }

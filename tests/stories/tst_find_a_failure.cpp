@@ -4,7 +4,7 @@
 #include "tests/support/test_main.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/support/mllp_peer.h"
-#include "tests/stories/person.h"
+#include "tests/stories/simulated_user.h"
 #include "tests/support/store_filler.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/code_area.h"
@@ -82,7 +82,7 @@ private:
     void reprocess();
 
     std::unique_ptr<Workspace> m_workspace;
-    std::unique_ptr<Person> m_person;
+    std::unique_ptr<SimulatedUser> m_person;
     ChannelId m_channel;
     quint16 m_port = 0;
     MessageId m_failed = 0;
@@ -93,7 +93,7 @@ void tst_FindAFailure::fill(qint64 count)
 {
     const QString folder = m_workspace->engine().dataDir();
     m_workspace->close();
-    const auto store = SqlMessageStore::open({QDir(folder).filePath(QStringLiteral("millrace.db")), StoreAccess::ReadWrite});
+    const auto store = SqlMessageStore::open({QDir(folder).filePath(QStringLiteral("millrace.db")), DatabaseAccess::ReadWrite});
     QVERIFY2(store, store ? "" : qPrintable(store.error().message));
     QVERIFY((*store)->openChannel(m_channel, {}));
     FillPlan plan;
@@ -142,10 +142,10 @@ void tst_FindAFailure::findIt()
 {
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
     QVERIFY(m_person->clickSegment("dashboardPeriod", QStringLiteral("Lifetime")));
-    QTRY_COMPARE_WITH_TIMEOUT(m_person->cell("dashboardTree", channelName, QStringLiteral("Errors")), QStringLiteral("1"), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_person->cell("dashboardTree", channelName, QStringLiteral("Errors")), QStringLiteral("1"), SimulatedUser::patienceMs);
     m_person->keepScreen("failure-1-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
-    const QModelIndex number = Person::row(dashboard, channelName).siblingAtColumn(DashboardModel::Errors);
+    const QModelIndex number = SimulatedUser::row(dashboard, channelName).siblingAtColumn(DashboardModel::Errors);
     const QRect cell = dashboard->visualRect(number);
     QTest::mouseMove(dashboard->viewport(), QPoint(cell.right() - 12, cell.center().y()));
     QTest::mouseClick(dashboard->viewport(), Qt::LeftButton, {}, QPoint(cell.right() - 12, cell.center().y()));
@@ -153,8 +153,8 @@ void tst_FindAFailure::findIt()
     QVERIFY(messages);
     MessageBrowser *browser = messages->browser();
     QCOMPARE(browser->filterText(), QStringLiteral("status:E"));
-    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, Person::patienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(!browser->table()->messages()->isLoading(), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, SimulatedUser::patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!browser->table()->messages()->isLoading(), SimulatedUser::patienceMs);
     QCOMPARE(browser->table()->model()->rowCount(), 1);
     auto *tabs = m_person->see<QTabBar>("detailTabs");
     QVERIFY(m_person->clickTab("detailTabs", QStringLiteral("Errors")));
@@ -183,7 +183,7 @@ void tst_FindAFailure::mendTheScript()
     m_person->keepScreen("failure-4-mended");
     const int revision = m_workspace->engine().channels().front().deployedRevision;
     QVERIFY(m_person->click("stepsDeploy"));
-    QVERIFY(Person::waitFor(QStringLiteral("the new revision to run"), [&] {
+    QVERIFY(SimulatedUser::waitFor(QStringLiteral("the new revision to run"), [&] {
         const ChannelSnapshot channel = m_workspace->engine().channels().front();
         return channel.deployedRevision > revision && channel.state == ChannelState::Started;
     }));
@@ -197,14 +197,14 @@ void tst_FindAFailure::reprocess()
     auto *messages = qobject_cast<MessagesPage *>(m_person->page());
     QVERIFY(messages);
     MessageBrowser *browser = messages->browser();
-    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, SimulatedUser::patienceMs);
     QVERIFY(m_person->clickItem(browser->table(), browser->table()->model()->index(0, 0)));
     QVERIFY(m_person->click("reprocess"));
     QVERIFY(m_person->click("how1")); // in their place
     m_person->keepScreen("failure-6-reprocess");
     QVERIFY(m_person->click("jobStart"));
     const MessageBar *bar = browser->messageActions()->bar();
-    QTRY_COMPARE_WITH_TIMEOUT(bar->text().trimmed(), QStringLiteral("1 message reprocessed."), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(bar->text().trimmed(), QStringLiteral("1 message reprocessed."), SimulatedUser::patienceMs);
     m_person->keepScreen("failure-7-reprocessed");
     QVERIFY(m_person->write("filterLine", QStringLiteral("id:%1").arg(m_failed)));
     m_person->press(Qt::Key_Return);
@@ -216,15 +216,15 @@ void tst_FindAFailure::reprocess()
         return found;
     };
     const std::vector<MessageStatus> sent{MessageStatus::Transformed, MessageStatus::Sent};
-    QTRY_COMPARE_WITH_TIMEOUT(statuses(), sent, Person::patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(statuses(), sent, SimulatedUser::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, SimulatedUser::patienceMs);
     QTRY_VERIFY(m_person->see<QTextBrowser>("errors")->toPlainText().contains(QStringLiteral("No errors.")));
     m_person->keepScreen("failure-8-sent");
 }
 
 void tst_FindAFailure::oneOfFiftyThousandIsFoundMendedAndSent()
 {
-    m_person = std::make_unique<Person>(m_workspace->engine());
+    m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
     findIt();
     if (!QTest::currentTestFailed())
         mendTheScript();

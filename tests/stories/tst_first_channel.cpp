@@ -3,7 +3,7 @@
 // real clicks and keys, while another process sends by MLLP.
 #include "tests/support/test_main.h"
 #include "tests/support/mllp_peer.h"
-#include "tests/stories/person.h"
+#include "tests/stories/simulated_user.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/viewer/message_panes.h"
@@ -49,7 +49,7 @@ private:
     void readOne();
 
     std::unique_ptr<Workspace> m_workspace;
-    std::unique_ptr<Person> m_person;
+    std::unique_ptr<SimulatedUser> m_person;
 };
 
 // Types the path into the file dialog and presses Enter.
@@ -79,7 +79,7 @@ void tst_FirstChannel::sendAHundred(int port)
 {
     QProcess sender;
     sender.start(QStringLiteral(MILLRACE_MLLP_LOAD), {QStringLiteral("127.0.0.1"), QString::number(port), QStringLiteral("100"), QStringLiteral("1")});
-    QTRY_VERIFY_WITH_TIMEOUT(sender.state() == QProcess::NotRunning, Person::patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(sender.state() == QProcess::NotRunning, SimulatedUser::patienceMs);
     const QJsonObject outcome = QJsonDocument::fromJson(sender.readAllStandardOutput()).object();
     QCOMPARE(outcome.value(QLatin1String("messages")).toInt(), 100);
     QCOMPARE(outcome.value(QLatin1String("not_aa")).toInt(), 0);
@@ -93,9 +93,9 @@ void tst_FirstChannel::readOne()
     QVERIFY(page);
     MessageBrowser *browser = page->browser();
     MessageTableView *table = browser->table();
-    QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), 100, Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), 100, SimulatedUser::patienceMs);
     QVERIFY(m_person->clickItem(table, table->model()->index(3, 1)));
-    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), qint64(97), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), qint64(97), SimulatedUser::patienceMs);
     MessagePanes *panes = browser->panes();
     QVERIFY(m_person->chooseFromMenu("layoutButton", {paneLayoutName(PaneLayout::Everything)}));
     const auto shown = [panes](StageKey key) -> QString {
@@ -107,7 +107,7 @@ void tst_FirstChannel::readOne()
         return {};
     };
     const auto holds = [&shown](StageKey key, const char *text) { return shown(key).contains(QLatin1String(text)); };
-    QTRY_VERIFY_WITH_TIMEOUT(holds({0, ContentType::Raw}, "TESTFAMILY^GIVEN^MIDDLE"), Person::patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(holds({0, ContentType::Raw}, "TESTFAMILY^GIVEN^MIDDLE"), SimulatedUser::patienceMs);
     QTRY_VERIFY(holds({0, ContentType::Transformed}, "<PID.5.1>TESTFAMILY</PID.5.1>"));
     QTRY_VERIFY(holds({0, ContentType::Encoded}, "PID|1||0000100001^^^HOSP^MR"));
     QTRY_VERIFY(holds({1, ContentType::Sent}, "MSA|AA|")); // a JavaScript Writer's script: what was run
@@ -118,7 +118,7 @@ void tst_FirstChannel::readOne()
 void tst_FirstChannel::importStartSendAndRead()
 {
     m_workspace = std::make_unique<Workspace>();
-    m_person = std::make_unique<Person>(m_workspace->engine());
+    m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
     m_person->keepScreen("first-1-start");
 
     // Import the example channel's file, and deploy it from the bar that says it is there.
@@ -126,22 +126,22 @@ void tst_FirstChannel::importStartSendAndRead()
     importWithTheDialog(m_workspace->file(QStringLiteral("adt.xml"), exampleChannel(port)));
     auto *notice = m_person->see<MessageBar>("notice");
     QVERIFY(notice);
-    QTRY_VERIFY_WITH_TIMEOUT(notice->text().contains(QStringLiteral("Imported ADT example")), Person::patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(notice->text().contains(QStringLiteral("Imported ADT example")), SimulatedUser::patienceMs);
     QVERIFY(m_person->clickLink(QStringLiteral("Deploy now")));
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier); // the dashboard
     const auto count = [this](const char *heading) { return m_person->cell("dashboardTree", channelName, QLatin1String(heading)); };
-    QTRY_COMPARE_WITH_TIMEOUT(count("State"), QStringLiteral("Started"), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("State"), QStringLiteral("Started"), SimulatedUser::patienceMs);
     sendAHundred(port);
     if (QTest::currentTestFailed())
         return;
 
     // The counters arrive; Enter on the row opens its messages.
-    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), QStringLiteral("100"), Person::patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), QStringLiteral("300"), Person::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), QStringLiteral("100"), SimulatedUser::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), QStringLiteral("300"), SimulatedUser::patienceMs);
     QCOMPARE(count("Errors"), QStringLiteral("0"));
     m_person->keepScreen("first-2-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
-    QVERIFY(m_person->clickItem(dashboard, Person::row(dashboard, channelName)));
+    QVERIFY(m_person->clickItem(dashboard, SimulatedUser::row(dashboard, channelName)));
     m_person->press(Qt::Key_Return);
     readOne();
     if (!QTest::currentTestFailed())

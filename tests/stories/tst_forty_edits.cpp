@@ -2,7 +2,7 @@
 // More than forty edits of all kinds to one channel, taken back by Ctrl+Z to a clean mark wherever the focus is, and made again to
 // the same end. Issue 5, story 4.
 #include "tests/support/test_main.h"
-#include "tests/stories/person.h"
+#include "tests/stories/simulated_user.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destination_table_model.h"
@@ -46,7 +46,7 @@ private:
     // The edit that was just done is one step to undo.
     bool isStep(bool isDone)
     {
-        return isDone && Person::waitFor(QStringLiteral("step %1").arg(m_edits + 1), [this] { return m_stack->index() == m_edits + 1; }) && ++m_edits;
+        return isDone && SimulatedUser::waitFor(QStringLiteral("step %1").arg(m_edits + 1), [this] { return m_stack->index() == m_edits + 1; }) && ++m_edits;
     }
     bool press(int key, Qt::KeyboardModifiers modifiers = {})
     {
@@ -60,7 +60,7 @@ private:
     bool canSave() const { return m_person->window()->registry()->find(QStringLiteral("file.save"))->isEnabled(); }
 
     std::unique_ptr<Workspace> m_workspace;
-    std::unique_ptr<Person> m_person;
+    std::unique_ptr<SimulatedUser> m_person;
     std::shared_ptr<ChannelDocument> m_document;
     QUndoStack *m_stack = nullptr;
     int m_edits = 0;
@@ -131,8 +131,8 @@ void tst_FortyEdits::editTheSteps()
     const int before = steps()->model()->rowCount();
     QVERIFY(m_person->write("sampleFilter", QStringLiteral("PID.5.1")));
     auto *sample = m_person->see<QTreeView>("sampleTree");
-    const auto field = [sample] { return Person::row(sample, QStringLiteral("PID.5.1 "), Qt::MatchStartsWith); };
-    QVERIFY(Person::waitFor(QStringLiteral("PID.5.1"), [&] { return field().isValid(); }));
+    const auto field = [sample] { return SimulatedUser::row(sample, QStringLiteral("PID.5.1 "), Qt::MatchStartsWith); };
+    QVERIFY(SimulatedUser::waitFor(QStringLiteral("PID.5.1"), [&] { return field().isValid(); }));
     QVERIFY(isStep(m_person->drag(sample, field(), steps()->viewport(), QPoint(40, steps()->viewport()->height() - 8))));
     QCOMPARE(steps()->model()->rowCount(), before + 1);
     QVERIFY(isStep(m_person->write("step.variable", QStringLiteral("family"))));
@@ -170,7 +170,7 @@ void tst_FortyEdits::editFilterAndScripts()
     QVERIFY(m_person->click("stepsChannel"));
     QVERIFY(m_person->clickTab("editorTabs", QStringLiteral("Scripts")));
     auto *list = m_person->see<QAbstractItemView>("scriptList");
-    QVERIFY(m_person->clickItem(list, Person::row(list, QStringLiteral("Deploy"))));
+    QVERIFY(m_person->clickItem(list, SimulatedUser::row(list, QStringLiteral("Deploy"))));
     auto *editor = m_person->see<ScriptEditor>("deployEditor");
     QVERIFY(editor && m_person->click(editor->focusProxy()));
     m_person->type(QStringLiteral("var up = 1;"));
@@ -207,9 +207,9 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
     const auto imported = await(m_workspace->engine().importXml(exampleChannel(freePort())));
     QVERIFY(imported.ok());
     const ChannelId id = imported->channels.front();
-    m_person = std::make_unique<Person>(m_workspace->engine());
+    m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
-    QVERIFY(m_person->clickItem(dashboard, Person::row(dashboard, QStringLiteral("ADT example"))));
+    QVERIFY(m_person->clickItem(dashboard, SimulatedUser::row(dashboard, QStringLiteral("ADT example"))));
     m_person->press(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
     QVERIFY(m_person->see("channelPage"));
     m_document = m_person->window()->documents().open(id);
@@ -244,7 +244,7 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
     QVERIFY(canSave() && tabText().contains(QStringLiteral("not saved")));
     m_person->keepScreen("forty-6-again");
     m_person->press(Qt::Key_S, Qt::ControlModifier);
-    QTRY_VERIFY_WITH_TIMEOUT(!canSave(), Person::patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!canSave(), SimulatedUser::patienceMs);
     QCOMPARE(m_workspace->engine().channelConfig(id)->name, QStringLiteral("Forty edits"));
     // The mark stands where it was saved.
     m_person->press(Qt::Key_Z, Qt::ControlModifier);

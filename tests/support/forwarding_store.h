@@ -19,7 +19,7 @@ public:
     ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
     Result<void> removeAllMessages(const ChannelId &id) override { return m_real.removeAllMessages(id); }
     Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override { return m_real.removeMessages(removal); }
-    Result<void> clearStatistics(const StatisticsClearing &clearing) override { return m_real.clearStatistics(clearing); }
+    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override { return m_real.clearStatistics(clearing); }
     std::unique_ptr<MessageReader> openReader() override { return m_real.openReader(); }
 
 private:

@@ -57,7 +57,7 @@ int main(int argc, char *argv[])
     plan.to = QDateTime::currentMSecsSinceEpoch();
     plan.from = plan.to - parser.value(QStringLiteral("days")).toLongLong() * 86'400'000;
 
-    const auto opened = SqlMessageStore::open({QDir(parser.value(QStringLiteral("data-dir"))).filePath(QStringLiteral("millrace.db")), StoreAccess::ReadWrite});
+    const auto opened = SqlMessageStore::open({QDir(parser.value(QStringLiteral("data-dir"))).filePath(QStringLiteral("millrace.db")), DatabaseAccess::ReadWrite});
     if (!opened)
         return failed(opened.error().message);
     // The channel's custom metadata columns come with its deployment.

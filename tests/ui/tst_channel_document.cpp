@@ -5,7 +5,7 @@
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/tree_change.h"
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 #include "ui/commands/channel_template.h"
 #include "workspace_fixture.h"
 
@@ -369,10 +369,10 @@ private Q_SLOTS:
 
     void placesAreTextAndBack()
     {
-        const Place place{QStringLiteral("channel"), QStringLiteral("a/b c"), {QStringLiteral("destinations"), QStringLiteral("2")}};
+        const NavigationTarget place{QStringLiteral("channel"), QStringLiteral("a/b c"), {QStringLiteral("destinations"), QStringLiteral("2")}};
         QCOMPARE(place.toString(), QStringLiteral("channel/a%2Fb%20c/destinations/2"));
-        QVERIFY(Place::fromString(place.toString()) == place);
-        QVERIFY(Place::fromString({}).isNull());
+        QVERIFY(NavigationTarget::fromString(place.toString()) == place);
+        QVERIFY(NavigationTarget::fromString({}).isNull());
     }
 };
 

@@ -152,10 +152,10 @@ private Q_SLOTS:
 
     void scriptsAreATabOfTheEditor()
     {
-        QTest::mouseClick(m_page->findChild<FlowStrip *>()->node({FlowSpot::Part::Post}), Qt::LeftButton);
-        QCOMPARE(m_page->place().spot.value(0), QStringLiteral("scripts"));
+        QTest::mouseClick(m_page->findChild<FlowStrip *>()->node({FlowTarget::Part::Post}), Qt::LeftButton);
+        QCOMPARE(m_page->place().subpath.value(0), QStringLiteral("scripts"));
         m_page->goTo({QStringLiteral("channel"), m_id, {QStringLiteral("scripts"), QStringLiteral("Deploy"), QStringLiteral("1")}});
-        QCOMPARE(m_page->place().spot, (QStringList{QStringLiteral("scripts"), QStringLiteral("deploy"), QStringLiteral("1"), QStringLiteral("1")}));
+        QCOMPARE(m_page->place().subpath, (QStringList{QStringLiteral("scripts"), QStringLiteral("deploy"), QStringLiteral("1"), QStringLiteral("1")}));
         auto *area = qobject_cast<CodeArea *>(m_page->focusWidget());
         QVERIFY(area);
         QTest::keyClicks(area, QStringLiteral("a"));
@@ -166,15 +166,15 @@ private Q_SLOTS:
     void theFlowStripLeadsToThePartsOfTheChannel()
     {
         auto *strip = m_page->findChild<FlowStrip *>();
-        using enum FlowSpot::Part;
+        using enum FlowTarget::Part;
         QCOMPARE(strip->nodes().size(), 4 + channel().destinations.size());
         QTest::mouseClick(strip->node({Source}), Qt::LeftButton);
-        QCOMPARE(m_page->place().spot, QStringList{QStringLiteral("source")});
+        QCOMPARE(m_page->place().subpath, QStringList{QStringLiteral("source")});
         const MetaDataId second = channel().destinations[1].metaDataId;
         strip->node({Destination, second})->setFocus();
         QTest::keyClick(strip->node({Destination, second}), Qt::Key_Space);
         QCOMPARE(destinations()->current(), second);
-        QCOMPARE(m_page->place().spot.value(1), QString::number(second));
+        QCOMPARE(m_page->place().subpath.value(1), QString::number(second));
         shoot(QStringLiteral("destinations"));
     }
 
@@ -230,7 +230,7 @@ private Q_SLOTS:
         auto *deploy = m_page->findChild<QPushButton *>(QStringLiteral("saveAndDeploy"));
         QVERIFY(!deploy->isEnabled());
         QVERIFY(deploy->accessibleDescription().contains(QStringLiteral("70100 is not a port")));
-        QCOMPARE(m_page->findChild<FlowStrip *>()->node({FlowSpot::Part::Source})->problems(), 1);
+        QCOMPARE(m_page->findChild<FlowStrip *>()->node({FlowTarget::Part::Source})->problems(), 1);
         shoot(QStringLiteral("error"));
         port->setFocus();
         QTest::keyClick(port, Qt::Key_Backspace);
@@ -421,7 +421,7 @@ private Q_SLOTS:
         table()->setCurrentIndex(on);
         QTest::keyClick(table(), Qt::Key_Space);
         QVERIFY(!channel().destinations.front().enabled);
-        QVERIFY(!m_page->findChild<FlowStrip *>()->node({FlowSpot::Part::Destination, channel().destinations.front().metaDataId})->isActive());
+        QVERIFY(!m_page->findChild<FlowStrip *>()->node({FlowTarget::Part::Destination, channel().destinations.front().metaDataId})->isActive());
     }
 
     void keysOfTheTableDoNothingElsewhere()
@@ -482,7 +482,7 @@ private Q_SLOTS:
         QLineEdit *bufferSize = line("bufferSize");
         QVERIFY(bufferSize); // behind "More", unfolded now
         QTRY_VERIFY(bufferSize->hasFocus());
-        QCOMPARE(m_page->place().spot, (QStringList{QStringLiteral("source"), QStringLiteral("bufferSize")}));
+        QCOMPARE(m_page->place().subpath, (QStringList{QStringLiteral("source"), QStringLiteral("bufferSize")}));
     }
 
     void screensForLooking()

@@ -127,7 +127,7 @@ private Q_SLOTS:
         const auto saved = engine().codeTemplateLibraries();
         QCOMPARE(saved.size(), size_t(1));
         QCOMPARE(saved.front().name, QStringLiteral("Dates"));
-        QVERIFY(saved.front().isOnFor(QStringLiteral("any")));
+        QVERIFY(saved.front().isEnabledFor(QStringLiteral("any")));
         QCOMPARE(saved.front().templates.size(), size_t(1));
         QCOMPARE(saved.front().templates.front().name, QStringLiteral("toIso"));
         QCOMPARE(saved.front().templates.front().code, QByteArray("function toIso(d) { return d; }"));
@@ -186,13 +186,13 @@ private Q_SLOTS:
         QTest::keyClick(list, Qt::Key_Space);
         QCOMPARE(find<QLabel>("libraryChannelsTitle")->text(), QStringLiteral("Enabled for 0 of 1 channels"));
         save();
-        QVERIFY(!engine().codeTemplateLibraries().front().isOnFor(id));
+        QVERIFY(!engine().codeTemplateLibraries().front().isEnabledFor(id));
         // New channels off: those that are there stay as they are.
         m_page->undoStack()->undo();
         find<QCheckBox>("libraryNewChannels")->click();
         save();
-        QVERIFY(engine().codeTemplateLibraries().front().isOnFor(id));
-        QVERIFY(!engine().codeTemplateLibraries().front().isOnFor(QStringLiteral("new")));
+        QVERIFY(engine().codeTemplateLibraries().front().isEnabledFor(id));
+        QVERIFY(!engine().codeTemplateLibraries().front().isEnabledFor(QStringLiteral("new")));
     }
 
     void namesMustDiffer()
@@ -278,7 +278,7 @@ private Q_SLOTS:
         openWithDates();
         m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("lib1")}});
         m_page->importFile(path);
-        QCOMPARE(m_page->place().spot, QStringList(QStringLiteral("t9")));
+        QCOMPARE(m_page->place().subpath, QStringList(QStringLiteral("t9")));
         QCOMPARE(area()->text(), QStringLiteral("function pad(n) { return n; }"));
         QVERIFY(m_page->isModified());
         save();
@@ -298,7 +298,7 @@ private Q_SLOTS:
         QVERIFY(!m_page->isModified());
         m_page->importFile(m_workspace->file(QStringLiteral("pad2.xml"), QByteArray(xml).replace("return n;", "return '0' + n;")));
         QTest::mouseClick(bar->findChildren<LinkButton *>().at(0), Qt::LeftButton);
-        QCOMPARE(m_page->place().spot, QStringList(QStringLiteral("t9")));
+        QCOMPARE(m_page->place().subpath, QStringList(QStringLiteral("t9")));
         save();
         const CodeTemplateLibrary library = engine().codeTemplateLibraries().front();
         QCOMPARE(library.templates.size(), size_t(3));
@@ -312,7 +312,7 @@ private Q_SLOTS:
         // One that comes twice in a file: the later one stays.
         const QByteArray once = QByteArray(xml).replace("t9", "t10");
         m_page->importFile(m_workspace->file(QStringLiteral("twice.xml"), "<list>" + once + QByteArray(once).replace("return n;", "return -n;") + "</list>"));
-        QCOMPARE(m_page->place().spot, QStringList(QStringLiteral("t10")));
+        QCOMPARE(m_page->place().subpath, QStringList(QStringLiteral("t10")));
         QVERIFY(area()->text().contains(QLatin1String("-n")));
     }
 
@@ -321,7 +321,7 @@ private Q_SLOTS:
         open();
         m_page->importFile(m_workspace->file(QStringLiteral("pad.xml"), "<codeTemplate><id>t9</id><name>pad</name><properties><type>FUNCTION</type><code>1</code></properties></codeTemplate>"));
         QCOMPARE(tree()->model()->rowCount(), 1);
-        QCOMPARE(m_page->place().spot, QStringList(QStringLiteral("t9")));
+        QCOMPARE(m_page->place().subpath, QStringList(QStringLiteral("t9")));
         save();
         QCOMPARE(engine().codeTemplateLibraries().front().templates.size(), size_t(1));
     }

@@ -303,7 +303,7 @@ void tst_Dashboard::problemIsTold()
     const Result<void> refused = await(m_workspace->engine().deploy(second));
     QVERIFY(!refused.ok());
     QTRY_VERIFY(m_channels->find(second) && !m_channels->find(second)->problem.isEmpty());
-    QCOMPARE(cell(QStringLiteral("Second"), DashboardModel::State).data(InkRole).toInt(), int(Token::Error));
+    QCOMPARE(cell(QStringLiteral("Second"), DashboardModel::State).data(TextColorTokenRole).toInt(), int(Token::Error));
     const auto *bar = m_page->findChild<MessageBar *>();
     QTRY_VERIFY(bar->isVisible());
     QVERIFY2(bar->text().contains(QString::number(port)), qPrintable(bar->text()));
@@ -375,7 +375,7 @@ void tst_Dashboard::groupsSumAndKeepTheirColours()
     }
     QTRY_COMPARE(cell(QStringLiteral("Lab"), DashboardModel::Received).data().toString(), QStringLiteral("2"));
     QVERIFY(!cell(QStringLiteral("Lab"), DashboardModel::Received).data(LinkRole).toBool());
-    QCOMPARE(cell(QStringLiteral("Lab"), DashboardModel::Errors).data(InkRole).toInt(), int(Token::Text2));
+    QCOMPARE(cell(QStringLiteral("Lab"), DashboardModel::Errors).data(TextColorTokenRole).toInt(), int(Token::Text2));
     QVERIFY(m_page->view()->isExpanded(cell(QStringLiteral("Lab"), 0)));
 
     // Folded by a person it stays so; Enter unfolds it.
@@ -503,16 +503,16 @@ void tst_Dashboard::queuedMessagesAreTold()
     xml.replace(QRegularExpression(QStringLiteral("<retryCount>\\d+</")), QStringLiteral("<retryCount>0</")); // but where there is no queue
     const ChannelId id = import(xml.toUtf8());
     QTRY_VERIFY(m_channels->find(id));
-    QSignalSpy told(m_commands.get(), &ChannelCommands::told);
+    QSignalSpy noticeRaised(m_commands.get(), &ChannelCommands::noticeRaised);
     m_commands->run(ChannelCommands::Command::Deploy, id);
     waitFor(id, ChannelState::Started);
-    QCOMPARE(told.count(), 0);
+    QCOMPARE(noticeRaised.count(), 0);
     QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
     QTRY_VERIFY(m_channels->find(id)->statistics.current.queued > 0);
     m_commands->run(ChannelCommands::Command::Deploy, id);
-    QCOMPARE(told.count(), 1);
-    QVERIFY2(told.first().at(0).toString().contains(QStringLiteral("queue_retry")), qPrintable(told.first().at(0).toString()));
-    QCOMPARE(cell(QStringLiteral("queue_retry"), DashboardModel::Queued).data(InkRole).toInt(), int(Token::Warning));
+    QCOMPARE(noticeRaised.count(), 1);
+    QVERIFY2(noticeRaised.first().at(0).toString().contains(QStringLiteral("queue_retry")), qPrintable(noticeRaised.first().at(0).toString()));
+    QCOMPARE(cell(QStringLiteral("queue_retry"), DashboardModel::Queued).data(TextColorTokenRole).toInt(), int(Token::Warning));
     waitFor(id, ChannelState::Started);
 }
 
@@ -570,11 +570,11 @@ void tst_Dashboard::looks()
             m_theme->setChoice(choice);
             MainWindow window(m_workspace->engine());
             window.resize(1440, 900);
-            window.openPlace({QStringLiteral("dashboard"), {}, {}});
+            window.navigateTo({QStringLiteral("dashboard"), {}, {}});
             window.show();
             QTRY_VERIFY(window.isVisible());
             if (const ChannelId id = m_channels->idOf(QStringLiteral("ADT in")); !id.isEmpty())
-                window.openPlace({QStringLiteral("dashboard"), {}, {id}});
+                window.navigateTo({QStringLiteral("dashboard"), {}, {id}});
             QCoreApplication::processEvents();
             window.grab().save(QStringLiteral("%1/dashboard-%2-%3-%4.png").arg(folder, name, choice == ThemeChoice::Light ? QStringLiteral("light") : QStringLiteral("dark"), scale));
         }

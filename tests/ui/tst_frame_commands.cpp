@@ -140,7 +140,7 @@ void tst_FrameCommands::everyCommandIsComplete()
         QVERIFY2(!ids.contains(action->objectName()), qPrintable(action->objectName()));
         ids << action->objectName();
         QVERIFY2(!action->text().isEmpty(), qPrintable(action->objectName()));
-        QVERIFY2(!m_window->registry()->whatOf(action).isEmpty(), qPrintable(action->objectName()));
+        QVERIFY2(!m_window->registry()->descriptionOf(action).isEmpty(), qPrintable(action->objectName()));
         if (!action->icon().isNull())
             QVERIFY2(!action->icon().pixmap(16).isNull(), qPrintable(action->objectName())); // an icon that is not there ended the program
     }
@@ -168,7 +168,7 @@ void tst_FrameCommands::noTwoCommandsShareAKey()
     QFETCH(bool, isOfAChannel);
     const QString name = QString::fromLatin1(QTest::currentDataTag());
     const ChannelId id = addChannel(QStringLiteral("Lab"));
-    m_window->openPlace({name, isOfAChannel ? id : ChannelId(), {}});
+    m_window->navigateTo({name, isOfAChannel ? id : ChannelId(), {}});
     Page *page = m_window->pages()->current();
     QCOMPARE(page->place().page, name);
     const CommandRegistry *registry = m_window->registry();
@@ -191,7 +191,7 @@ void tst_FrameCommands::editorAndExportHaveEachTheirKey()
     const ChannelId id = addChannel(QStringLiteral("Lab"));
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
-    m_window->openPlace({QStringLiteral("messages"), id, {}});
+    m_window->navigateTo({QStringLiteral("messages"), id, {}});
     QTRY_VERIFY(command("messages.export")->isEnabled());
     QSignalSpy exported(command("messages.export"), &QAction::triggered);
     QTest::keyClick(m_window.get(), Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
@@ -232,7 +232,7 @@ void tst_FrameCommands::locatorFindsChannels()
     locator()->setText(QStringLiteral("admis mess"));
     QCOMPARE(found().value(0), QStringLiteral("Admissions · Messages"));
     QTest::mouseClick(locator()->list()->viewport(), Qt::LeftButton, {}, locator()->list()->visualRect(locator()->list()->model()->index(0, 0)).center());
-    QCOMPARE(m_window->pages()->current()->place(), (Place{QStringLiteral("messages"), id, {}}));
+    QCOMPARE(m_window->pages()->current()->place(), (NavigationTarget{QStringLiteral("messages"), id, {}}));
 }
 
 void tst_FrameCommands::locatorGoesBackOnEscape()
@@ -253,8 +253,8 @@ void tst_FrameCommands::locatorGoesBackOnEscape()
 
 void tst_FrameCommands::locatorShowsWhereOneWas()
 {
-    m_window->openPlace({QStringLiteral("keys"), {}, {}});
-    m_window->openPlace({QStringLiteral("start"), {}, {}});
+    m_window->navigateTo({QStringLiteral("keys"), {}, {}});
+    m_window->navigateTo({QStringLiteral("start"), {}, {}});
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
     QCOMPARE(found(), QStringList{QStringLiteral("Shortcuts")}); // not where one is
     QTest::keyClick(locator(), Qt::Key_Return);
@@ -269,7 +269,7 @@ void tst_FrameCommands::locatorShowsWhereOneWas()
 void tst_FrameCommands::locatorOpensAMessage()
 {
     const ChannelId id = addChannel(QStringLiteral("Numbers"));
-    m_window->openPlace({QStringLiteral("messages"), id, {}});
+    m_window->navigateTo({QStringLiteral("messages"), id, {}});
     QCOMPARE(m_window->pages()->current()->place().subject, id);
     locator()->open();
     locator()->setText(QStringLiteral("#7"));
@@ -280,7 +280,7 @@ void tst_FrameCommands::locatorOpensAMessage()
 
 void tst_FrameCommands::selectCommand(const char *id)
 {
-    m_window->openPlace({QStringLiteral("keys"), {}, {QLatin1String(id)}});
+    m_window->navigateTo({QStringLiteral("keys"), {}, {QLatin1String(id)}});
 }
 
 // Found by tst_monkey: the buttons were for a command that was no longer the current one.

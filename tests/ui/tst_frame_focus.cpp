@@ -120,7 +120,7 @@ void tst_FrameFocus::commandsActOnTheChannelLookedAt_data()
 void tst_FrameFocus::commandsActOnTheChannelLookedAt()
 {
     QFETCH(QString, kind);
-    m_window->openPlace({kind, m_first, {}});
+    m_window->navigateTo({kind, m_first, {}});
     QVERIFY(page()->isAncestorOf(QApplication::focusWidget()));
     QPointer<QWidget> field = QApplication::focusWidget();
     clickRow(QStringLiteral("Second"));
@@ -140,7 +140,7 @@ void tst_FrameFocus::commandsActOnTheChannelLookedAt()
 
 void tst_FrameFocus::commandsFollowAPressBesideTheFields()
 {
-    m_window->openPlace({QStringLiteral("channel"), m_first, {QStringLiteral("summary")}});
+    m_window->navigateTo({QStringLiteral("channel"), m_first, {QStringLiteral("summary")}});
     clickRow(QStringLiteral("Second"));
     QVERIFY(!page()->isAncestorOf(QApplication::focusWidget()));
     for (QLabel *label : page()->findChildren<QLabel *>()) {
@@ -163,7 +163,7 @@ void tst_FrameFocus::commandsFollowAPressBesideTheFields()
 
 void tst_FrameFocus::commandsFollowTheTabInFront()
 {
-    m_window->openPlace({QStringLiteral("messages"), m_first, {}});
+    m_window->navigateTo({QStringLiteral("messages"), m_first, {}});
     clickRow(QStringLiteral("Second"));
     auto *tabs = find<QTabBar>("pageTabs");
     QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tabs->currentIndex()).center());
@@ -176,9 +176,9 @@ void tst_FrameFocus::commandsFollowTheTabInFront()
 
 void tst_FrameFocus::commandsReachNoChannelOutOfSight()
 {
-    m_window->openPlace({QStringLiteral("channel"), m_first, {}});
+    m_window->navigateTo({QStringLiteral("channel"), m_first, {}});
     QTRY_VERIFY(command("channel.stop")->isEnabled());
-    m_window->openPlace({QStringLiteral("settings"), {}, {}});
+    m_window->navigateTo({QStringLiteral("settings"), {}, {}});
     QVERIFY(!command("channel.stop")->isEnabled());
     // A row of the workspace that is chosen while the page is in front is seen.
     clickRow(QStringLiteral("Second"));
@@ -194,17 +194,17 @@ void tst_FrameFocus::workspaceMarksThePageInFront()
     clickRow(QStringLiteral("Code templates"));
     QCOMPARE(marked(), QStringLiteral("Code templates"));
     for (const QString &kind : {QStringLiteral("steps"), QStringLiteral("messages"), QStringLiteral("channel")}) {
-        m_window->openPlace({QStringLiteral("codeTemplates"), {}, {}});
+        m_window->navigateTo({QStringLiteral("codeTemplates"), {}, {}});
         QCOMPARE(marked(), QStringLiteral("Code templates"));
-        m_window->openPlace({kind, m_first, {}});
+        m_window->navigateTo({kind, m_first, {}});
         QCOMPARE(marked(), QStringLiteral("First"));
         QVERIFY(page()->isAncestorOf(QApplication::focusWidget()));
     }
-    m_window->openPlace({QStringLiteral("settings"), {}, {}});
+    m_window->navigateTo({QStringLiteral("settings"), {}, {}});
     QCOMPARE(marked(), QStringLiteral("Settings"));
-    m_window->openPlace({QStringLiteral("dashboard"), {}, {}});
+    m_window->navigateTo({QStringLiteral("dashboard"), {}, {}});
     QVERIFY(marked() != QStringLiteral("Settings"));
-    m_window->openPlace({QStringLiteral("keys"), {}, {}}); // it has no row
+    m_window->navigateTo({QStringLiteral("keys"), {}, {}}); // it has no row
     QCOMPARE(marked(), QStringLiteral("0 rows"));
 }
 
@@ -213,7 +213,7 @@ void tst_FrameFocus::keysGoFromTheTypeToItsFields()
     const auto press = [](Qt::Key key) { QTest::keyClick(QApplication::focusWidget(), key); };
     const auto focused = [] { return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QString(); };
     for (const QString &part : {QStringLiteral("source"), QStringLiteral("destinations")}) {
-        m_window->openPlace({QStringLiteral("channel"), m_first, {part}});
+        m_window->navigateTo({QStringLiteral("channel"), m_first, {part}});
         QComboBox *type = nullptr;
         for (QComboBox *box : page()->findChildren<QComboBox *>(QStringLiteral("connectorType"))) {
             if (box->isVisible())
@@ -242,11 +242,11 @@ void tst_FrameFocus::keysGoFromTheTypeToItsFields()
 
 void tst_FrameFocus::aPageIsEnteredAtItsFirstField()
 {
-    m_window->openPlace({QStringLiteral("channel"), m_first, {}});
+    m_window->navigateTo({QStringLiteral("channel"), m_first, {}});
     QVERIFY(QApplication::focusWidget()->inherits("millrace::ui::DestinationTable"));
-    m_window->openPlace({QStringLiteral("channel"), m_first, {QStringLiteral("source")}});
+    m_window->navigateTo({QStringLiteral("channel"), m_first, {QStringLiteral("source")}});
     QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("connectorType"));
-    m_window->openPlace({QStringLiteral("channel"), m_first, {QStringLiteral("summary")}});
+    m_window->navigateTo({QStringLiteral("channel"), m_first, {QStringLiteral("summary")}});
     QVERIFY2(QApplication::focusWidget()->objectName().startsWith(QStringLiteral("field.")), qPrintable(QApplication::focusWidget()->objectName()));
 }
 
@@ -262,7 +262,7 @@ void tst_FrameFocus::aChannelIsRenamedByItsKey_data()
 void tst_FrameFocus::aChannelIsRenamedByItsKey()
 {
     QFETCH(QString, view);
-    m_window->openPlace({QStringLiteral("dashboard"), {}, {}});
+    m_window->navigateTo({QStringLiteral("dashboard"), {}, {}});
     auto *rows = m_window->findChild<QTreeView *>(view);
     QVERIFY(rows);
     const auto second = [rows] {

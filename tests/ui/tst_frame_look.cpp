@@ -137,7 +137,7 @@ void tst_FrameLook::shoot(const QString &name) const
 void tst_FrameLook::anotherScaleAsksForANewWindow()
 {
     open();
-    m_window->openPlace({QStringLiteral("keys"), {}, {}});
+    m_window->navigateTo({QStringLiteral("keys"), {}, {}});
     QSignalSpy asked(m_window.get(), &MainWindow::rebuildRequested);
     m_window->registry()->run(QStringLiteral("view.scale.150"));
     QCOMPARE(asked.size(), 1);
@@ -153,7 +153,7 @@ void tst_FrameLook::anotherScaleAsksForANewWindow()
 void tst_FrameLook::columnsFollowTheScale()
 {
     open();
-    m_window->openPlace({QStringLiteral("dashboard"), {}, {}});
+    m_window->navigateTo({QStringLiteral("dashboard"), {}, {}});
     openPanel(QStringLiteral("log"));
     const auto dashboard = [this] { return m_window->findChild<QTreeView *>(QStringLiteral("dashboardTree"))->header(); };
     const auto log = [this] { return table("logTable")->horizontalHeader(); };
@@ -163,7 +163,7 @@ void tst_FrameLook::columnsFollowTheScale()
     // Of a channel whose messages were never looked at before.
     const ChannelId id = addQueue();
     const auto messages = [this, &id] {
-        m_window->openPlace({QStringLiteral("messages"), id, {}});
+        m_window->navigateTo({QStringLiteral("messages"), id, {}});
         return m_window->findChild<QTreeView *>(QStringLiteral("messageTable"))->header();
     };
     const int received = 170;
@@ -187,7 +187,7 @@ void tst_FrameLook::tabsAreThereAfterARestart()
 {
     open();
     const auto tabs = [this] { return m_window->findChild<QTabBar *>(QStringLiteral("pageTabs")); };
-    m_window->openPlace({QStringLiteral("keys"), {}, {}});
+    m_window->navigateTo({QStringLiteral("keys"), {}, {}});
     QCOMPARE(tabs()->count(), 2);
     QCOMPARE(tabs()->currentIndex(), 1);
     const QSize size = tabs()->size();
@@ -347,9 +347,9 @@ void tst_FrameLook::queuesMapsAndThreads()
     QCOMPARE(cell(queues, 0, 0), QStringLiteral("Waiting"));
     QCOMPARE(cell(queues, 0, 4), QStringLiteral("1"));
     QTest::mouseClick(queues->viewport(), Qt::LeftButton, {}, queues->visualRect(queues->model()->index(0, 2)).center());
-    const Place place = m_window->pages()->current()->place();
+    const NavigationTarget place = m_window->pages()->current()->place();
     QCOMPARE(place.subject, id);
-    QCOMPARE(place.spot.value(1), QStringLiteral("status:Q connector:\"File\""));
+    QCOMPARE(place.subpath.value(1), QStringLiteral("status:Q connector:\"File\""));
 
     openPanel(QStringLiteral("maps"));
     QTableView *maps = table("mapsTable");
@@ -467,7 +467,7 @@ QStringList tst_FrameLook::flaws() const
         const bool isName = action->objectName().startsWith(QStringLiteral("view.language.")); // called by its own name
         if (!isName)
             look(action->objectName(), action->text());
-        look(action->objectName(), m_window->registry()->whatOf(action));
+        look(action->objectName(), m_window->registry()->descriptionOf(action));
     }
     for (const QAction *menu : m_window->menuBar()->actions())
         look(QStringLiteral("menu"), menu->text());
@@ -494,12 +494,12 @@ void tst_FrameLook::pseudoLocale()
     open();
     const ChannelId id = screen == QLatin1String("start") ? ChannelId() : addQueue();
     if (screen == QLatin1String("messages")) {
-        m_window->openPlace({screen, id, {}});
-        QTRY_VERIFY(m_window->pages()->current()->place().spot.contains(QStringLiteral("message")));
+        m_window->navigateTo({screen, id, {}});
+        QTRY_VERIFY(m_window->pages()->current()->place().subpath.contains(QStringLiteral("message")));
     } else if (m_window->registry()->find(QStringLiteral("view.panel.") + screen)) {
         openPanel(screen);
     } else {
-        m_window->openPlace({screen, {}, screen == QLatin1String("keys") ? QStringList{QStringLiteral("file.save")} : QStringList()});
+        m_window->navigateTo({screen, {}, screen == QLatin1String("keys") ? QStringList{QStringLiteral("file.save")} : QStringList()});
     }
     QCoreApplication::processEvents();
     const bool isClean = QTest::qWaitFor([this] { return flaws().isEmpty(); }, 30000); // layouts follow layouts
@@ -531,10 +531,10 @@ void tst_FrameLook::screens()
     const QString suffix = QStringLiteral("-%1-%2").arg(theme).arg(scale);
     shoot(QStringLiteral("start") + suffix);
     const ChannelId id = addQueue();
-    m_window->openPlace({QStringLiteral("dashboard"), {}, {id}});
-    m_window->openPlace({QStringLiteral("messages"), id, {}});
-    m_window->pages()->panes()->moveAside(m_window->pages()->current());
-    m_window->openPlace({QStringLiteral("dashboard"), {}, {id}});
+    m_window->navigateTo({QStringLiteral("dashboard"), {}, {id}});
+    m_window->navigateTo({QStringLiteral("messages"), id, {}});
+    m_window->pages()->panes()->moveToOtherSide(m_window->pages()->current());
+    m_window->navigateTo({QStringLiteral("dashboard"), {}, {id}});
     openPanel(QStringLiteral("queues"));
     QTRY_COMPARE_WITH_TIMEOUT(table("queuesTable")->model()->rowCount(), 1, 30000);
     shoot(QStringLiteral("split-queues") + suffix);
@@ -548,7 +548,7 @@ void tst_FrameLook::screens()
     QVERIFY(locator->list()->model()->rowCount() > 2);
     shoot(QStringLiteral("locator-maps") + suffix);
     openPanel(QStringLiteral("threads"));
-    m_window->openPlace({QStringLiteral("keys"), {}, {QStringLiteral("file.save")}});
+    m_window->navigateTo({QStringLiteral("keys"), {}, {QStringLiteral("file.save")}});
     QTRY_VERIFY(table("threadsTable")->model()->rowCount() > 2);
     shoot(QStringLiteral("keys-threads") + suffix);
     QCOMPARE(m_window->size(), QSize(1440, 900) * scale / 100); // no page has made it grow

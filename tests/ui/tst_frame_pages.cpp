@@ -37,13 +37,13 @@ class NotePage : public Page
     Q_OBJECT
 
 public:
-    NotePage(const Place &place, QUndoStack *stack, QWidget *parent) : Page(parent), m_place(place), m_stack(stack)
+    NotePage(const NavigationTarget &place, QUndoStack *stack, QWidget *parent) : Page(parent), m_place(place), m_stack(stack)
     {
         connect(stack, &QUndoStack::cleanChanged, this, &Page::titleChanged);
     }
 
-    Place place() const override { return m_place; }
-    void goTo(const Place &place) override
+    NavigationTarget place() const override { return m_place; }
+    void goTo(const NavigationTarget &place) override
     {
         m_place = place;
         Q_EMIT moved();
@@ -73,13 +73,13 @@ public:
     static inline int discards = 0;
 
 private:
-    Place m_place;
+    NavigationTarget m_place;
     QUndoStack *m_stack;
 };
 
-Place note(const QString &subject, const QStringList &spot = {})
+NavigationTarget note(const QString &subject, const QStringList &subpath = {})
 {
-    return {QStringLiteral("note"), subject, spot};
+    return {QStringLiteral("note"), subject, subpath};
 }
 
 } // namespace
@@ -109,7 +109,7 @@ private Q_SLOTS:
     void tabMenu();
 
 private:
-    NotePage *open(const QString &subject, const QStringList &spot = {}) { return qobject_cast<NotePage *>(m_area->open(note(subject, spot))); }
+    NotePage *open(const QString &subject, const QStringList &subpath = {}) { return qobject_cast<NotePage *>(m_area->open(note(subject, subpath))); }
     PagePane *pane() const { return m_area->findChild<PagePane *>(); }
     void answer(const QString &text) const;
 
@@ -133,7 +133,7 @@ void tst_FramePages::init()
     auto *maker = new ChannelMaker(m_workspace->engine(), *channels, window);
     auto *registry = new CommandRegistry(window);
     auto *problems = new ProblemList(m_workspace->engine(), *documents, window);
-    const PageType notes{QStringLiteral("note"), [this](const Place &place, const PageContext &, QWidget *parent) -> Page * {
+    const PageType notes{QStringLiteral("note"), [this](const NavigationTarget &place, const PageContext &, QWidget *parent) -> Page * {
                              if (place.subject == QLatin1String("gone"))
                                  return nullptr;
                              std::unique_ptr<QUndoStack> &stack = m_stacks[place.subject.section(QLatin1Char('/'), 0, 0)];
@@ -176,7 +176,7 @@ void tst_FramePages::placesAreFoundOrMade()
     QVERIFY(first);
     QCOMPARE(open(QStringLiteral("b"))->title(), QStringLiteral("b"));
     QCOMPARE(open(QStringLiteral("a"), {QStringLiteral("line 7")}), first);
-    QCOMPARE(first->place().spot, QStringList{QStringLiteral("line 7")});
+    QCOMPARE(first->place().subpath, QStringList{QStringLiteral("line 7")});
     QCOMPARE(m_area->current(), first);
     QCOMPARE(m_area->pages().size(), 2);
     QVERIFY(!m_area->open(note(QStringLiteral("gone"))));
@@ -267,11 +267,11 @@ void tst_FramePages::backAndForward()
     m_area->goBack();
     QCOMPARE(m_area->current()->title(), QStringLiteral("b"));
     m_area->goBack();
-    QCOMPARE(first->place().spot.value(0), QStringLiteral("1"));
+    QCOMPARE(first->place().subpath.value(0), QStringLiteral("1"));
     QVERIFY(!history.canGoBack());
     m_area->goForward();
     m_area->goForward();
-    QCOMPARE(first->place().spot.value(0), QStringLiteral("2"));
+    QCOMPARE(first->place().subpath.value(0), QStringLiteral("2"));
     // A closed page is opened again.
     m_area->goBack();
     m_area->close({m_area->current()});
@@ -288,7 +288,7 @@ void tst_FramePages::goneSubjectsAreForgotten()
     NotePage *doomed = open(QStringLiteral("b"));
     doomed->edit();
     QSignalSpy emptied(m_area, &PageArea::emptied);
-    Q_EMIT doomed->subjectGone();
+    Q_EMIT doomed->subjectRemoved();
     QCOMPARE(m_area->pages().size(), 1); // without a question: there is nothing left to save to
     QVERIFY(!m_area->history().recent().contains(note(QStringLiteral("b"))));
     m_area->close(m_area->pages());
@@ -327,7 +327,7 @@ void tst_FramePages::theNextPageMayTakeTheFocus()
     first->takesFocus = true;
     NotePage *second = open(QStringLiteral("b"));
     NotePage *aside = open(QStringLiteral("c"));
-    m_area->panes()->moveAside(aside);
+    m_area->panes()->moveToOtherSide(aside);
     m_area->panes()->bringToFront(second);
     m_area->panes()->bringToFront(aside);
     QCOMPARE(m_area->current(), aside);
@@ -340,11 +340,11 @@ void tst_FramePages::splitsAndJoins()
 {
     PagePanes *panes = m_area->panes();
     NotePage *first = open(QStringLiteral("a"));
-    QVERIFY(!panes->canMoveAside(first)); // alone it would leave an empty side
-    panes->moveAside(first);
+    QVERIFY(!panes->canMoveToOtherSide(first)); // alone it would leave an empty side
+    panes->moveToOtherSide(first);
     QVERIFY(!panes->isSplit());
     NotePage *second = open(QStringLiteral("b"));
-    panes->moveAside(second);
+    panes->moveToOtherSide(second);
     QVERIFY(panes->isSplit());
     QVERIFY(first->isVisible() && second->isVisible());
     QCOMPARE(m_area->current(), second);
@@ -357,7 +357,7 @@ void tst_FramePages::splitsAndJoins()
     QCOMPARE(panes->paneOf(second)->pages().size(), 1);
     m_area->close({second});
     QVERIFY(!panes->isSplit());
-    panes->moveAside(third);
+    panes->moveToOtherSide(third);
     QVERIFY(panes->isSplit());
     panes->join();
     QVERIFY(!panes->isSplit());
@@ -425,7 +425,7 @@ void tst_FramePages::sessionComesBack()
     open(QStringLiteral("a"), {QStringLiteral("line 7")});
     NotePage *second = open(QStringLiteral("b"));
     open(QStringLiteral("c"));
-    m_area->panes()->moveAside(open(QStringLiteral("d")));
+    m_area->panes()->moveToOtherSide(open(QStringLiteral("d")));
     m_area->panes()->moveToWindow(open(QStringLiteral("e")));
     QVERIFY(second);
     open(QStringLiteral("b"));
@@ -441,7 +441,7 @@ void tst_FramePages::sessionComesBack()
         titles << page->title();
     QCOMPARE(titles.join(QString()), QStringLiteral("abcde"));
     QCOMPARE(m_area->current()->title(), QStringLiteral("b"));
-    QCOMPARE(m_area->find(note(QStringLiteral("a")))->place().spot, QStringList{QStringLiteral("line 7")});
+    QCOMPARE(m_area->find(note(QStringLiteral("a")))->place().subpath, QStringList{QStringLiteral("line 7")});
     QVERIFY(m_area->panes()->isSplit());
     QVERIFY(m_area->panes()->isInWindow(m_area->find(note(QStringLiteral("e")))));
     QVERIFY(!m_area->history().canGoBack());

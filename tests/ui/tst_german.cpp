@@ -184,7 +184,7 @@ void tst_German::mnemonicsDiffer()
 {
     QSettings().setValue(QStringLiteral("language"), QStringLiteral("de"));
     open();
-    m_window->openPlace({QStringLiteral("messages"), addChannel(), {}});
+    m_window->navigateTo({QStringLiteral("messages"), addChannel(), {}});
     QStringList flaws;
     const auto check = [&flaws](const QString &menu, const QList<QAction *> &actions) {
         QHash<QChar, QString> used;
@@ -219,19 +219,19 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
     const QStringList parts = screen.split(QLatin1Char('/'));
     const QString page = parts.front();
     if (page == QLatin1String("panel")) {
-        m_window->openPlace({QStringLiteral("dashboard"), {}, {id}});
+        m_window->navigateTo({QStringLiteral("dashboard"), {}, {id}});
         m_window->registry()->run(QStringLiteral("view.panel.") + parts[1]);
     } else if (page == QLatin1String("send")) {
-        m_window->openPlace({QStringLiteral("dashboard"), {}, {id}});
+        m_window->navigateTo({QStringLiteral("dashboard"), {}, {id}});
         m_window->registry()->run(QStringLiteral("channel.sendMessage"));
     } else if (page == QLatin1String("reprocess") || page == QLatin1String("export") || page == QLatin1String("messages")) {
-        m_window->openPlace({QStringLiteral("messages"), id, {}});
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->pages()->current()->place().spot.contains(QStringLiteral("message")), 30000);
+        m_window->navigateTo({QStringLiteral("messages"), id, {}});
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->pages()->current()->place().subpath.contains(QStringLiteral("message")), 30000);
         if (page != QLatin1String("messages"))
             m_window->registry()->run(QStringLiteral("messages.") + page);
     } else {
         const bool isOfChannel = page == QLatin1String("channel") || page == QLatin1String("steps");
-        m_window->openPlace({page, isOfChannel ? id : QString(), parts.mid(1)});
+        m_window->navigateTo({page, isOfChannel ? id : QString(), parts.mid(1)});
     }
     QCoreApplication::processEvents();
 }

@@ -96,7 +96,7 @@ private:
     QAction *action(const QString &text) const;
     const ChannelSnapshot *channel(const QString &name);
     ChannelId deployed(const QString &name);
-    void type(const Place &place, const char *field, const QString &text);
+    void type(const NavigationTarget &place, const char *field, const QString &text);
 
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<MainWindow> m_window;
@@ -169,9 +169,9 @@ ChannelId tst_MainWindow::deployed(const QString &name)
 }
 
 // Into a field of a channel's editor, which is left modified.
-void tst_MainWindow::type(const Place &place, const char *field, const QString &text)
+void tst_MainWindow::type(const NavigationTarget &place, const char *field, const QString &text)
 {
-    m_window->openPlace(place);
+    m_window->navigateTo(place);
     auto *line = m_window->pages()->current()->findChild<QLineEdit *>(QLatin1String(field));
     QVERIFY(line);
     line->setFocus();
@@ -237,7 +237,7 @@ void tst_MainWindow::templateByKeyboard()
 void tst_MainWindow::aTakenNameIsToldAtItsField()
 {
     deployed(QStringLiteral("Ward"));
-    m_window->openPlace({QStringLiteral("start"), {}, {QStringLiteral("template"), QStringLiteral("3")}});
+    m_window->navigateTo({QStringLiteral("start"), {}, {QStringLiteral("template"), QStringLiteral("3")}});
     auto *create = find<QAbstractButton>("templateCreate");
     QCOMPARE(create->text(), QStringLiteral("Create")); // a blank one is not deployed
     auto *name = find<QLineEdit>("templateName");
@@ -256,7 +256,7 @@ void tst_MainWindow::aTakenNameIsToldAtItsField()
 void tst_MainWindow::badFilesNameThePlace()
 {
     const QString broken = m_workspace->file(QStringLiteral("broken.xml"), "<channel>\n  <id>1</id>\n  <name>x</nam>\n</channel>");
-    m_window->takeFiles({broken});
+    m_window->openFiles({broken});
     QTRY_VERIFY(notice()->isVisible());
     const QString text = notice()->text();
     QCOMPARE(notice()->kind(), MessageBar::Kind::Error);
@@ -264,7 +264,7 @@ void tst_MainWindow::badFilesNameThePlace()
     QVERIFY(text.contains(QStringLiteral("column")));
     QVERIFY(m_workspace->engine().channels().empty());
 
-    m_window->takeFiles({QStringLiteral("/nowhere/at/all.xml")});
+    m_window->openFiles({QStringLiteral("/nowhere/at/all.xml")});
     QVERIFY(notice()->text().contains(QStringLiteral("all.xml")));
 }
 
@@ -291,7 +291,7 @@ void tst_MainWindow::droppedFilesAreTold()
 
 void tst_MainWindow::importOffersDeploy()
 {
-    m_window->takeFiles({m_workspace->file(QStringLiteral("adt.xml"), exampleChannel(freePort()))});
+    m_window->openFiles({m_workspace->file(QStringLiteral("adt.xml"), exampleChannel(freePort()))});
     QTRY_VERIFY(notice()->isVisible());
     QVERIFY(notice()->text().contains(QStringLiteral("Imported ADT example")));
     clickLink(notice(), QStringLiteral("Deploy now"));
@@ -303,7 +303,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
 {
     Engine &engine = m_workspace->engine();
     const QString file = m_workspace->file(QStringLiteral("adt.xml"), exampleChannel(freePort()));
-    m_window->takeFiles({file});
+    m_window->openFiles({file});
     QTRY_VERIFY(notice()->text().contains(QStringLiteral("Imported ADT example")));
     const ChannelId id = exampleChannelId();
     const auto description = [&] { return engine.channelConfig(id)->document.value("description"); };
@@ -312,7 +312,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     QVERIFY(await(engine.saveChannel(*Engine::readChannel(document))).ok());
 
     const auto isAsked = [this] { return notice()->isVisible() && notice()->text().contains(QStringLiteral("ADT example already exists in this workspace.")); };
-    m_window->takeFiles({file});
+    m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
     QVERIFY(!notice()->text().contains(QStringLiteral("unsaved")));
     clickLink(notice(), QStringLiteral("Cancel"));
@@ -321,18 +321,18 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     QCOMPARE(engine.channels().size(), size_t(1));
 
     // Its cross means no as well: what comes later asks nothing about it.
-    m_window->takeFiles({file});
+    m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
     click(notice()->findChild<QWidget *>(QStringLiteral("messageBarClose")));
-    m_window->takeFiles({m_workspace->file(QStringLiteral("other.xml"), fillTemplate(channelTemplates()[1], {QStringLiteral("Other"), freePort(), {}}))});
+    m_window->openFiles({m_workspace->file(QStringLiteral("other.xml"), fillTemplate(channelTemplates()[1], {QStringLiteral("Other"), freePort(), {}}))});
     QTRY_VERIFY(channel(QStringLiteral("Other")));
     QVERIFY(!isAsked());
     QCOMPARE(description(), QByteArray("Mine"));
 
     // Another notice took the question's place: who closes that one is told what becomes of the import.
-    m_window->takeFiles({file});
+    m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
-    m_window->openPlace({QStringLiteral("channel"), QStringLiteral("nowhere"), {}});
+    m_window->navigateTo({QStringLiteral("channel"), QStringLiteral("nowhere"), {}});
     QVERIFY(!isAsked());
     click(notice()->findChild<QWidget *>(QStringLiteral("messageBarClose")));
     QVERIFY(notice()->isVisible());
@@ -341,7 +341,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     QVERIFY(!notice()->isVisible());
     QCOMPARE(description(), QByteArray("Mine"));
 
-    m_window->takeFiles({file});
+    m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
     clickLink(notice(), QStringLiteral("Import as copy"));
     QTRY_VERIFY(channel(QStringLiteral("ADT example copy")));
@@ -350,7 +350,7 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
 
     type({QStringLiteral("channel"), id, {QStringLiteral("summary"), QStringLiteral("name")}}, "field.name", QStringLiteral("Half done"));
     const Page *page = m_window->pages()->current();
-    m_window->takeFiles({file});
+    m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
     QVERIFY2(notice()->text().contains(QStringLiteral("discards unsaved edits of Half done")), qPrintable(notice()->text()));
     clickLink(notice(), QStringLiteral("Replace"));
@@ -372,14 +372,14 @@ void tst_MainWindow::copiesLeaveWhatIsSharedAlone()
     QVERIFY(await(engine.saveConfigurationMap({{QStringLiteral("target"), id, {}}})).ok());
     const auto backup = await(engine.exportWorkspace());
     QVERIFY(backup.ok());
-    m_window->takeFiles({m_workspace->file(QStringLiteral("backup.xml"), *backup)});
+    m_window->openFiles({m_workspace->file(QStringLiteral("backup.xml"), *backup)});
     QTRY_VERIFY(notice()->isVisible() && notice()->text().contains(QStringLiteral("already exists in this workspace")));
     clickLink(notice(), QStringLiteral("Import as copy"));
     QTRY_VERIFY(channel(QStringLiteral("ADT example copy")));
     const std::vector<CodeTemplateLibrary> libraries = engine.codeTemplateLibraries();
     QCOMPARE(libraries.size(), size_t(1));
     QCOMPARE(libraries.front().templates.front().code, shared.code);
-    QVERIFY(libraries.front().isOnFor(channel(QStringLiteral("ADT example copy"))->id));
+    QVERIFY(libraries.front().isEnabledFor(channel(QStringLiteral("ADT example copy"))->id));
     QCOMPARE(engine.configurationMap().front().value, id);
 }
 
@@ -561,7 +561,7 @@ void tst_MainWindow::aChannelMadeThisMomentCanBeOpened()
     QFuture<Result<ImportOutcome>> imported = m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {QStringLiteral("Fresh"), freePort(), {}}));
     imported.waitForFinished(); // without the loop: nothing can be told meanwhile
     QVERIFY(imported.result().ok());
-    m_window->openPlace(messagesPlace(imported.result()->channels.front()));
+    m_window->navigateTo(messagesPlace(imported.result()->channels.front()));
     QVERIFY(m_window->findChild<MessageBrowser *>());
     QVERIFY(!notice()->isVisible());
 }
@@ -574,7 +574,7 @@ void tst_MainWindow::resendsWithTheSourceMap()
     original.content = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|77|P|2.5\nPID|1\n";
     original.sourceMap.insert(QStringLiteral("originalFilename"), QStringLiteral("adt77.hl7"));
     QVERIFY(await(m_workspace->engine().send(id, original)).ok());
-    m_window->openPlace(messagePlace(id, 1));
+    m_window->navigateTo(messagePlace(id, 1));
     auto *browser = m_window->findChild<MessageBrowser *>();
     QVERIFY(browser);
     QTRY_COMPARE(browser->shownMessage(), MessageId(1));
@@ -613,7 +613,7 @@ void tst_MainWindow::failuresStayInTheWindow()
     Q_UNUSED(id)
     const QString endpoint = channel(QStringLiteral("First"))->connectors.front().endpoint;
     const int port = endpoint.mid(endpoint.lastIndexOf(QLatin1Char(':')) + 1).toInt();
-    m_window->takeFiles({m_workspace->file(QStringLiteral("second.xml"), fillTemplate(channelTemplates()[1], {QStringLiteral("Second"), port, {}}))});
+    m_window->openFiles({m_workspace->file(QStringLiteral("second.xml"), fillTemplate(channelTemplates()[1], {QStringLiteral("Second"), port, {}}))});
     QTRY_VERIFY(notice()->text().contains(QStringLiteral("Imported Second")));
     clickLink(notice(), QStringLiteral("Deploy now"));
     QTRY_VERIFY_WITH_TIMEOUT(notice()->text().contains(QStringLiteral("Second could not be deployed")), 30000);
@@ -767,7 +767,7 @@ void tst_MainWindow::quittingAsksForWhatIsUnsaved()
 
 void tst_MainWindow::failedSaveDoesNotQuitLater()
 {
-    m_window->openPlace({QStringLiteral("settings"), {}, {}});
+    m_window->navigateTo({QStringLiteral("settings"), {}, {}});
     Page *page = m_window->pages()->current();
     auto *schedule = page->findChild<QLineEdit *>(QStringLiteral("prunerSchedule"));
     QTRY_VERIFY(!schedule->text().isEmpty());
@@ -822,7 +822,7 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
 // Its commands go one by one, at a time when the tabs have gone.
 void tst_MainWindow::stepsBehindAnotherPageGoWithTheWindow()
 {
-    m_window->openPlace({QStringLiteral("steps"), deployed(QStringLiteral("Behind")), {}});
+    m_window->navigateTo({QStringLiteral("steps"), deployed(QStringLiteral("Behind")), {}});
     const QPointer<Page> steps = m_window->pages()->current();
     QCOMPARE(steps->place().page, QStringLiteral("steps"));
     QTest::keyClick(m_window.get(), Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);

@@ -360,10 +360,10 @@ void tst_MessageBrowser::errorLeadsToItsScript()
     QVERIFY(await(m_engine->saveCodeTemplateLibraries({library})).ok());
     ChannelList channels(*m_engine);
     MessagesPage page(*m_engine, channels, m_channel);
-    QSignalSpy opened(&page, &Page::placeRequested);
+    QSignalSpy opened(&page, &Page::navigationRequested);
     const auto place = [&](const ErrorPlace &error) {
         Q_EMIT page.browser()->scriptPlaceRequested(m_channel, error);
-        return opened.last()[0].value<Place>().toString();
+        return opened.last()[0].value<NavigationTarget>().toString();
     };
     using enum ErrorPlace::Script;
     QCOMPARE(place({0, Transformer, 0, {}, 3}), QStringLiteral("steps/%1/0/transformer/4/3").arg(m_channel)); // by sequence number

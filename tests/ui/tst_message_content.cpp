@@ -32,7 +32,7 @@ DisplayText plain(const QByteArray &data, TextKind kind)
 
 QString valueOf(const FieldMap &map, const DisplayText &text, const FieldPath &path)
 {
-    const FieldPlace *place = map.find(path);
+    const FieldRange *place = map.find(path);
     return place ? text.text.mid(place->start, place->end - place->start) : QStringLiteral("<none>");
 }
 
@@ -119,7 +119,7 @@ void tst_MessageContent::longLinesAreBrokenForDrawingOnly()
     const DisplayText text = plain("OBX|1|ED|X||" + QByteArray(10000, 'A') + "^Z\rNTE|1", TextKind::Hl7);
     QCOMPARE(std::count(text.ends.begin(), text.ends.end(), LineEnd::Broken), 2);
     const FieldMap map(text, TextKind::Hl7);
-    const FieldPlace *place = map.find({QStringLiteral("OBX"), 1, 5, 1, 2, 1});
+    const FieldRange *place = map.find({QStringLiteral("OBX"), 1, 5, 1, 2, 1});
     QVERIFY(place);
     QCOMPARE(text.text.mid(place->start, place->end - place->start), QStringLiteral("Z"));
     QVERIFY(map.find({QStringLiteral("NTE"), 1, 1, 1, 1, 1}));
@@ -270,13 +270,13 @@ void tst_MessageContent::trueTexts()
     const QByteArray content = "MSH|a\r\nOBX|" + base64 + "|F\rNTE|" + QByteArray(9000, 'A') + "\nZZZ";
     const DisplayText text = displayText(foldBase64(content), TextKind::Hl7, Indent::Off);
     QCOMPARE(text.folds.size(), 1u);
-    QCOMPARE(trueText(text, 0, text.text.size()).toUtf8(), content);
-    QCOMPARE(trueText(text, 4, 7), QStringLiteral("a\r\nO"));
+    QCOMPARE(originalText(text, 0, text.text.size()).toUtf8(), content);
+    QCOMPARE(originalText(text, 4, 7), QStringLiteral("a\r\nO"));
     const TextFold &fold = text.folds.front();
-    QCOMPARE(trueText(text, fold.start - 1, fold.end + 1).toUtf8(), "|" + base64 + "|");
-    QCOMPARE(trueText(text, fold.start + 1, fold.end), text.text.mid(fold.start + 1, fold.end - fold.start - 1)); // a part of the sign
-    QCOMPARE(trueText(text, text.text.size() - 5, text.text.size()), QStringLiteral("A\nZZZ"));
-    QCOMPARE(trueText(text, 3, 3), QString());
+    QCOMPARE(originalText(text, fold.start - 1, fold.end + 1).toUtf8(), "|" + base64 + "|");
+    QCOMPARE(originalText(text, fold.start + 1, fold.end), text.text.mid(fold.start + 1, fold.end - fold.start - 1)); // a part of the sign
+    QCOMPARE(originalText(text, text.text.size() - 5, text.text.size()), QStringLiteral("A\nZZZ"));
+    QCOMPARE(originalText(text, 3, 3), QString());
 }
 
 void tst_MessageContent::nodesFoundByText()
@@ -290,18 +290,18 @@ void tst_MessageContent::nodesFoundByText()
         return list;
     };
     // A value, with the rows above it; as deep as it is.
-    const ContentNodes given = nodesWith(all, QStringLiteral("given"));
+    const ContentNodes given = filterNodes(all, QStringLiteral("given"));
     QCOMPARE(names(given), (QStringList{QStringLiteral("PID"), QStringLiteral("PID-5"), QStringLiteral("PID-5.2")}));
     QCOMPARE(given[0].children, std::vector<int>{1});
     QCOMPARE(given[3].parent, 2);
     QCOMPARE(given[3].value, QStringLiteral("GIVEN"));
     // A name, with all below it.
-    const ContentNodes second = nodesWith(all, QStringLiteral("OBX[2]"));
+    const ContentNodes second = filterNodes(all, QStringLiteral("OBX[2]"));
     QCOMPARE(second[0].children, std::vector<int>{1});
     QVERIFY(names(second).contains(QStringLiteral("OBX-5")));
-    QCOMPARE(nodesWith(all, QStringLiteral("isnowhere")).size(), 1u);
+    QCOMPARE(filterNodes(all, QStringLiteral("isnowhere")).size(), 1u);
     // Rows of the same text stay in their order.
-    QCOMPARE(nodesWith(all, QStringLiteral("observation")).front().children.size(), 2u);
+    QCOMPARE(filterNodes(all, QStringLiteral("observation")).front().children.size(), 2u);
 }
 
 void tst_MessageContent::hitsInAText_data()
@@ -344,12 +344,12 @@ void tst_MessageContent::hitsAreLookedForWhereTheyAreWanted()
     using enum ContentCondition::Kind;
     const StageKey raw{0, ContentType::Raw}, encoded{0, ContentType::Encoded}, destinationRaw{2, ContentType::Raw}, sent{2, ContentType::Sent};
     const ContentSearch inRaw({{QStringLiteral("TEST"), Text, {ContentType::Raw}}}, {});
-    QVERIFY(inRaw.looksInto(raw) && !inRaw.looksInto(encoded) && !inRaw.looksInto(destinationRaw) && !inRaw.looksInto(sent));
+    QVERIFY(inRaw.appliesTo(raw) && !inRaw.appliesTo(encoded) && !inRaw.appliesTo(destinationRaw) && !inRaw.appliesTo(sent));
     const ContentSearch inEncoded({{QStringLiteral("TEST"), Text, {ContentType::Encoded}}}, {});
-    QVERIFY(inEncoded.looksInto(encoded) && inEncoded.looksInto(destinationRaw) && !inEncoded.looksInto(raw));
+    QVERIFY(inEncoded.appliesTo(encoded) && inEncoded.appliesTo(destinationRaw) && !inEncoded.appliesTo(raw));
     const ContentSearch atLab({{QStringLiteral("TEST"), Text}}, {2});
-    QVERIFY(atLab.looksInto(sent) && !atLab.looksInto(raw) && !atLab.looksInto({1, ContentType::Sent}));
-    QVERIFY(!ContentSearch().looksInto(raw));
+    QVERIFY(atLab.appliesTo(sent) && !atLab.appliesTo(raw) && !atLab.appliesTo({1, ContentType::Sent}));
+    QVERIFY(!ContentSearch().appliesTo(raw));
     const DisplayText text = plain(adt, TextKind::Hl7);
     QCOMPARE(inRaw.hits(text, raw).size(), 1u);
     QVERIFY(inRaw.hits(text, encoded).empty());
@@ -372,9 +372,9 @@ void tst_MessageContent::hitsBehindWhatIsShown()
 {
     const ContentSearch search({{QStringLiteral("^obx"), ContentCondition::Kind::Pattern}}, {});
     const auto end = adt.indexOf("OBX|2");
-    QCOMPARE(search.hitsBehind(adt, end, {}), 1u);
-    QCOMPARE(search.hitsBehind(adt, adt.size(), {}), 0u);
-    QCOMPARE(search.hitsBehind("€€OBX", 6, {}), 0u); // no line begins there
+    QCOMPARE(search.hitsInRemainder(adt, end, {}), 1u);
+    QCOMPARE(search.hitsInRemainder(adt, adt.size(), {}), 0u);
+    QCOMPARE(search.hitsInRemainder("€€OBX", 6, {}), 0u); // no line begins there
 }
 
 void tst_MessageContent::levelsThatAreOpened()
@@ -383,10 +383,10 @@ void tst_MessageContent::levelsThatAreOpened()
         const DisplayText text = plain(adt + QByteArray("OBX|3|NM|C||1\r").repeated(segments), TextKind::Hl7);
         return contentNodes(text, TextKind::Hl7, FieldMap(text, TextKind::Hl7));
     };
-    QCOMPARE(levelsToOpen(tree(0), 1), 1);
-    QCOMPARE(levelsToOpen(tree(0), 2), 2);
-    QCOMPARE(levelsToOpen(tree(200), 2), 0); // each of them would be opened by itself
-    QCOMPARE(levelsToOpen(ContentNodes(1), 2), 0);
+    QCOMPARE(levelsToExpand(tree(0), 1), 1);
+    QCOMPARE(levelsToExpand(tree(0), 2), 2);
+    QCOMPARE(levelsToExpand(tree(200), 2), 0); // each of them would be opened by itself
+    QCOMPARE(levelsToExpand(ContentNodes(1), 2), 0);
 }
 
 void tst_MessageContent::colours()

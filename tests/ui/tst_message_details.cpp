@@ -179,7 +179,7 @@ void tst_MessageDetails::largeMapValueSaysThatItIsCut()
     QTreeWidgetItem *item = details->maps()->findItems(QStringLiteral("large"), Qt::MatchExactly | Qt::MatchRecursive).first();
     QTest::mouseClick(details->maps()->viewport(), Qt::LeftButton, {}, details->maps()->visualItemRect(item).center());
     auto *shown = details->findChild<ContentText *>(QStringLiteral("mapValue"));
-    QTRY_COMPARE(trueText(shown->content(), 0, shown->content().text.size()).size(), 1 << 20);
+    QTRY_COMPARE(originalText(shown->content(), 0, shown->content().text.size()).size(), 1 << 20);
     auto *cut = details->findChild<QLabel *>(QStringLiteral("mapValueCut"));
     QVERIFY(cut->isVisible());
     details->maps()->setFocus();
@@ -217,7 +217,7 @@ void tst_MessageDetails::errorLinkIsClicked()
     m_panes->setMessage(failed);
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Errors);
-    QSignalSpy opened(m_panes.get(), &MessagePanes::placeRequested);
+    QSignalSpy opened(m_panes.get(), &MessagePanes::navigationRequested);
     test::keepScreen(*m_panes, QStringLiteral("panes-errors"));
     QTextCursor link = details->errors()->document()->find(QStringLiteral("Open step 2 'edit', line 3"));
     QVERIFY(!link.isNull());
@@ -246,7 +246,7 @@ void tst_MessageDetails::errorOfTheChannelsOwnScriptLeadsThere()
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Errors);
     QVERIFY(!details->errors()->toPlainText().contains(QStringLiteral("Open line 2")));
-    QSignalSpy opened(m_panes.get(), &MessagePanes::placeRequested);
+    QSignalSpy opened(m_panes.get(), &MessagePanes::navigationRequested);
     const auto open = [&](const QString &text) {
         QTextCursor link = details->errors()->document()->find(text);
         QVERIFY2(!link.isNull(), qPrintable(details->errors()->toPlainText()));
@@ -298,7 +298,7 @@ void tst_MessageDetails::attachments()
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Attachments);
     AttachmentsPage *page = details->attachments();
-    QSignalSpy wanted(m_panes.get(), &MessagePanes::attachmentWanted);
+    QSignalSpy wanted(m_panes.get(), &MessagePanes::attachmentRequested);
     const auto choose = [&](int row) {
         QTest::mouseClick(page->list()->viewport(), Qt::LeftButton, {}, page->list()->visualItemRect(page->list()->topLevelItem(row)).center());
     };

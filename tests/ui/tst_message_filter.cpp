@@ -388,9 +388,9 @@ void tst_MessageFilter::termsAreReadBack()
     QCOMPARE(read(connectorTerm(0, config)), QStringLiteral("at 0"));
     for (const FilterKeyword &word : filterKeywords()) {
         for (const ContentType type : word.types)
-            QVERIFY(filterKeyword(contentWord(type)) != nullptr);
+            QVERIFY(filterKeyword(contentKeyword(type)) != nullptr);
     }
-    QCOMPARE(contentWord(ContentType::Sent), QStringLiteral("sent"));
+    QCOMPARE(contentKeyword(ContentType::Sent), QStringLiteral("sent"));
 }
 
 void tst_MessageFilter::completes_data()

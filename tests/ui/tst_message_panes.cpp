@@ -300,7 +300,7 @@ void tst_MessagePanes::toolsGiveWay()
 {
     auto *last = new QPushButton(QString(36, QLatin1Char('m'))); // as long as the browser's two
     m_panes->tools()->addTool(last);
-    m_panes->setPaneLayout(PaneLayout::SourceStory);
+    m_panes->setPaneLayout(PaneLayout::SourceStages);
     const auto isInView = [&] { return last->mapTo(m_panes.get(), last->rect().bottomRight()).x() < m_panes->width(); };
     const int narrow = 860;
     QVERIFY2(m_panes->minimumSizeHint().width() <= narrow, qPrintable(QString::number(m_panes->minimumSizeHint().width())));

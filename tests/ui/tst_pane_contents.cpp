@@ -311,11 +311,11 @@ void tst_PaneContents::hitsInTheRestAreTold()
 void tst_PaneContents::largeTextComesInSlices()
 {
     ContentPane *pane = m_panes->pane(1);
-    int shownAtFirst = 0;
-    connect(pane, &ContentPane::contentArrived, this, [&] { shownAtFirst = pane->text()->document()->characterCount(); });
+    int initialDisplayBytes = 0;
+    connect(pane, &ContentPane::contentArrived, this, [&] { initialDisplayBytes = pane->text()->document()->characterCount(); });
     m_panes->setMessage(withObservations(20'000));
-    QTRY_VERIFY(shownAtFirst > 0);
-    QVERIFY2(shownAtFirst > 10'000 && shownAtFirst < 100'000, qPrintable(QString::number(shownAtFirst)));
+    QTRY_VERIFY(initialDisplayBytes > 0);
+    QVERIFY2(initialDisplayBytes > 10'000 && initialDisplayBytes < 100'000, qPrintable(QString::number(initialDisplayBytes)));
     QTRY_VERIFY(pane->text()->isComplete());
     QCOMPARE(shownText(pane), pane->text()->content().text);
 }
@@ -380,8 +380,8 @@ void tst_PaneContents::embeddedBase64IsFolded()
     large.connectorMessages[0].raw = Content{content, QStringLiteral("HL7V2")};
     m_panes->setMessage(large);
     ContentText *text = m_panes->pane(1)->text();
-    const auto sign = text->toPlainText().indexOf(QStringLiteral("\u2039base64, "));
-    QVERIFY2(sign > 0, qPrintable(text->toPlainText().left(500)));
+    const auto placeholder = text->toPlainText().indexOf(QStringLiteral("\u2039base64, "));
+    QVERIFY2(placeholder > 0, qPrintable(text->toPlainText().left(500)));
     QVERIFY(text->toPlainText().size() < 500);
     QVERIFY(text->toPlainText().contains(QStringLiteral("||||||F"))); // what is behind it is seen
     test::keepScreen(*m_panes, QStringLiteral("panes-folded"));
@@ -389,7 +389,7 @@ void tst_PaneContents::embeddedBase64IsFolded()
     text->copy();
     QCOMPARE(QApplication::clipboard()->text().toUtf8(), content); // copies are whole
     QTextCursor caret = text->textCursor();
-    caret.setPosition(int(sign) + 3);
+    caret.setPosition(int(placeholder) + 3);
     text->setTextCursor(caret);
     text->setFocus();
     QTest::keyClick(text, Qt::Key_Return);
@@ -404,7 +404,7 @@ void tst_PaneContents::embeddedBase64IsFolded()
     // Another document of that size has another sign: they differ.
     const FoldedContent one = foldBase64(base64), other = foldBase64(document.replace('1', '2').toBase64());
     QCOMPARE(one.runs.size(), 1u);
-    QVERIFY(one.runs[0].sign != other.runs[0].sign);
+    QVERIFY(one.runs[0].placeholder != other.runs[0].placeholder);
     QCOMPARE(decodedRun(other.runs[0]), document);
 }
 

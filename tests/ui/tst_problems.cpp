@@ -217,26 +217,26 @@ void tst_Problems::aNeighbourThatRunsIsNoticed()
 
 void tst_Problems::eachPartHasItsPlace_data()
 {
-    QTest::addColumn<ProblemPlace>("place");
+    QTest::addColumn<ProblemLocation>("place");
     QTest::addColumn<QString>("expected");
-    QTest::newRow("name") << ProblemPlace{{}, ProblemPart::Summary, QStringLiteral("name")} << QStringLiteral("channel/id/summary/name");
-    QTest::newRow("storage") << ProblemPlace{2, ProblemPart::Storage} << QStringLiteral("channel/id/summary/storage");
-    QTest::newRow("data types") << ProblemPlace{0, ProblemPart::DataTypes} << QStringLiteral("channel/id/summary/dataTypes");
-    QTest::newRow("attachments") << ProblemPlace{{}, ProblemPart::Attachments} << QStringLiteral("channel/id/summary/attachments");
-    QTest::newRow("dependencies") << ProblemPlace{{}, ProblemPart::Dependencies} << QStringLiteral("channel/id/summary/dependencies");
-    QTest::newRow("source") << ProblemPlace{0, ProblemPart::Properties, QStringLiteral("remotePort")} << QStringLiteral("channel/id/source/remotePort");
-    QTest::newRow("destination") << ProblemPlace{3, ProblemPart::Properties, QStringLiteral("host")} << QStringLiteral("channel/id/destinations/3/host");
-    QTest::newRow("script") << ProblemPlace{{}, ProblemPart::Scripts, QStringLiteral("Deploy"), 4} << QStringLiteral("channel/id/scripts/Deploy/4");
-    QTest::newRow("filter") << ProblemPlace{0, ProblemPart::Filter, QStringLiteral("1"), 2} << QStringLiteral("steps/id/0/filter/1/2");
-    QTest::newRow("transformer") << ProblemPlace{3, ProblemPart::Transformer, QStringLiteral("0-1")} << QStringLiteral("steps/id/3/transformer/0-1/0");
-    QTest::newRow("response") << ProblemPlace{3, ProblemPart::ResponseTransformer, QStringLiteral("0"), 1} << QStringLiteral("steps/id/3/response/0/1");
+    QTest::newRow("name") << ProblemLocation{{}, ProblemPart::Summary, QStringLiteral("name")} << QStringLiteral("channel/id/summary/name");
+    QTest::newRow("storage") << ProblemLocation{2, ProblemPart::Storage} << QStringLiteral("channel/id/summary/storage");
+    QTest::newRow("data types") << ProblemLocation{0, ProblemPart::DataTypes} << QStringLiteral("channel/id/summary/dataTypes");
+    QTest::newRow("attachments") << ProblemLocation{{}, ProblemPart::Attachments} << QStringLiteral("channel/id/summary/attachments");
+    QTest::newRow("dependencies") << ProblemLocation{{}, ProblemPart::Dependencies} << QStringLiteral("channel/id/summary/dependencies");
+    QTest::newRow("source") << ProblemLocation{0, ProblemPart::Properties, QStringLiteral("remotePort")} << QStringLiteral("channel/id/source/remotePort");
+    QTest::newRow("destination") << ProblemLocation{3, ProblemPart::Properties, QStringLiteral("host")} << QStringLiteral("channel/id/destinations/3/host");
+    QTest::newRow("script") << ProblemLocation{{}, ProblemPart::Scripts, QStringLiteral("Deploy"), 4} << QStringLiteral("channel/id/scripts/Deploy/4");
+    QTest::newRow("filter") << ProblemLocation{0, ProblemPart::Filter, QStringLiteral("1"), 2} << QStringLiteral("steps/id/0/filter/1/2");
+    QTest::newRow("transformer") << ProblemLocation{3, ProblemPart::Transformer, QStringLiteral("0-1")} << QStringLiteral("steps/id/3/transformer/0-1/0");
+    QTest::newRow("response") << ProblemLocation{3, ProblemPart::ResponseTransformer, QStringLiteral("0"), 1} << QStringLiteral("steps/id/3/response/0/1");
 }
 
 void tst_Problems::eachPartHasItsPlace()
 {
-    QFETCH(ProblemPlace, place);
+    QFETCH(ProblemLocation, place);
     QFETCH(QString, expected);
-    const Place led = ProblemList::placeOf(QStringLiteral("id"), {ProblemSeverity::Error, ProblemKind::Property, place, {}, {}});
+    const NavigationTarget led = ProblemList::placeOf(QStringLiteral("id"), {ProblemSeverity::Error, ProblemKind::Property, place, {}, {}});
     QCOMPARE(led.toString(), expected);
 }
 
@@ -253,21 +253,21 @@ void tst_Problems::aClickLeadsThere()
     QVERIFY2(rows()[1].endsWith(QStringLiteral("Deploy script, line 2")), qPrintable(rows()[1]));
     QVERIFY2(rows()[2].startsWith(QStringLiteral("It is \"many\", but it must be")), qPrintable(rows()[2]));
 
-    QSignalSpy places(m_panel.get(), &ProblemsPanel::placeRequested);
+    QSignalSpy places(m_panel.get(), &ProblemsPanel::navigationRequested);
     const QModelIndex channel = view()->model()->index(0, 0);
     click(view()->model()->index(0, 0, channel));
     QCOMPARE(places.count(), 1);
-    QCOMPARE(places.takeFirst()[0].value<Place>(), (Place::fromString(QStringLiteral("channel/%1/scripts/Deploy/2").arg(id))));
+    QCOMPARE(places.takeFirst()[0].value<NavigationTarget>(), (NavigationTarget::fromString(QStringLiteral("channel/%1/scripts/Deploy/2").arg(id))));
     view()->setFocus();
     QTest::keyClick(view(), Qt::Key_Down);
     QTest::keyClick(view(), Qt::Key_Return);
     QCOMPARE(places.count(), 1);
-    QCOMPARE(places.takeFirst()[0].value<Place>(), (Place::fromString(QStringLiteral("channel/%1/source/maxConnections").arg(id))));
+    QCOMPARE(places.takeFirst()[0].value<NavigationTarget>(), (NavigationTarget::fromString(QStringLiteral("channel/%1/source/maxConnections").arg(id))));
 
     click(channel); // a channel's row is only selected …
     QCOMPARE(places.count(), 0);
     QTest::keyClick(view(), Qt::Key_Enter); // … and opened by key
-    QCOMPARE(places.takeFirst()[0].value<Place>(), (Place::fromString(QStringLiteral("channel/%1").arg(id))));
+    QCOMPARE(places.takeFirst()[0].value<NavigationTarget>(), (NavigationTarget::fromString(QStringLiteral("channel/%1").arg(id))));
 
     click(view()->model()->index(0, 1, channel)); // the second column as well
     QCOMPARE(places.count(), 1);

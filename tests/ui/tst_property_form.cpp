@@ -31,9 +31,9 @@ using namespace millrace::ui;
 
 namespace {
 
-PropertySpec spec(const char *key, PropertyKind kind, const QByteArray &fallback = {})
+PropertySpec spec(const char *key, PropertyKind kind, const QByteArray &defaultValue = {})
 {
-    return {.key = key, .kind = kind, .fallback = fallback, .label = QString::fromLatin1(key), .help = QStringLiteral("Help of %1.").arg(QLatin1String(key))};
+    return {.key = key, .kind = kind, .defaultValue = defaultValue, .label = QString::fromLatin1(key), .help = QStringLiteral("Help of %1.").arg(QLatin1String(key))};
 }
 
 } // namespace
@@ -368,7 +368,7 @@ private Q_SLOTS:
         text.use = PropertyUse::Template;
         draw({text, spec("literal", PropertyKind::Text)});
         FieldHelp help;
-        help.setVariables(templateVariables(settingTexts(m_document->channel())));
+        help.setVariables(templateVariables(variableSources(m_document->channel())));
         QVERIFY(QTest::qWaitForWindowActive(m_area.get()));
         connect(&help, &FieldHelp::variableChosen, m_form, &PropertyForm::insertVariable);
         auto *list = help.findChild<QListWidget *>(QStringLiteral("templateVariables"));
@@ -389,7 +389,7 @@ private Q_SLOTS:
         draw({text});
         m_area->setFocusPolicy(Qt::NoFocus); // as what is around forms is
         auto *help = new FieldHelp(m_area.get()); // in the same window, so that the focus could go there
-        help->setVariables(templateVariables(settingTexts(m_document->channel())));
+        help->setVariables(templateVariables(variableSources(m_document->channel())));
         help->setGeometry(0, 0, 300, 400);
         help->show();
         QVERIFY(QTest::qWaitForWindowActive(m_area.get()));

@@ -92,7 +92,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, script);
         QFETCH(bool, expected);
-        QCOMPARE(countsAsNoScript(script), expected);
+        QCOMPARE(isEmptyScript(script), expected);
     }
 
     void namesOfTheChannel()
@@ -132,7 +132,7 @@ private Q_SLOTS:
         list->setFocus();
         QSignalSpy moves(&view, &ChannelScriptsView::moved);
         QTest::keyClick(list, Qt::Key_Down);
-        QCOMPARE(view.spot().front(), QStringLiteral("postprocessor"));
+        QCOMPARE(view.subpath().front(), QStringLiteral("postprocessor"));
         QVERIFY(!moves.isEmpty());
         QTest::keyClick(list, Qt::Key_Return);
         QTRY_VERIFY(area(view)->hasFocus());
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QVERIFY(summary(view, 3).startsWith(QLatin1String("Line 2")));
         QVERIFY(!problems.isEmpty());
         view.goTo({QStringLiteral("undeploy"), QStringLiteral("2"), QStringLiteral("3")});
-        QCOMPARE(view.spot(), (QStringList{QStringLiteral("undeploy"), QStringLiteral("2"), QStringLiteral("3")}));
+        QCOMPARE(view.subpath(), (QStringList{QStringLiteral("undeploy"), QStringLiteral("2"), QStringLiteral("3")}));
         QVERIFY(document->edit(QStringLiteral("y"), [](PropertyTree &tree) { tree.set("undeployScript", "a();"); }).ok());
         QTRY_COMPARE(view.problemCount(), 0);
     }

@@ -226,13 +226,13 @@ private Q_SLOTS:
         PropertyTree document = nested();
         StepPath at{2}; // e
         QByteArrayList seen;
-        for (StepPath to = stepBeside(document, transformer, at, -1); !to.empty(); to = stepBeside(document, transformer, at, -1)) {
+        for (StepPath to = adjacentStepPath(document, transformer, at, -1); !to.empty(); to = adjacentStepPath(document, transformer, at, -1)) {
             at = moveSteps(document, transformer, {at}, to);
             seen << outline(document, transformer);
         }
         QCOMPARE(seen.join(" | "), QByteArray("a b[c d e] | a b[c e d] | a b[e c d] | a e b[c d] | e a b[c d]"));
         seen.clear();
-        for (StepPath to = stepBeside(document, transformer, at, 1); !to.empty(); to = stepBeside(document, transformer, at, 1)) {
+        for (StepPath to = adjacentStepPath(document, transformer, at, 1); !to.empty(); to = adjacentStepPath(document, transformer, at, 1)) {
             at = moveSteps(document, transformer, {at}, to);
             seen << outline(document, transformer);
         }

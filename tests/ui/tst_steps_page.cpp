@@ -206,12 +206,12 @@ private Q_SLOTS:
         QSignalSpy moved(m_page.get(), &Page::moved);
         select({2});
         QCOMPARE(moved.count(), 1);
-        QCOMPARE(m_page->place().spot.last(), QStringLiteral("2"));
+        QCOMPARE(m_page->place().subpath.last(), QStringLiteral("2"));
 
         auto *connector = find<QComboBox>("stepsConnector");
         connector->setFocus();
         QTest::keyClick(connector, Qt::Key_Down);
-        QCOMPARE(m_page->place().spot.first(), QStringLiteral("1"));
+        QCOMPARE(m_page->place().subpath.first(), QStringLiteral("1"));
         QVERIFY(!part->segment(2)->isHidden());
         QTest::mouseClick(part->segment(2), Qt::LeftButton);
         QCOMPARE(m_page->title(), QStringLiteral("ADT example · Response"));
@@ -238,12 +238,12 @@ private Q_SLOTS:
         QCOMPARE(view()->currentIndex(), row({2}));
         QCOMPARE(script()->line(), 3);
         m_page->goTo(StepsPage::placeOf(m_id, {77, StepPart::Transformer}, QStringLiteral("9-9"))); // gone
-        QCOMPARE(m_page->place().spot.first(), QStringLiteral("0"));
-        QSignalSpy places(m_page.get(), &Page::placeRequested);
+        QCOMPARE(m_page->place().subpath.first(), QStringLiteral("0"));
+        QSignalSpy places(m_page.get(), &Page::navigationRequested);
         QTest::mouseClick(find("stepsChannel"), Qt::LeftButton);
         QTest::mouseClick(find("stepsDataTypesLink"), Qt::LeftButton);
         QCOMPARE(places.count(), 2);
-        QCOMPARE(places.at(0).first().value<Place>().page, QStringLiteral("channel"));
+        QCOMPARE(places.at(0).first().value<NavigationTarget>().page, QStringLiteral("channel"));
     }
 
     void keysWorkOnRows()
@@ -703,8 +703,8 @@ private Q_SLOTS:
         open({3, StepPart::Filter});
         QCOMPARE(rows(), QStringLiteral("Only admissions and discharges"));
         QVERIFY(m_document->edit(QStringLiteral("Remove"), [](PropertyTree &tree) { removeDestination(tree, 3); }).ok());
-        QCOMPARE(m_page->place().spot.first(), QStringLiteral("0"));
-        QSignalSpy gone(m_page.get(), &Page::subjectGone);
+        QCOMPARE(m_page->place().subpath.first(), QStringLiteral("0"));
+        QSignalSpy gone(m_page.get(), &Page::subjectRemoved);
         QVERIFY(await(m_workspace->engine().removeChannel(m_id)).ok());
         QTRY_COMPARE(gone.count(), 1);
     }

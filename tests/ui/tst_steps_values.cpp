@@ -202,11 +202,11 @@ private Q_SLOTS:
     void largeSamplesAreCut()
     {
         QByteArray xml = "<a>";
-        for (size_t at = 0; at < mostSampleNodes + 10; ++at)
+        for (size_t at = 0; at < maxSampleNodes + 10; ++at)
             xml += "<b/>";
         const SampleTree tree = sampleTree(xml + "</a>");
         QVERIFY(tree.isCut);
-        QCOMPARE(tree.nodes.size(), mostSampleNodes);
+        QCOMPARE(tree.nodes.size(), maxSampleNodes);
     }
 
     void draggedFieldsAreJavaScript()
@@ -238,19 +238,19 @@ private Q_SLOTS:
     void draggedFieldsBecomeSteps()
     {
         const FieldDrag field{TemplateSide::Inbound, QStringLiteral("msg['OBX'][0]['OBX.5']['OBX.5.1']"), true, true, QStringLiteral("Observation Value")};
-        const PropertyTree mapper = stepOfField(field, StepPart::Transformer, {});
+        const PropertyTree mapper = stepForField(field, StepPart::Transformer, {});
         QCOMPARE(stepKind(mapper.name), StepKind::Mapper);
         QCOMPARE(mapper.string("variable"), QStringLiteral("observationValue"));
         QCOMPARE(mapper.string("mapping"), field.path + QStringLiteral(".toString()"));
-        QCOMPARE(stepOfField(field, StepPart::Filter, {}).string("field"), field.path + QStringLiteral(".toString()"));
+        QCOMPARE(stepForField(field, StepPart::Filter, {}).string("field"), field.path + QStringLiteral(".toString()"));
         FieldDrag outbound = field;
         outbound.side = TemplateSide::Outbound;
         outbound.path.replace(QStringLiteral("msg"), QStringLiteral("tmp"));
-        QCOMPARE(stepOfField(outbound, StepPart::Transformer, {}).string("messageSegment"), outbound.path);
+        QCOMPARE(stepForField(outbound, StepPart::Transformer, {}).string("messageSegment"), outbound.path);
         // Into an Iterator: its index, where its prefix is.
         PropertyTree iterator = newStep(StepKind::Iterator, StepPart::Transformer);
         iterator.find("properties/prefixSubstitutions")->children = {{"string", {}, "msg", {}}, {"string", {}, "msg['OBX']", {}}};
-        QCOMPARE(stepOfField(field, StepPart::Transformer, {&iterator}).string("mapping"), QStringLiteral("msg['OBX'][i]['OBX.5']['OBX.5.1'].toString()"));
+        QCOMPARE(stepForField(field, StepPart::Transformer, {&iterator}).string("mapping"), QStringLiteral("msg['OBX'][i]['OBX.5']['OBX.5.1'].toString()"));
         QCOMPARE(variableName({TemplateSide::Inbound, QStringLiteral("msg['PID']['PID.5']['PID.5.1']"), true, true, {}}), QStringLiteral("pid5_1"));
         QCOMPARE(variableName({TemplateSide::Inbound, QStringLiteral("msg['order']['id']"), true, true, {}}), QStringLiteral("orderId"));
     }

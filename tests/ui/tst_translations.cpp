@@ -63,7 +63,7 @@ QStringList filePatterns(const QString &text)
     return parts(text, QStringLiteral("\\(\\*[^)]*\\)"));
 }
 
-QStringList settingTexts(const Engine &engine)
+QStringList variableSources(const Engine &engine)
 {
     QStringList texts;
     const auto collect = [&texts](const std::vector<PropertySpec> &specs) {
@@ -135,7 +135,7 @@ void tst_Translations::settingsOfTheEngineAreThere()
     QByteArray header = "// SPDX-License-Identifier: GPL-3.0-or-later\n"
                         "// For lupdate only: the labels and helps of the engine's settings, which are shown by specText (ui/forms/property_check.h).\n"
                         "// Written by `MILLRACE_WRITE_TEXTS=1 tst_translations settingsOfTheEngineAreThere`.\n\n";
-    for (const QString &text : settingTexts(workspace.engine()))
+    for (const QString &text : variableSources(workspace.engine()))
         header += "QT_TRANSLATE_NOOP(\"PropertySpec\", \"" + escaped(text) + "\")\n";
     QFile file(sourceFile(QStringLiteral("translations/property_texts.h")));
     if (qEnvironmentVariableIsSet("MILLRACE_WRITE_TEXTS")) {

@@ -231,7 +231,7 @@ void tst_WorkspacePane::namesDoNotGoBackWhileTheyAreSaved()
     m_channels->saveGroups({groupNamed(QStringLiteral("0"))});
     QStringList shown;
     QObject context; // as long as the list
-    connect(m_channels.get(), &ChannelList::partsChanged, &context, [this, &shown] { shown << m_channels->groups().front().name; });
+    connect(m_channels.get(), &ChannelList::groupsOrTagsChanged, &context, [this, &shown] { shown << m_channels->groups().front().name; });
     QStringList wanted;
     for (int number = 1; number <= 20; ++number) {
         wanted << QString::number(number);
@@ -303,7 +303,7 @@ void tst_WorkspacePane::menuMovesAndTags()
 void tst_WorkspacePane::tagsChangedMeanwhileStay()
 {
     const ChannelId one = import(QStringLiteral("One"));
-    const auto tag = [](const char *id, const char *name, const TagColour &colour, std::set<ChannelId> channels = {}) {
+    const auto tag = [](const char *id, const char *name, const TagColor &colour, std::set<ChannelId> channels = {}) {
         return ChannelTag{QLatin1String(id), QLatin1String(name), colour, std::move(channels)};
     };
     m_channels->saveTags({tag("t1", "Alpha", {1, 1, 1}), tag("t2", "Beta", {2, 2, 2}), tag("t3", "Gamma", {3, 3, 3}), tag("t4", "Zeta", {4, 4, 4})});
@@ -379,7 +379,7 @@ void tst_WorkspacePane::tagsHaveNamesAndColours()
     const auto live = std::find_if(tags.begin(), tags.end(), [](const ChannelTag &tag) { return tag.id == QLatin1String("t1"); });
     QVERIFY(live != tags.end());
     QCOMPARE(live->name, QStringLiteral("Production"));
-    QCOMPARE(live->colour, (TagColour{190, 60, 50}));
+    QCOMPARE(live->colour, (TagColor{190, 60, 50}));
     QCOMPARE(live->channels, std::set<ChannelId>{one});
     QVERIFY(std::any_of(tags.begin(), tags.end(), [](const ChannelTag &tag) { return tag.name == QLatin1String("Lab"); }));
 
@@ -433,21 +433,21 @@ void tst_WorkspacePane::filterFindsNamesTagsAndGroups()
 
 void tst_WorkspacePane::pagesAreOpened()
 {
-    QSignalSpy asked(m_pane.get(), &WorkspacePane::placeRequested);
+    QSignalSpy asked(m_pane.get(), &WorkspacePane::navigationRequested);
     const QModelIndex map = row(QStringLiteral("Configuration map"));
     QVERIFY(map.isValid());
     const QPoint centre = m_pane->view()->visualRect(map).center();
     QTest::mouseClick(m_pane->view()->viewport(), Qt::LeftButton, {}, centre);
     QCOMPARE(asked.count(), 1); // one click
-    QCOMPARE(asked.first().first().value<Place>().page, QStringLiteral("configurationMap"));
+    QCOMPARE(asked.first().first().value<NavigationTarget>().page, QStringLiteral("configurationMap"));
     import(QStringLiteral("A channel"));
     const QModelIndex first = m_pane->view()->model()->index(0, 0);
     QCOMPARE(first.data().toString(), QStringLiteral("Dashboard"));
     QTest::mouseClick(m_pane->view()->viewport(), Qt::LeftButton, {}, m_pane->view()->visualRect(first).center());
-    QCOMPARE(asked.last().first().value<Place>().page, QStringLiteral("dashboard"));
+    QCOMPARE(asked.last().first().value<NavigationTarget>().page, QStringLiteral("dashboard"));
     m_pane->view()->setCurrentIndex(row(QStringLiteral("Settings")));
     QTest::keyClick(m_pane->view(), Qt::Key_Return);
-    QCOMPARE(asked.last().first().value<Place>().page, QStringLiteral("settings"));
+    QCOMPARE(asked.last().first().value<NavigationTarget>().page, QStringLiteral("settings"));
 }
 
 void tst_WorkspacePane::aGroupStandsForItsChannels()

@@ -43,15 +43,15 @@ std::vector<HandlerType> handlerTypes()
 std::vector<PropertySpec> specsOf(const QString &type)
 {
     if (type == QLatin1String("Entire Message")) {
-        return {{.key = typeKey, .fallback = "text/plain", .label = AttachmentSettings::tr("MIME type"),
+        return {{.key = typeKey, .defaultValue = "text/plain", .label = AttachmentSettings::tr("MIME type"),
                  .help = AttachmentSettings::tr("The type of the attachment, such as application/pdf."), .use = PropertyUse::Template}};
     }
     if (type == QLatin1String("Regex")) {
-        return {{.key = patternsKey, .kind = PropertyKind::NameValues, .fallback = {}, .label = AttachmentSettings::tr("Patterns (the first group is extracted)"),
+        return {{.key = patternsKey, .kind = PropertyKind::NameValues, .defaultValue = {}, .label = AttachmentSettings::tr("Patterns (the first group is extracted)"),
                  .help = AttachmentSettings::tr("A regular expression and the MIME type of the content captured by its first group.")}};
     }
     if (type == QLatin1String("JavaScript")) {
-        return {{.key = scriptKey, .kind = PropertyKind::Script, .fallback = {}, .label = AttachmentSettings::tr("Script"),
+        return {{.key = scriptKey, .kind = PropertyKind::Script, .defaultValue = {}, .label = AttachmentSettings::tr("Script"),
                  .help = AttachmentSettings::tr("Calls addAttachment() for each attachment and returns the remaining message.")}};
     }
     return {};
@@ -114,11 +114,11 @@ AttachmentSettings::AttachmentSettings(ChannelDocument &document, const ChannelL
     m_layout->setSpacing(scaled(4, this));
     m_layout->addWidget(m_type, 0, Qt::AlignLeft);
     connect(m_type, &QComboBox::activated, this, &AttachmentSettings::chooseType);
-    connect(&document, &ChannelDocument::changed, this, &AttachmentSettings::follow);
+    connect(&document, &ChannelDocument::changed, this, &AttachmentSettings::syncWithDocument);
     rebuild();
 }
 
-void AttachmentSettings::follow()
+void AttachmentSettings::syncWithDocument()
 {
     if (m_document.channel().attachmentHandler.type != m_shownType) {
         rebuild();
@@ -171,7 +171,7 @@ void AttachmentSettings::chooseType(int row)
     AttachmentHandlerConfig handler{type->name, type->className, {}};
     for (const PropertySpec &spec : specsOf(name)) {
         if (spec.kind != PropertyKind::NameValues)
-            handler.properties.insert(QString::fromUtf8(spec.key), QString::fromUtf8(spec.fallback));
+            handler.properties.insert(QString::fromUtf8(spec.key), QString::fromUtf8(spec.defaultValue));
     }
     [[maybe_unused]] const auto done = m_document.edit(tr("Change attachment handler"), [&handler](PropertyTree &document) { setAttachmentHandler(document, handler); });
     Q_ASSERT(done.ok());
@@ -189,3 +189,5 @@ void AttachmentSettings::take(const PropertyField &field)
 }
 
 } // namespace millrace::ui
+
+#include "moc_attachment_settings.cpp"

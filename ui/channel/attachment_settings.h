@@ -25,7 +25,7 @@ public:
     AttachmentSettings(ChannelDocument &document, const ChannelList &channels, QWidget *parent = nullptr);
 
 private:
-    void follow();
+    void syncWithDocument();
     void rebuild();
     void chooseType(int row);
     void take(const PropertyField &field);

@@ -4,7 +4,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
-#include "ui/widgets/change_words.h"
+#include "ui/widgets/revision_text.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/text.h"
 
@@ -27,7 +27,7 @@ public:
     void setState(ChannelState state)
     {
         m_state = state;
-        setText(channelStateWord(state));
+        setText(channelStateLabel(state));
         setIndent(scaled(18, this));
         update();
     }
@@ -183,3 +183,5 @@ void ChannelHeader::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_channel_header.cpp"

@@ -47,7 +47,7 @@ const ConnectorTypeInfo *findType(const std::vector<ConnectorTypeInfo> &types, c
 }
 
 // Qt appends new widgets to the end of the tab order. Moves those in `made` to follow `before`.
-void putBehind(QWidget *before, QWidget *made)
+void insertIntoTabOrder(QWidget *before, QWidget *made)
 {
     QWidgetList inside;
     QWidget *next = made;
@@ -80,23 +80,23 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engi
         layout->addWidget(part);
     layout->addWidget(m_views, 1);
     addDestinationCommands();
-    followParts();
+    connectParts();
     const ChannelId id = m_document->id();
     m_header->setModified(m_document->isModified());
     connect(m_header, &ChannelHeader::saveRequested, this, &ChannelPage::save);
     connect(m_header, &ChannelHeader::deployRequested, this, &ChannelPage::saveAndDeploy);
     connect(m_header, &ChannelHeader::sendRequested, &commands, [&commands, id] { Q_EMIT commands.sendRequested(id); });
-    connect(m_header, &ChannelHeader::messagesRequested, this, [this, id] { Q_EMIT placeRequested({QStringLiteral("messages"), id, {}}); });
-    connect(m_strip, &FlowStrip::chosen, this, &ChannelPage::goToSpot);
+    connect(m_header, &ChannelHeader::messagesRequested, this, [this, id] { Q_EMIT navigationRequested({QStringLiteral("messages"), id, {}}); });
+    connect(m_strip, &FlowStrip::chosen, this, &ChannelPage::goToFlowTarget);
 
-    followChannel();
-    followEngine();
+    syncWithDocument();
+    syncWithEngine();
     m_tabs->setCurrentIndex(tabOf(tab) < 0 ? tabOf(destinationsTab) : tabOf(tab));
     showTab(m_tabs->currentIndex());
     connect(m_tabs, &QTabBar::currentChanged, this, &ChannelPage::showTab);
 }
 
-void ChannelPage::followParts()
+void ChannelPage::connectParts()
 {
     const ChannelId id = m_document->id();
     connect(m_document.get(), &ChannelDocument::modifiedChanged, this, [this](bool isModified) {
@@ -107,7 +107,7 @@ void ChannelPage::followParts()
     });
     connect(m_document.get(), &ChannelDocument::saved, this, [this] {
         m_header->setBusy({});
-        followEngine();
+        syncWithEngine();
         if (std::exchange(m_deployAfterSave, false))
             deploy();
     });
@@ -123,12 +123,12 @@ void ChannelPage::followParts()
         m_deployAfterSave = false;
         m_bar->show(MessageBar::Kind::Error, tr("The channel could not be saved."), error.message);
     });
-    connect(&m_channels, &ChannelList::channelsChanged, this, &ChannelPage::followEngine);
+    connect(&m_channels, &ChannelList::channelsChanged, this, &ChannelPage::syncWithEngine);
     connect(&m_channels, &ChannelList::listChanged, this, [this, id] {
         if (m_channels.find(id))
-            followEngine();
+            syncWithEngine();
         else
-            Q_EMIT subjectGone();
+            Q_EMIT subjectRemoved();
     });
     connect(&m_problems, &ProblemList::changed, this, [this](const QString &channel) {
         if (channel == m_document->id())
@@ -179,8 +179,8 @@ QWidget *ChannelPage::makeSummary()
 {
     m_summary = new SummaryView(*m_document, m_engine, m_channels);
     connect(m_summary->storage(), &StorageView::sentenceChanged, this, &Page::statusTextChanged);
-    connect(m_summary->storage(), &StorageView::spotRequested, this, [this](const QStringList &spot) {
-        goTo({QStringLiteral("channel"), m_document->id(), spot});
+    connect(m_summary->storage(), &StorageView::spotRequested, this, [this](const QStringList &subpath) {
+        goTo({QStringLiteral("channel"), m_document->id(), subpath});
     });
     return m_summary;
 }
@@ -227,7 +227,7 @@ QWidget *ChannelPage::makeScripts()
 
 void ChannelPage::openSteps(MetaDataId connector, StepsPart part)
 {
-    Q_EMIT placeRequested({QStringLiteral("steps"), m_document->id(), {QString::number(connector), stepsPartName(part)}});
+    Q_EMIT navigationRequested({QStringLiteral("steps"), m_document->id(), {QString::number(connector), stepsPartName(part)}});
 }
 
 // Page shortcuts are window-wide, but these must apply only to the table: Delete and Alt+Down have
@@ -281,10 +281,10 @@ void ChannelPage::showTab(int tab)
     if (!view) {
         view = makeView(m_tabNames[tab]);
         m_views->addWidget(view);
-        putBehind(m_tabs, view);
+        insertIntoTabOrder(m_tabs, view);
         // Reconnect so that the page is notified after the views it queries.
-        disconnect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::followChannel);
-        connect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::followChannel);
+        disconnect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::syncWithDocument);
+        connect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::syncWithDocument);
     }
     m_views->setCurrentWidget(view);
     updateStrip();
@@ -293,7 +293,7 @@ void ChannelPage::showTab(int tab)
 }
 
 
-void ChannelPage::followChannel()
+void ChannelPage::syncWithDocument()
 {
     if (m_bar->kind() == MessageBar::Kind::Good)
         m_bar->dismiss(); // The deployment notice is out of date.
@@ -301,7 +301,7 @@ void ChannelPage::followChannel()
     showProblems();
     enableDestinationCommands();
     updateStrip();
-    followEngine();
+    syncWithEngine();
     if (m_title != m_document->channel().name) {
         m_title = m_document->channel().name;
         Q_EMIT titleChanged();
@@ -309,7 +309,7 @@ void ChannelPage::followChannel()
     Q_EMIT statusTextChanged();
 }
 
-void ChannelPage::followEngine()
+void ChannelPage::syncWithEngine()
 {
     const ChannelSnapshot *snapshot = m_channels.find(m_document->id());
     m_header->show(m_document->channel().name, snapshot ? std::optional(*snapshot) : std::nullopt);
@@ -341,17 +341,17 @@ void ChannelPage::showProblems()
     for (const auto &[connector, count] : atConnectors)
         atTabs[connector == sourceMetaDataId ? sourceTab : destinationsTab] += count;
     for (const ChannelProblem &problem : m_problems.problemsOf(channel.id)) {
-        const ProblemPlace &at = problem.place;
+        const ProblemLocation &at = problem.place;
         const auto faulty = at.connector ? faultyFields.find(*at.connector) : faultyFields.end();
         const bool isSaid = (at.part == ProblemPart::Storage && at.connector) // the summary counts it
             || (at.part == ProblemPart::Properties && faulty != faultyFields.end() && (at.item.isEmpty() || faulty->second.contains(at.item)));
         if (!problem.isError() || isSaid)
             continue;
         // Filter and transformer problems are shown at their connector.
-        const Place place = ProblemList::placeOf(channel.id, problem);
+        const NavigationTarget place = ProblemList::placeOf(channel.id, problem);
         const bool isHere = place.page == QLatin1String("channel");
-        ++atTabs[isHere ? place.spot.front() : at.connector == sourceMetaDataId ? sourceTab : destinationsTab];
-        if (at.connector && (!isHere || place.spot.front() != summaryTab))
+        ++atTabs[isHere ? place.subpath.front() : at.connector == sourceMetaDataId ? sourceTab : destinationsTab];
+        if (at.connector && (!isHere || place.subpath.front() != summaryTab))
             ++atConnectors[*at.connector];
     }
     m_strip->setProblems(atConnectors);
@@ -368,25 +368,25 @@ void ChannelPage::showProblems()
 }
 
 
-Place ChannelPage::place() const
+NavigationTarget ChannelPage::place() const
 {
-    Place place{QStringLiteral("channel"), m_document->id(), {m_tabNames.value(m_tabs->currentIndex())}};
-    const QString tab = place.spot.front();
+    NavigationTarget place{QStringLiteral("channel"), m_document->id(), {m_tabNames.value(m_tabs->currentIndex())}};
+    const QString tab = place.subpath.front();
     if (tab == destinationsTab && m_destinations->current() >= 0) {
-        place.spot += QString::number(m_destinations->current());
+        place.subpath += QString::number(m_destinations->current());
         if (const QByteArray key = m_destinations->pane()->currentKey(); !key.isEmpty())
-            place.spot += QString::fromUtf8(key);
+            place.subpath += QString::fromUtf8(key);
     } else if (tab == scriptsTab) {
-        place.spot += m_scripts->spot();
+        place.subpath += m_scripts->subpath();
     } else if (tab == sourceTab && !m_source->currentKey().isEmpty()) {
-        place.spot += QString::fromUtf8(m_source->currentKey());
+        place.subpath += QString::fromUtf8(m_source->currentKey());
     }
     return place;
 }
 
-void ChannelPage::goTo(const Place &place)
+void ChannelPage::goTo(const NavigationTarget &place)
 {
-    const int tab = tabOf(place.spot.value(0));
+    const int tab = tabOf(place.subpath.value(0));
     if (tab >= 0) {
         m_tabs->setCurrentIndex(tab);
         goToItem(place);
@@ -407,36 +407,36 @@ void ChannelPage::focusPart()
         target->setFocus(Qt::OtherFocusReason);
 }
 
-void ChannelPage::goToItem(const Place &place)
+void ChannelPage::goToItem(const NavigationTarget &place)
 {
-    const QString name = place.spot.front();
-    if (name == summaryTab && place.spot.size() > 1) {
-        m_summary->goTo(place.spot[1]);
-    } else if (name == scriptsTab && place.spot.size() > 1) {
-        m_scripts->goTo(place.spot.mid(1));
-    } else if (name == sourceTab && place.spot.size() > 1) {
-        m_source->goTo(place.spot[1].toUtf8());
-    } else if (name == destinationsTab && place.spot.size() > 1) {
-        m_destinations->select(place.spot[1].toInt());
-        if (place.spot.size() > 2)
-            m_destinations->pane()->goTo(place.spot[2].toUtf8());
+    const QString name = place.subpath.front();
+    if (name == summaryTab && place.subpath.size() > 1) {
+        m_summary->goTo(place.subpath[1]);
+    } else if (name == scriptsTab && place.subpath.size() > 1) {
+        m_scripts->goTo(place.subpath.mid(1));
+    } else if (name == sourceTab && place.subpath.size() > 1) {
+        m_source->goTo(place.subpath[1].toUtf8());
+    } else if (name == destinationsTab && place.subpath.size() > 1) {
+        m_destinations->select(place.subpath[1].toInt());
+        if (place.subpath.size() > 2)
+            m_destinations->pane()->goTo(place.subpath[2].toUtf8());
     }
 }
 
-void ChannelPage::goToSpot(const FlowSpot &spot)
+void ChannelPage::goToFlowTarget(const FlowTarget &subpath)
 {
-    using enum FlowSpot::Part;
+    using enum FlowTarget::Part;
     const QString id = m_document->id();
-    switch (spot.part) {
+    switch (subpath.part) {
     case Source: m_tabs->setCurrentIndex(tabOf(sourceTab)); break;
     case Destination:
         m_tabs->setCurrentIndex(tabOf(destinationsTab));
-        m_destinations->select(spot.metaDataId);
+        m_destinations->select(subpath.metaDataId);
         break;
     case Filter:
     case Transformer: {
-        const StepsPart part = spot.part == Filter ? StepsPart::Filter : StepsPart::Transformer;
-            Q_EMIT placeRequested({QStringLiteral("steps"), id, {QString::number(sourceMetaDataId), stepsPartName(part)}});
+        const StepsPart part = subpath.part == Filter ? StepsPart::Filter : StepsPart::Transformer;
+            Q_EMIT navigationRequested({QStringLiteral("steps"), id, {QString::number(sourceMetaDataId), stepsPartName(part)}});
         break;
     }
     case Post: goTo({QStringLiteral("channel"), id, {scriptsTab, QStringLiteral("postprocessor")}}); break;
@@ -446,14 +446,14 @@ void ChannelPage::goToSpot(const FlowSpot &spot)
 void ChannelPage::updateStrip()
 {
     const QString tab = m_tabNames.value(m_tabs->currentIndex());
-    std::optional<FlowSpot> spot;
+    std::optional<FlowTarget> subpath;
     if (tab == sourceTab)
-        spot = FlowSpot{FlowSpot::Part::Source};
+        subpath = FlowTarget{FlowTarget::Part::Source};
     else if (tab == destinationsTab && m_destinations->current() >= 0)
-        spot = FlowSpot{FlowSpot::Part::Destination, m_destinations->current()};
-    else if (tab == scriptsTab && m_scripts->spot().value(0) == QLatin1String("postprocessor"))
-        spot = FlowSpot{FlowSpot::Part::Post};
-    m_strip->setCurrent(spot);
+        subpath = FlowTarget{FlowTarget::Part::Destination, m_destinations->current()};
+    else if (tab == scriptsTab && m_scripts->subpath().value(0) == QLatin1String("postprocessor"))
+        subpath = FlowTarget{FlowTarget::Part::Post};
+    m_strip->setCurrent(subpath);
 }
 
 QString ChannelPage::title() const
@@ -511,7 +511,7 @@ void ChannelPage::deploy()
     whenReady(this, m_engine.deploy(m_document->id()), [this](const Result<void> &done) {
         m_header->setBusy({});
         m_channels.reload();
-        followEngine();
+        syncWithEngine();
         if (done)
             m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."));
         else
@@ -520,3 +520,5 @@ void ChannelPage::deploy()
 }
 
 } // namespace millrace::ui
+
+#include "moc_channel_page.cpp"

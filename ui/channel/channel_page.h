@@ -26,7 +26,7 @@ class FlowStrip;
 class MessageBar;
 class ProblemList;
 class SummaryView;
-struct FlowSpot;
+struct FlowTarget;
 enum class StepsPart;
 
 /// The channel editor: a header, the flow strip, and tabs that all edit one ChannelDocument. Tabs
@@ -46,8 +46,8 @@ public:
     ~ChannelPage() override;
 
     /// Creates the page for a navigation target. Returns null if the channel cannot be opened.
-    Place place() const override;
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override;
+    void goTo(const NavigationTarget &place) override;
     QString title() const override;
     QString iconName() const override;
     QString statusText() const override;
@@ -61,7 +61,7 @@ public:
 private:
     void addTab(const QString &name, const QString &title);
     void makeTabs();
-    void followParts();
+    void connectParts();
     QWidget *makeView(const QString &tab);
     QWidget *makeSummary();
     QWidget *makeSource();
@@ -72,13 +72,13 @@ private:
     void enableDestinationCommands();
     void showTab(int tab);
     void setBadge(const QString &name, int count);
-    void followChannel();
-    void followEngine();
+    void syncWithDocument();
+    void syncWithEngine();
     void showProblems();
     void deploy();
-    void goToItem(const Place &place);
+    void goToItem(const NavigationTarget &place);
     void focusPart();
-    void goToSpot(const FlowSpot &spot);
+    void goToFlowTarget(const FlowTarget &subpath);
     void updateStrip();
     int tabOf(const QString &name) const; ///< Returns -1 for an unknown name.
 

@@ -61,8 +61,8 @@ private:
 
 } // namespace
 
-ChipRow::ChipRow(const QString &name, NewWords newWords, QWidget *parent)
-    : QWidget(parent), m_newWords(newWords), m_add(new LinkButton(tr("Add"), this))
+ChipRow::ChipRow(const QString &name, FreeText freeText, QWidget *parent)
+    : QWidget(parent), m_freeText(freeText), m_add(new LinkButton(tr("Add"), this))
 {
     setObjectName(name);
     m_add->setObjectName(name + QStringLiteral(".add"));
@@ -75,7 +75,7 @@ ChipRow::ChipRow(const QString &name, NewWords newWords, QWidget *parent)
 void ChipRow::setChips(const std::vector<Chip> &chips, const std::vector<Chip> &others)
 {
     m_others = others;
-    m_add->setVisible(!others.empty() || m_newWords == NewWords::Yes);
+    m_add->setVisible(!others.empty() || m_freeText == FreeText::Yes);
     if (chips == m_chips && m_buttons.size() == chips.size())
         return;
     m_chips = chips;
@@ -130,7 +130,7 @@ void ChipRow::resizeEvent(QResizeEvent *event)
 
 void ChipRow::offer()
 {
-    if (m_others.empty() && m_newWords == NewWords::Yes) {
+    if (m_others.empty() && m_freeText == FreeText::Yes) {
         write();
         return;
     }
@@ -139,7 +139,7 @@ void ChipRow::offer()
     menu->setObjectName(objectName() + QStringLiteral(".menu"));
     for (const Chip &other : m_others)
         menu->addAction(other.text, this, [this, id = other.id] { Q_EMIT added(id); });
-    if (m_newWords == NewWords::Yes) {
+    if (m_freeText == FreeText::Yes) {
         menu->addSeparator();
         menu->addAction(tr("New…"), this, &ChipRow::write);
     }
@@ -172,3 +172,5 @@ void ChipRow::write()
 }
 
 } // namespace millrace::ui
+
+#include "moc_chip_row.cpp"

@@ -30,9 +30,9 @@ public:
         bool operator==(const Chip &) const = default;
     };
     /// Whether the user may type a new item.
-    enum class NewWords { No, Yes };
+    enum class FreeText { No, Yes };
 
-    ChipRow(const QString &name, NewWords newWords, QWidget *parent = nullptr);
+    ChipRow(const QString &name, FreeText freeText, QWidget *parent = nullptr);
 
     /// Shows `chips` and offers `others` in the Add menu.
     void setChips(const std::vector<Chip> &chips, const std::vector<Chip> &others);
@@ -54,7 +54,7 @@ private:
     void offer();
     void write();
 
-    NewWords m_newWords;
+    FreeText m_freeText;
     std::vector<Chip> m_chips;
     std::vector<Chip> m_others;
     std::vector<QWidget *> m_buttons; ///< One per chip.

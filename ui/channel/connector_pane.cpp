@@ -9,7 +9,7 @@
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
 #include "ui/core/message_text.h"
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/error_line.h"
@@ -86,7 +86,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, const Engine &engine, co
         header->addWidget(m_steps[at]);
     }
 
-    m_form->setFocusBehind(m_type);
+    m_form->setTabPredecessor(m_type);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
     m_scroll->setBackgroundRole(QPalette::Base);
@@ -117,7 +117,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, const Engine &engine, co
         Q_EMIT fieldEntered();
     });
     connect(m_help, &FieldHelp::variableChosen, m_form, &PropertyForm::insertVariable);
-    connect(&document, &ChannelDocument::changed, this, &ConnectorPane::follow);
+    connect(&document, &ChannelDocument::changed, this, &ConnectorPane::syncWithDocument);
 }
 
 const ConnectorConfig *ConnectorPane::config() const
@@ -143,7 +143,7 @@ void ConnectorPane::setConnector(MetaDataId id)
     rebuild();
 }
 
-void ConnectorPane::follow()
+void ConnectorPane::syncWithDocument()
 {
     if (m_id < 0)
         return;
@@ -217,7 +217,7 @@ FormGroup ConnectorPane::incomingGroup(const ConnectorConfig &source, const std:
     FormGroup group{tr("Inbound messages"), FormColumn::Left, {}};
     PropertySpec type{.key = dataTypeKey,
                       .kind = PropertyKind::Choice,
-                      .fallback = "HL7V2",
+                      .defaultValue = "HL7V2",
                       .label = tr("Data type"),
                       .help = tr("The message format. It determines how scripts see messages and how batches are split. Its properties are on the Summary tab.")};
     for (const DataTypeDescription &each : dataTypes)
@@ -266,12 +266,12 @@ void ConnectorPane::markFields()
 {
     std::map<QByteArray, QString> sentences;
     for (const ChannelProblem &problem : m_found) {
-        const ProblemPlace &place = problem.place;
+        const ProblemLocation &place = problem.place;
         if (!problem.isError() || place.connector != m_id || place.part != ProblemPart::Properties || place.item.isEmpty() || problem.text.isEmpty())
             continue;
         sentences.emplace(propertiesPrefix + place.item.toUtf8(), problem.text.at(0).toUpper() + problem.text.mid(1));
     }
-    m_form->setFound(std::move(sentences));
+    m_form->setExternalProblems(std::move(sentences));
 }
 
 void ConnectorPane::updateHeader()
@@ -296,11 +296,11 @@ void ConnectorPane::updateHeader()
 // Rescans only when scripts or steps have changed.
 void ConnectorPane::updateVariables()
 {
-    SettingTexts texts = settingTexts(m_document.channel());
-    if (texts == m_settingTexts)
+    VariableSources texts = variableSources(m_document.channel());
+    if (texts == m_variableSources)
         return;
-    m_settingTexts = texts;
-    nowOrAside(this, texts.bytes(), [texts] { return templateVariables(texts); },
+    m_variableSources = texts;
+    runInlineOrAsync(this, texts.bytes(), [texts] { return templateVariables(texts); },
                [this, round = ++m_variablesRound](const std::vector<TemplateVariable> &variables) {
                    if (round == m_variablesRound)
                        m_help->setVariables(variables);
@@ -354,3 +354,5 @@ void ConnectorPane::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_connector_pane.cpp"

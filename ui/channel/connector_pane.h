@@ -73,7 +73,7 @@ private:
 
     const ConnectorConfig *config() const;
     Shape shape() const;
-    void follow();
+    void syncWithDocument();
     void rebuild();
     void updateHeader();
     void updateVariables();
@@ -91,7 +91,7 @@ private:
     std::vector<ChannelProblem> m_found;
     bool m_isRebuilding = false;
     QByteArray m_currentKey;
-    std::optional<SettingTexts> m_settingTexts;
+    std::optional<VariableSources> m_variableSources;
     int m_variablesRound = 0; ///< Identifies the latest scan, so that stale results are dropped.
 
     QLabel *m_title;

@@ -62,7 +62,7 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const Engine &engine
     layout->addLayout(body, 1);
     layout->addWidget(buttons);
     connect(m_list, &QListWidget::currentRowChanged, this, &DataTypesDialog::showSpot);
-    connect(&document, &ChannelDocument::changed, this, &DataTypesDialog::follow);
+    connect(&document, &ChannelDocument::changed, this, &DataTypesDialog::syncWithDocument);
     m_form->setAfterEdit([this](PropertyTree &transformer, const PropertySpec &spec) {
         const bool isIn = m_shown.part == Part::In || m_shown.part == Part::ResponseIn;
         if (spec.key != (isIn ? "inboundDataType" : "outboundDataType"))
@@ -75,12 +75,12 @@ DataTypesDialog::DataTypesDialog(ChannelDocument &document, const Engine &engine
     m_list->setFocus();
 }
 
-QString DataTypesDialog::typeName(const Spot &spot) const
+QString DataTypesDialog::typeName(const Spot &subpath) const
 {
-    const ConnectorConfig *connector = m_document.channel().connector(spot.connector);
+    const ConnectorConfig *connector = m_document.channel().connector(subpath.connector);
     if (!connector)
         return {};
-    switch (spot.part) {
+    switch (subpath.part) {
     case Part::In: return connector->transformer.inbound.name;
     case Part::Out: return connector->transformer.outbound.name;
     case Part::ResponseIn: return connector->responseTransformer ? connector->responseTransformer->inbound.name : QString();
@@ -115,7 +115,7 @@ void DataTypesDialog::fill()
         m_list->setCurrentRow(0);
 }
 
-void DataTypesDialog::follow()
+void DataTypesDialog::syncWithDocument()
 {
     fill();
     if (typeName(m_shown) == m_shownType || m_isShowing)
@@ -129,14 +129,14 @@ void DataTypesDialog::follow()
 
 // Batch and acknowledgment properties apply only to inbound messages, and validation only to
 // responses.
-std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &type, const Spot &spot) const
+std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &type, const Spot &subpath) const
 {
-    const bool isIncoming = spot.connector == sourceMetaDataId && spot.part == Part::In;
+    const bool isIncoming = subpath.connector == sourceMetaDataId && subpath.part == Part::In;
     std::vector<PropertySpec> specs;
     for (const PropertySpec &spec : type.properties) {
         const bool isOfIncoming = spec.key.startsWith("batchProperties/") || spec.key.startsWith("responseGenerationProperties/");
         const bool isOfResponse = spec.key.startsWith("responseValidationProperties/");
-        if ((isOfIncoming && !isIncoming) || (isOfResponse && spot.part != Part::ResponseIn))
+        if ((isOfIncoming && !isIncoming) || (isOfResponse && subpath.part != Part::ResponseIn))
             continue;
         specs.push_back(spec);
     }
@@ -154,7 +154,7 @@ void DataTypesDialog::showSpot()
     const bool isResponse = m_shown.part == Part::ResponseIn || m_shown.part == Part::ResponseOut;
     PropertySpec choice{.key = isIn ? "inboundDataType" : "outboundDataType",
                         .kind = PropertyKind::Choice,
-                        .fallback = "HL7V2",
+                        .defaultValue = "HL7V2",
                         .label = tr("Data type"),
                         .help = tr("Changing the type resets its properties to the defaults.")};
     for (const DataTypeDescription &type : m_types)
@@ -181,3 +181,5 @@ void DataTypesDialog::showSpot()
 }
 
 } // namespace millrace::ui
+
+#include "moc_data_types_dialog.cpp"

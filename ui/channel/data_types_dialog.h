@@ -37,10 +37,10 @@ private:
     };
 
     void fill();
-    void follow();
+    void syncWithDocument();
     void showSpot();
-    QString typeName(const Spot &spot) const;
-    std::vector<PropertySpec> relevant(const DataTypeDescription &type, const Spot &spot) const;
+    QString typeName(const Spot &subpath) const;
+    std::vector<PropertySpec> relevant(const DataTypeDescription &type, const Spot &subpath) const;
 
     ChannelDocument &m_document;
     std::vector<DataTypeDescription> m_types;

@@ -262,3 +262,5 @@ void DestinationTable::paintEvent(QPaintEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_destination_table.cpp"

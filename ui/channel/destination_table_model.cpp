@@ -12,8 +12,8 @@ namespace millrace::ui {
 DestinationTableModel::DestinationTableModel(ChannelDocument &document, const ChannelList &channels, QObject *parent)
     : QAbstractTableModel(parent), m_document(document), m_channels(channels)
 {
-    follow();
-    connect(&document, &ChannelDocument::changed, this, &DestinationTableModel::follow);
+    syncWithDocument();
+    connect(&document, &ChannelDocument::changed, this, &DestinationTableModel::syncWithDocument);
     connect(&channels, &ChannelList::listChanged, this, [this] { // channels' names
         if (!m_ids.empty())
             Q_EMIT dataChanged(index(0, Endpoint), index(rowCount() - 1, Endpoint));
@@ -40,7 +40,7 @@ void DestinationTableModel::setProblems(const std::map<MetaDataId, int> &problem
         Q_EMIT dataChanged(index(0, Name), index(rowCount() - 1, Name));
 }
 
-void DestinationTableModel::follow()
+void DestinationTableModel::syncWithDocument()
 {
     std::vector<MetaDataId> ids;
     for (const ConnectorConfig &destination : m_document.channel().destinations)
@@ -145,7 +145,7 @@ QVariant DestinationTableModel::data(const QModelIndex &index, int role) const
         return text(*destination, column);
     case Qt::ToolTipRole: return isLink ? tr("Open") : text(*destination, column);
     case Qt::CheckStateRole: return column == On ? QVariant(destination->enabled ? Qt::Checked : Qt::Unchecked) : QVariant();
-    case InkRole: {
+    case TextColorTokenRole: {
         const bool isQuiet = !destination->enabled || column == Id || column == Endpoint;
         return int(isQuiet ? Token::Text2 : Token::Text);
     }
@@ -207,3 +207,5 @@ void DestinationTableModel::setWaits(int row, bool waits)
 }
 
 } // namespace millrace::ui
+
+#include "moc_destination_table_model.cpp"

@@ -48,7 +48,7 @@ public:
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
 private:
-    void follow();
+    void syncWithDocument();
     QString text(const ConnectorConfig &destination, int column) const;
     QVariant chainData(int row, int role) const;
 

@@ -261,3 +261,5 @@ void DestinationsView::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_destinations_view.cpp"

@@ -95,15 +95,15 @@ private:
 } // namespace
 
 
-FlowNode::FlowNode(FlowSpot spot, QWidget *parent) : QAbstractButton(parent), m_spot(spot)
+FlowNode::FlowNode(FlowTarget subpath, QWidget *parent) : QAbstractButton(parent), m_spot(subpath)
 {
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     const char *names[] = {"source", "filter", "transformer", "destination", "post"};
-    QString name = QStringLiteral("flow.") + QLatin1String(names[int(spot.part)]);
-    if (spot.part == FlowSpot::Part::Destination)
-        name += QLatin1Char('.') + QString::number(spot.metaDataId);
+    QString name = QStringLiteral("flow.") + QLatin1String(names[int(subpath.part)]);
+    if (subpath.part == FlowTarget::Part::Destination)
+        name += QLatin1Char('.') + QString::number(subpath.metaDataId);
     setObjectName(name);
 }
 
@@ -226,21 +226,21 @@ void FlowStrip::setChannel(const ChannelConfig &channel)
     applyState();
 }
 
-FlowNode *FlowStrip::addNode(QHBoxLayout *layout, const FlowSpot &spot, QWidget *parent)
+FlowNode *FlowStrip::addNode(QHBoxLayout *layout, const FlowTarget &subpath, QWidget *parent)
 {
-    auto *node = new FlowNode(spot, parent);
+    auto *node = new FlowNode(subpath, parent);
     layout->addWidget(node);
     m_nodes.push_back(node);
-    connect(node, &QAbstractButton::clicked, this, [this, node] { Q_EMIT chosen(node->spot()); });
+    connect(node, &QAbstractButton::clicked, this, [this, node] { Q_EMIT chosen(node->subpath()); });
     return node;
 }
 
 void FlowStrip::rebuild(const ChannelConfig &)
 {
-    std::optional<FlowSpot> focused;
+    std::optional<FlowTarget> focused;
     for (const FlowNode *node : m_nodes) {
         if (node->hasFocus())
-            focused = node->spot();
+            focused = node->subpath();
     }
     m_nodes.clear();
     auto *content = new QWidget;
@@ -248,7 +248,7 @@ void FlowStrip::rebuild(const ChannelConfig &)
     auto *layout = new QHBoxLayout(content);
     layout->setContentsMargins(scaled(12, this), scaled(frameTop, this), scaled(12, this), scaled(frameTop, this));
     layout->setSpacing(scaled(2, this));
-    using enum FlowSpot::Part;
+    using enum FlowTarget::Part;
     addNode(layout, {Source}, content);
     layout->addWidget(new FlowMark(FlowMark::Kind::Arrow, content));
     addNode(layout, {Filter}, content);
@@ -284,9 +284,9 @@ void FlowStrip::rebuild(const ChannelConfig &)
 
 void FlowStrip::update(const ChannelConfig &channel)
 {
-    using enum FlowSpot::Part;
+    using enum FlowTarget::Part;
     for (FlowNode *node : m_nodes) {
-        switch (node->spot().part) {
+        switch (node->subpath().part) {
         case Source:
             node->setTexts(connectorIcon(channel.source.transportName), tr("Source"), channel.source.transportName);
             if (const QString endpoint = endpointText(channel.source, m_channels); !endpoint.isEmpty())
@@ -303,7 +303,7 @@ void FlowStrip::update(const ChannelConfig &channel)
             break;
         }
         case Destination:
-            if (const ConnectorConfig *destination = channel.connector(node->spot().metaDataId)) {
+            if (const ConnectorConfig *destination = channel.connector(node->subpath().metaDataId)) {
                 node->setTexts(connectorIcon(destination->transportName), connectorLabel(destination->metaDataId, destination->name),
                                destination->enabled ? destination->transportName : tr("disabled"));
                 node->setActive(destination->enabled);
@@ -316,11 +316,11 @@ void FlowStrip::update(const ChannelConfig &channel)
     }
 }
 
-void FlowStrip::setCurrent(const std::optional<FlowSpot> &spot)
+void FlowStrip::setCurrent(const std::optional<FlowTarget> &subpath)
 {
-    m_current = spot;
+    m_current = subpath;
     applyState();
-    if (FlowNode *current = spot ? node(*spot) : nullptr)
+    if (FlowNode *current = subpath ? node(*subpath) : nullptr)
         ensureWidgetVisible(current, scaled(24, this), 0);
 }
 
@@ -333,16 +333,16 @@ void FlowStrip::setProblems(const std::map<MetaDataId, int> &problems)
 void FlowStrip::applyState()
 {
     for (FlowNode *node : m_nodes) {
-        node->setCurrent(m_current && node->spot() == *m_current);
-        const bool isConnector = node->spot().part == FlowSpot::Part::Source || node->spot().part == FlowSpot::Part::Destination;
-        const auto found = m_problems.find(node->spot().metaDataId);
+        node->setCurrent(m_current && node->subpath() == *m_current);
+        const bool isConnector = node->subpath().part == FlowTarget::Part::Source || node->subpath().part == FlowTarget::Part::Destination;
+        const auto found = m_problems.find(node->subpath().metaDataId);
         node->setProblems(isConnector && found != m_problems.end() ? found->second : 0);
     }
 }
 
-FlowNode *FlowStrip::node(const FlowSpot &spot) const
+FlowNode *FlowStrip::node(const FlowTarget &subpath) const
 {
-    const auto found = std::find_if(m_nodes.begin(), m_nodes.end(), [&](const FlowNode *node) { return node->spot() == spot; });
+    const auto found = std::find_if(m_nodes.begin(), m_nodes.end(), [&](const FlowNode *node) { return node->subpath() == subpath; });
     return found == m_nodes.end() ? nullptr : *found;
 }
 
@@ -370,3 +370,5 @@ void FlowStrip::fitHeight()
 }
 
 } // namespace millrace::ui
+
+#include "moc_flow_strip.cpp"

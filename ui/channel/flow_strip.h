@@ -15,13 +15,13 @@ namespace millrace::ui {
 class ChannelList;
 
 /// Identifies the part of a channel that a FlowNode represents.
-struct FlowSpot
+struct FlowTarget
 {
     enum class Part { Source, Filter, Transformer, Destination, Post };
     Part part = Part::Source;
     MetaDataId metaDataId = sourceMetaDataId; ///< Set for destinations.
 
-    bool operator==(const FlowSpot &) const = default;
+    bool operator==(const FlowTarget &) const = default;
 };
 
 /// One button of a FlowStrip, with an icon, a title, a detail text and a problem marker.
@@ -30,9 +30,9 @@ class FlowNode : public QAbstractButton
     Q_OBJECT
 
 public:
-    FlowNode(FlowSpot spot, QWidget *parent);
+    FlowNode(FlowTarget subpath, QWidget *parent);
 
-    const FlowSpot &spot() const { return m_spot; }
+    const FlowTarget &subpath() const { return m_spot; }
     void setTexts(const QString &iconName, const QString &title, const QString &detail);
     void setCurrent(bool isCurrent);
     /// An inactive node is drawn dashed.
@@ -48,7 +48,7 @@ protected:
 private:
     void describe();
 
-    FlowSpot m_spot;
+    FlowTarget m_spot;
     QString m_iconName;
     QString m_title;
     QString m_detail;
@@ -69,15 +69,15 @@ public:
 
     /// Shows `channel`. May recreate the nodes, which invalidates pointers to them.
     void setChannel(const ChannelConfig &channel);
-    void setCurrent(const std::optional<FlowSpot> &spot);
+    void setCurrent(const std::optional<FlowTarget> &subpath);
     /// Sets the number of problems of each connector.
     void setProblems(const std::map<MetaDataId, int> &problems);
     /// Returns the node for a target, or null if it is not shown.
-    FlowNode *node(const FlowSpot &spot) const;
+    FlowNode *node(const FlowTarget &subpath) const;
     const std::vector<FlowNode *> &nodes() const { return m_nodes; }
 
 Q_SIGNALS:
-    void chosen(const millrace::ui::FlowSpot &spot);
+    void chosen(const millrace::ui::FlowTarget &subpath);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -86,7 +86,7 @@ protected:
 private:
     void fitHeight();
     void rebuild(const ChannelConfig &channel);
-    FlowNode *addNode(QHBoxLayout *layout, const FlowSpot &spot, QWidget *parent);
+    FlowNode *addNode(QHBoxLayout *layout, const FlowTarget &subpath, QWidget *parent);
     void update(const ChannelConfig &channel);
     void applyState();
 
@@ -94,7 +94,7 @@ private:
     QWidget *m_content = nullptr;
     std::vector<std::pair<MetaDataId, int>> m_shape; ///< Each destination and its chain.
     std::vector<FlowNode *> m_nodes;
-    std::optional<FlowSpot> m_current;
+    std::optional<FlowTarget> m_current;
     std::map<MetaDataId, int> m_problems;
 };
 

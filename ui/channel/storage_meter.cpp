@@ -153,3 +153,5 @@ void StorageMeter::finish()
 }
 
 } // namespace millrace::ui
+
+#include "moc_storage_meter.cpp"

@@ -90,3 +90,5 @@ void StopSlider::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_storage_slider.cpp"

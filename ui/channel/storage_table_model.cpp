@@ -263,3 +263,5 @@ QVariant StorageTableModel::headerData(int section, Qt::Orientation orientation,
 }
 
 } // namespace millrace::ui
+
+#include "moc_storage_table_model.cpp"

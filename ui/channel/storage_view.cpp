@@ -180,8 +180,8 @@ StorageView::StorageView(ChannelDocument &document, Engine &engine, QWidget *par
             m_slider->setValue(stop);
     });
     connect(m_meter, &StorageMeter::measured, this, &StorageView::showCost);
-    connect(&document, &ChannelDocument::changed, this, &StorageView::follow);
-    follow();
+    connect(&document, &ChannelDocument::changed, this, &StorageView::syncWithDocument);
+    syncWithDocument();
 }
 
 void StorageView::makeTable()
@@ -246,7 +246,7 @@ void StorageView::setMode(StorageMode mode)
     Q_ASSERT(done.ok());
 }
 
-void StorageView::follow()
+void StorageView::syncWithDocument()
 {
     const ChannelConfig &channel = m_document.channel();
     m_model->setChannel(channel);
@@ -279,12 +279,12 @@ void StorageView::showConflicts()
     }
     const QString mode = StorageTableModel::modeTitle(channel.storageMode);
     QStringList who;
-    QStringList spot;
+    QStringList subpath;
     QString spotName;
     const bool isSource = m_model->index(int(StorageRow::SourceQueue), 0).data(StorageTableModel::ConflictRole).toBool();
     if (isSource) {
         who += tr("The source queue is on.");
-        spot = QStringList{QStringLiteral("source"), QStringLiteral("sourceConnectorProperties/respondAfterProcessing")};
+        subpath = QStringList{QStringLiteral("source"), QStringLiteral("sourceConnectorProperties/respondAfterProcessing")};
         spotName = tr("Go to the source queue");
     }
     for (const ConnectorConfig &destination : channel.destinations) {
@@ -293,8 +293,8 @@ void StorageView::showConflicts()
             continue;
         const QString name = connectorLabel(destination.metaDataId, destination.name);
         who += settings.sendFirst ? tr("%1 queues on failure.").arg(name) : tr("%1 always queues.").arg(name);
-        if (spot.isEmpty()) {
-            spot = QStringList{QStringLiteral("destinations"), QString::number(destination.metaDataId),
+        if (subpath.isEmpty()) {
+            subpath = QStringList{QStringLiteral("destinations"), QString::number(destination.metaDataId),
                                QStringLiteral("destinationConnectorProperties/queueEnabled")};
             spotName = tr("Go to the queue of D%1").arg(destination.metaDataId);
         }
@@ -310,7 +310,7 @@ void StorageView::showConflicts()
     }
     m_bar->show(MessageBar::Kind::Error, isSource && who.size() == 1 ? tr("%1 does not support a source queue.").arg(mode) : tr("%1 does not support a destination queue.").arg(mode),
                 who.join(QLatin1Char(' ')),
-                {{spotName, [this, spot] { Q_EMIT spotRequested(spot); }},
+                {{spotName, [this, subpath] { Q_EMIT spotRequested(subpath); }},
                  {tr("Use %1").arg(StorageTableModel::modeTitle(enough)), [this, enough] { m_slider->setValue(modeIndex(enough)); }}});
 }
 
@@ -394,3 +394,5 @@ void StorageView::layOutColumns()
 }
 
 } // namespace millrace::ui
+
+#include "moc_storage_view.cpp"

@@ -36,7 +36,7 @@ public:
 
 Q_SIGNALS:
     void sentenceChanged();
-    void spotRequested(const QStringList &spot); ///< Asks ChannelPage to navigate there.
+    void spotRequested(const QStringList &subpath); ///< Asks ChannelPage to navigate there.
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -46,7 +46,7 @@ private:
     void makeTable();
     QLayout *makeCompletionRow();
     void setMode(StorageMode mode);
-    void follow();
+    void syncWithDocument();
     void showConflicts();
     void showCost();
     void layOutColumns();

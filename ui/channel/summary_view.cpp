@@ -14,7 +14,7 @@
 #include "ui/core/channel_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/focus_target.h"
-#include "ui/widgets/ink_label.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/tag_chips.h"
 
 #include <QLabel>
@@ -46,25 +46,25 @@ std::optional<QString> daysProblem(const QByteArray &value)
 
 std::vector<FormGroup> channelGroups()
 {
-    PropertySpec name{.key = "name", .fallback = {}, .label = SummaryView::tr("Name"), .help = SummaryView::tr("Channel names must be unique.")};
+    PropertySpec name{.key = "name", .defaultValue = {}, .label = SummaryView::tr("Name"), .help = SummaryView::tr("Channel names must be unique.")};
     name.validate = [](const QByteArray &value) -> std::optional<QString> {
         if (value.trimmed().isEmpty())
             return SummaryView::tr("Enter a channel name.");
         return std::nullopt;
     };
-    PropertySpec starts{.key = "properties/initialState", .kind = PropertyKind::Choice, .fallback = "STARTED", .label = SummaryView::tr("Initial state"),
+    PropertySpec starts{.key = "properties/initialState", .kind = PropertyKind::Choice, .defaultValue = "STARTED", .label = SummaryView::tr("Initial state"),
                         .help = SummaryView::tr("The state of the channel after deployment.")};
     starts.choices = {{"STARTED", SummaryView::tr("Started")}, {"PAUSED", SummaryView::tr("Paused")}, {"STOPPED", SummaryView::tr("Stopped")}};
     return {{SummaryView::tr("Channel"),
              FormColumn::Left,
              {name,
-              {.key = "description", .kind = PropertyKind::MultiLine, .fallback = {}, .label = SummaryView::tr("Description"), .help = SummaryView::tr("Notes about the channel.")},
-              {.key = "exportData/metadata/enabled", .kind = PropertyKind::Flag, .fallback = "true", .label = SummaryView::tr("Enabled"),
+              {.key = "description", .kind = PropertyKind::MultiLine, .defaultValue = {}, .label = SummaryView::tr("Description"), .help = SummaryView::tr("Notes about the channel.")},
+              {.key = "exportData/metadata/enabled", .kind = PropertyKind::Flag, .defaultValue = "true", .label = SummaryView::tr("Enabled"),
                .help = SummaryView::tr("Only enabled channels can be deployed.")},
               starts,
-              {.key = "properties/clearGlobalChannelMap", .kind = PropertyKind::Flag, .fallback = "true",
+              {.key = "properties/clearGlobalChannelMap", .kind = PropertyKind::Flag, .defaultValue = "true",
                .label = SummaryView::tr("Clear the global channel map on deploy"), .help = SummaryView::tr("If off, the map keeps its values across deployments.")},
-              {.key = "properties/storeAttachments", .kind = PropertyKind::Flag, .fallback = "true", .label = SummaryView::tr("Store attachments"),
+              {.key = "properties/storeAttachments", .kind = PropertyKind::Flag, .defaultValue = "true", .label = SummaryView::tr("Store attachments"),
                .help = SummaryView::tr("If off, attachments are extracted from the message and discarded.")}}}};
 }
 
@@ -72,13 +72,13 @@ std::vector<FormGroup> pruningGroups()
 {
     return {{SummaryView::tr("Pruning"),
              FormColumn::Left,
-             {{.key = pruning + "pruneMetaDataDays", .kind = PropertyKind::Number, .fallback = {}, .label = SummaryView::tr("Messages, days"),
+             {{.key = pruning + "pruneMetaDataDays", .kind = PropertyKind::Number, .defaultValue = {}, .label = SummaryView::tr("Messages, days"),
                .help = SummaryView::tr("Older messages are removed completely. Leave empty to keep them indefinitely."), .validate = daysProblem},
-              {.key = pruning + "pruneContentDays", .kind = PropertyKind::Number, .fallback = {}, .label = SummaryView::tr("Content, days"),
+              {.key = pruning + "pruneContentDays", .kind = PropertyKind::Number, .defaultValue = {}, .label = SummaryView::tr("Content, days"),
                .help = SummaryView::tr("The content of older messages is removed; their metadata is kept. Leave empty to keep it indefinitely."), .validate = daysProblem},
-              {.key = pruning + "pruneErroredMessages", .kind = PropertyKind::Flag, .fallback = "false", .label = SummaryView::tr("Also prune errored messages"),
+              {.key = pruning + "pruneErroredMessages", .kind = PropertyKind::Flag, .defaultValue = "false", .label = SummaryView::tr("Also prune errored messages"),
                .help = SummaryView::tr("If off, messages with errors are kept.")},
-              {.key = pruning + "archiveEnabled", .kind = PropertyKind::Flag, .fallback = "true", .label = SummaryView::tr("Allow message archiving"),
+              {.key = pruning + "archiveEnabled", .kind = PropertyKind::Flag, .defaultValue = "true", .label = SummaryView::tr("Allow message archiving"),
                .help = SummaryView::tr("Exports messages before pruning them, if archiving is enabled for the Data Pruner.")}}}};
 }
 
@@ -120,10 +120,10 @@ SummaryView::SummaryView(ChannelDocument &document, Engine &engine, const Channe
     layout->setSpacing(1);
     layout->addWidget(left);
     layout->addWidget(scrolled(new QScrollArea(this), m_storage), 1);
-    connect(&document, &ChannelDocument::changed, this, &SummaryView::follow);
+    connect(&document, &ChannelDocument::changed, this, &SummaryView::syncWithDocument);
     connect(&engine, &Engine::workspaceChanged, this, &SummaryView::showTags);
-    connect(&channels, &ChannelList::listChanged, this, &SummaryView::showNeeds);
-    follow();
+    connect(&channels, &ChannelList::listChanged, this, &SummaryView::showDependencies);
+    syncWithDocument();
     showTags();
 }
 
@@ -181,17 +181,17 @@ QWidget *SummaryView::makeLeft()
     layout->addWidget(makeRow(tr("Data types"), types));
     m_attachments = new AttachmentSettings(m_document, m_channels, left);
     layout->addWidget(makeRow(tr("Attachments"), m_attachments));
-    m_tags = new ChipRow(QStringLiteral("tags"), ChipRow::NewWords::Yes, left);
+    m_tags = new ChipRow(QStringLiteral("tags"), ChipRow::FreeText::Yes, left);
     m_tags->setToolTip(tr("Tags belong to the workspace and are saved immediately"));
     layout->addWidget(makeRow(tr("Tags"), m_tags));
-    m_tagProblem = new InkLabel(Token::Error, left);
+    m_tagProblem = new ColorLabel(Token::Error, left);
     m_tagProblem->setWordWrap(true);
     m_tagProblem->hide();
     layout->addWidget(m_tagProblem);
-    m_needs = new ChipRow(QStringLiteral("needs"), ChipRow::NewWords::No, left);
-    m_needs->setToolTip(tr("Channels that must be running before this one is deployed"));
-    m_needsRow = makeRow(tr("Dependencies"), m_needs);
-    layout->addWidget(m_needsRow);
+    m_dependencies = new ChipRow(QStringLiteral("needs"), ChipRow::FreeText::No, left);
+    m_dependencies->setToolTip(tr("Channels that must be running before this one is deployed"));
+    m_dependenciesRow = makeRow(tr("Dependencies"), m_dependencies);
+    layout->addWidget(m_dependenciesRow);
     layout->addSpacing(scaled(8, this));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), left);
     m_columns->setColumns(m_document.channel().metaDataColumns);
@@ -208,15 +208,15 @@ QWidget *SummaryView::makeLeft()
     connect(m_tags, &ChipRow::added, this, [this](const QString &id) { setTag(id, true); });
     connect(m_tags, &ChipRow::removed, this, [this](const QString &id) { setTag(id, false); });
     connect(m_tags, &ChipRow::written, this, &SummaryView::writeTag);
-    connect(m_needs, &ChipRow::added, this, [this](const QString &id) {
+    connect(m_dependencies, &ChipRow::added, this, [this](const QString &id) {
         std::vector<ChannelId> ids = m_document.channel().dependencyIds;
         ids.push_back(id);
-        setNeeds(ids);
+        editDependencies(ids);
     });
-    connect(m_needs, &ChipRow::removed, this, [this](const QString &id) {
+    connect(m_dependencies, &ChipRow::removed, this, [this](const QString &id) {
         std::vector<ChannelId> ids = m_document.channel().dependencyIds;
         std::erase(ids, id);
-        setNeeds(ids);
+        editDependencies(ids);
     });
     return left;
 }
@@ -227,11 +227,11 @@ void SummaryView::openDataTypes()
     dialog->open();
 }
 
-void SummaryView::follow()
+void SummaryView::syncWithDocument()
 {
     m_dataTypes->setText(dataTypesText(m_document.channel(), m_types));
     m_columns->setColumns(m_document.channel().metaDataColumns);
-    showNeeds();
+    showDependencies();
 }
 
 void SummaryView::showTags()
@@ -264,7 +264,7 @@ void SummaryView::writeTag(const QString &name)
     if (same != tags.end())
         same->channels.insert(m_document.id());
     else
-        tags.push_back({QUuid::createUuid().toString(QUuid::WithoutBraces), name, nextTagColour(tags.size()), {m_document.id()}});
+        tags.push_back({QUuid::createUuid().toString(QUuid::WithoutBraces), name, nextTagColor(tags.size()), {m_document.id()}});
     saveTags(std::move(tags));
 }
 
@@ -278,7 +278,7 @@ void SummaryView::saveTags(std::vector<ChannelTag> tags)
     });
 }
 
-void SummaryView::showNeeds()
+void SummaryView::showDependencies()
 {
     const std::vector<ChannelId> &ids = m_document.channel().dependencyIds;
     std::vector<ChipRow::Chip> on;
@@ -291,11 +291,11 @@ void SummaryView::showNeeds()
         if (channel.id != m_document.id() && std::find(ids.begin(), ids.end(), channel.id) == ids.end())
             off.push_back({channel.id, channel.name});
     }
-    m_needs->setChips(on, off);
-    m_needsRow->setVisible(!on.empty() || !off.empty()); // Hidden if there is no other channel.
+    m_dependencies->setChips(on, off);
+    m_dependenciesRow->setVisible(!on.empty() || !off.empty()); // Hidden if there is no other channel.
 }
 
-void SummaryView::setNeeds(const std::vector<ChannelId> &ids)
+void SummaryView::editDependencies(const std::vector<ChannelId> &ids)
 {
     [[maybe_unused]] const auto done = m_document.edit(tr("Change dependencies"), [&ids](PropertyTree &document) { setDependencies(document, ids); });
     Q_ASSERT(done.ok());
@@ -319,7 +319,7 @@ void SummaryView::goTo(const QString &item)
         openDataTypes();
         return;
     }
-    const std::pair<QLatin1String, QWidget *> others[] = {{QLatin1String("attachments"), m_attachments}, {QLatin1String("dependencies"), m_needs}};
+    const std::pair<QLatin1String, QWidget *> others[] = {{QLatin1String("attachments"), m_attachments}, {QLatin1String("dependencies"), m_dependencies}};
     for (const auto &[name, widget] : others) {
         if (item != name)
             continue;
@@ -340,3 +340,5 @@ void SummaryView::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_summary_view.cpp"

@@ -41,13 +41,13 @@ private:
     QWidget *makeLeft();
     QWidget *makeRow(const QString &label, QWidget *field);
     void openDataTypes();
-    void follow();
+    void syncWithDocument();
     void showTags();
-    void showNeeds();
+    void showDependencies();
     void setTag(const QString &id, bool on);
     void writeTag(const QString &name);
     void saveTags(std::vector<ChannelTag> tags);
-    void setNeeds(const std::vector<ChannelId> &ids);
+    void editDependencies(const std::vector<ChannelId> &ids);
 
     ChannelDocument &m_document;
     Engine &m_engine;
@@ -58,8 +58,8 @@ private:
     QLabel *m_tagProblem = nullptr;
     MetaDataColumnsTable *m_columns = nullptr;
     ChipRow *m_tags = nullptr;
-    ChipRow *m_needs = nullptr;
-    QWidget *m_needsRow = nullptr;
+    ChipRow *m_dependencies = nullptr;
+    QWidget *m_dependenciesRow = nullptr;
     QWidget *m_attachments = nullptr;
     StorageView *m_storage;
 };

@@ -64,3 +64,5 @@ void CallTip::paintEvent(QPaintEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_call_tip.cpp"

@@ -12,7 +12,7 @@ namespace millrace::ui {
 
 namespace {
 
-void collectTexts(const PropertyTree &element, KeyTexts &found)
+void collectTexts(const PropertyTree &element, MapKeySources &found)
 {
     if (element.name == "exportData")
         return; // Also contains names from other channels.
@@ -55,19 +55,19 @@ QString firstLine(const QString &comment)
 
 } // namespace
 
-qsizetype KeyTexts::bytes() const
+qsizetype MapKeySources::bytes() const
 {
     return std::accumulate(texts.begin(), texts.end(), qsizetype(0), [](qsizetype sum, const QByteArray &text) { return sum + text.size(); });
 }
 
-KeyTexts keyTexts(const ChannelConfig &channel)
+MapKeySources keyTexts(const ChannelConfig &channel)
 {
-    KeyTexts found;
+    MapKeySources found;
     collectTexts(channel.document, found);
     return found;
 }
 
-QStringList variablesOf(const KeyTexts &texts)
+QStringList variablesOf(const MapKeySources &texts)
 {
     QSet<QString> keys;
     for (const QByteArray &key : texts.keys)

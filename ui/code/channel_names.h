@@ -17,19 +17,19 @@ namespace millrace::ui {
 
 /// The texts of a channel that may mention map keys, and the keys of its Mapper steps. Cheap to
 /// collect and copy, so that the slow scan can run on a worker thread.
-struct KeyTexts
+struct MapKeySources
 {
     QByteArrayList texts;
     QByteArrayList keys;
 
     qsizetype bytes() const;
-    bool operator==(const KeyTexts &) const = default;
+    bool operator==(const MapKeySources &) const = default;
 };
 /// Collects the input for variablesOf().
-KeyTexts keyTexts(const ChannelConfig &channel);
+MapKeySources keyTexts(const ChannelConfig &channel);
 /// Returns the sorted keys used in Mapper steps, `${key}` and calls such as
 /// `channelMap.put('key')`.
-QStringList variablesOf(const KeyTexts &texts);
+QStringList variablesOf(const MapKeySources &texts);
 /// Returns the functions of the templates that apply to `context`; CodeContext::None selects all.
 std::vector<ScriptFunction> functionsOf(const std::vector<CodeTemplate> &templates, CodeContext context);
 /// Returns the functions declared in `code`, each described by the start of its comment.

@@ -42,7 +42,7 @@ CodeArea::CodeArea(QWidget *parent) : QsciScintilla(parent), m_styler(*this)
 {
     setUp();
     setUpMarks();
-    freeKeys();
+    removeKeyBindings();
     send(SCI_SETZOOM, QSettings().value(zoomKey(), 0).toInt());
     applyTheme();
     connect(this, &QsciScintillaBase::SCN_STYLENEEDED, this, [this](int position) { m_styler.styleTo(position); });
@@ -86,7 +86,7 @@ void CodeArea::setUpMarks()
     indicatorDefine(SquiggleIndicator, WarningMark);
     indicatorDefine(StraightBoxIndicator, FoundMark);
     indicatorDefine(StraightBoxIndicator, OccurrenceMark);
-    indicatorDefine(HiddenIndicator, OwnBracketMark);
+    indicatorDefine(HiddenIndicator, AutoBracketMark);
     for (const int mark : {FoundMark, OccurrenceMark})
         setIndicatorDrawUnder(true, mark);
     // Scintilla has no high-DPI marker images, so paintSymbols() draws these markers.
@@ -96,7 +96,7 @@ void CodeArea::setUpMarks()
 }
 
 // Scintilla's other default bindings would shadow the application's shortcuts.
-void CodeArea::freeKeys()
+void CodeArea::removeKeyBindings()
 {
     const auto isForeign = [](int key) {
         const int base = key & ~int(Qt::KeyboardModifierMask);
@@ -209,7 +209,7 @@ ScriptStyle CodeArea::styleAt(int position)
     return ScriptStyler::styleOf(send(SCI_GETSTYLEAT, position));
 }
 
-bool CodeArea::isInTextOrComment(int position)
+bool CodeArea::isInStringOrComment(int position)
 {
     switch (styleAt(position)) {
     case ScriptStyle::String:
@@ -277,7 +277,7 @@ std::optional<CodeArea::Call> CodeArea::callAt(int position)
         const char c = byteAt(at);
         if (c != '(' && c != ')' && c != '[' && c != ']' && c != '{' && c != '}' && c != ',' && c != ';')
             continue;
-        if (isInTextOrComment(at))
+        if (isInStringOrComment(at))
             continue;
         if (c == ')' || c == ']' || c == '}') {
             ++depth;
@@ -373,7 +373,7 @@ void CodeArea::indentNewLine()
     int indent = send(SCI_GETLINEINDENTATION, line - 1);
     const int endBefore = send(SCI_GETLINEENDPOSITION, line - 1);
     const bool opens = (before.endsWith(QLatin1Char('{')) || before.endsWith(QLatin1Char('(')) || before.endsWith(QLatin1Char('[')))
-                       && !isInTextOrComment(endBefore - 1);
+                       && !isInStringOrComment(endBefore - 1);
     const char next = byteAt(caret());
     if (opens && (next == '}' || next == ')' || next == ']')) { // Enter between two braces
         const int outer = indent;
@@ -391,14 +391,14 @@ void CodeArea::alignClosingBrace()
 {
     const int brace = caret() - 1;
     const int line = lineOf(brace);
-    if (send(SCI_GETLINEINDENTPOSITION, line) != brace || isInTextOrComment(brace))
+    if (send(SCI_GETLINEINDENTPOSITION, line) != brace || isInStringOrComment(brace))
         return;
     const int match = send(SCI_BRACEMATCH, brace, 0);
     if (match >= 0)
         send(SCI_SETLINEINDENTATION, line, send(SCI_GETLINEINDENTATION, lineOf(match)));
 }
 
-bool CodeArea::isOurs(const QKeyEvent &event) const
+bool CodeArea::handlesKey(const QKeyEvent &event) const
 {
     const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
     switch (event.key()) {
@@ -435,7 +435,7 @@ bool CodeArea::event(QEvent *event)
             event->ignore();
             return false;
         }
-        if (isOurs(*key)) {
+        if (handlesKey(*key)) {
             event->accept();
             return true;
         }
@@ -447,9 +447,9 @@ bool CodeArea::event(QEvent *event)
 bool CodeArea::typedOver(const QKeyEvent &event)
 {
     const int at = caret();
-    if (event.text() != QLatin1String(")") || hasSelectedText() || isReadOnly() || !send(SCI_INDICATORVALUEAT, OwnBracketMark, at))
+    if (event.text() != QLatin1String(")") || hasSelectedText() || isReadOnly() || !send(SCI_INDICATORVALUEAT, AutoBracketMark, at))
         return false;
-    clearMark(OwnBracketMark, at, at + 1);
+    clearMark(AutoBracketMark, at, at + 1);
     send(SCI_GOTOPOS, at + 1);
     Q_EMIT SCN_CHARADDED(')');
     return true;
@@ -459,7 +459,7 @@ void CodeArea::keyPressEvent(QKeyEvent *event)
 {
     if (typedOver(*event))
         return;
-    if (!isOurs(*event)) {
+    if (!handlesKey(*event)) {
         QsciScintilla::keyPressEvent(event);
         return;
     }
@@ -586,3 +586,5 @@ void CodeArea::wheelEvent(QWheelEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_code_area.cpp"

@@ -21,7 +21,7 @@ class CodeArea : public QsciScintilla
 
 public:
     /// Scintilla indicator numbers for highlighted ranges.
-    enum Mark { ErrorMark = 8, WarningMark, FoundMark, OccurrenceMark, OwnBracketMark /* `)` of a completion, till it is passed */ };
+    enum Mark { ErrorMark = 8, WarningMark, FoundMark, OccurrenceMark, AutoBracketMark /* `)` of a completion, till it is passed */ };
     /// Scintilla marker numbers for the left margin.
     enum Symbol { ErrorSymbol = 1, WarningSymbol };
 
@@ -37,7 +37,7 @@ public:
     QString lineBefore(int position) const;
     char byteAt(int position) const { return char(send(SCI_GETCHARAT, position)); }
     ScriptStyle styleAt(int position);
-    bool isInTextOrComment(int position);
+    bool isInStringOrComment(int position);
     /// Returns the start and end of the word at `position`.
     std::pair<int, int> wordAt(int position) const;
     /// Returns the top left corner of the character in widget coordinates.
@@ -90,7 +90,7 @@ private:
     void ensureStyled(int position); ///< Also computes fold levels.
     void setUp();
     void setUpMarks();
-    void freeKeys();
+    void removeKeyBindings();
     void applyTheme();
     void applyMetrics();
     void paintSymbols(QPainter &painter);
@@ -98,7 +98,7 @@ private:
     void characterAdded(int character);
     void indentNewLine();
     void alignClosingBrace();
-    bool isOurs(const QKeyEvent &event) const;
+    bool handlesKey(const QKeyEvent &event) const;
     bool typedOver(const QKeyEvent &event);
 
     ScriptStyler m_styler;

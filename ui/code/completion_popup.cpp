@@ -233,3 +233,5 @@ void CompletionPopup::changeEvent(QEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_completion_popup.cpp"

@@ -313,3 +313,5 @@ void FindBar::paintEvent(QPaintEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_find_bar.cpp"

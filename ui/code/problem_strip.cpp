@@ -72,3 +72,5 @@ void ProblemStrip::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_problem_strip.cpp"

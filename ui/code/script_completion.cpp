@@ -55,7 +55,7 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name)
     }
     if (whole >= 0) {
         for (qsizetype i = 0; i < typed.size(); ++i)
-            match.places.push_back(int(whole + i));
+            match.positions.push_back(int(whole + i));
         match.score = 1000 - int(name.size()) + (whole == 0 ? 1000 : beginsWord(name, whole) ? 500 : 0);
         match.score += name.sliced(whole, typed.size()) == typed ? 100 : 0;
         return match;
@@ -76,11 +76,11 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name)
         if (found < 0)
             return {};
         match.score += found == at ? 15 : beginsWord(name, found) ? 20 : 1;
-        match.places.push_back(int(found));
+        match.positions.push_back(int(found));
         at = found + 1;
     }
     match.score -= int(name.size());
-    return match.places.front() == 0 || beginsWord(name, match.places.front()) ? std::optional(match) : std::nullopt;
+    return match.positions.front() == 0 || beginsWord(name, match.positions.front()) ? std::optional(match) : std::nullopt;
 }
 
 CompletionQuery completionQuery(const QString &line)
@@ -101,7 +101,7 @@ CompletionQuery completionQuery(const QString &line)
     return {};
 }
 
-bool ScriptCompletion::isHere(const ScriptName &name) const
+bool ScriptCompletion::isInScope(const ScriptName &name) const
 {
     return m_context == CodeContext::None || std::find(name.contexts.begin(), name.contexts.end(), m_context) != name.contexts.end();
 }
@@ -109,7 +109,7 @@ bool ScriptCompletion::isHere(const ScriptName &name) const
 QStringList ScriptCompletion::typesOf(const QString &receiver) const
 {
     for (const ScriptName &name : Engine::scriptNames()) {
-        if (name.name == receiver && isHere(name) && !name.type.isEmpty())
+        if (name.name == receiver && isInScope(name) && !name.type.isEmpty())
             return {name.type};
     }
     for (const char *type : {"Math", "JSON", "Object"}) {
@@ -149,7 +149,7 @@ std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) c
     std::vector<CompletionItem> found;
     const QString start = receiver + QLatin1Char('.');
     for (const ScriptName &name : Engine::scriptNames()) {
-        if (name.name.startsWith(start) && isHere(name))
+        if (name.name.startsWith(start) && isInScope(name))
             found.push_back({name.signature.isEmpty() ? Kind::Value : Kind::Function, name.name.mid(start.size()), name.signature, name.text, {}, {}});
     }
     if (!found.empty())
@@ -181,7 +181,7 @@ std::vector<CompletionItem> ScriptCompletion::words(const QStringList &own) cons
     for (const ScriptFunction &function : m_functions)
         found.push_back({Kind::Function, function.name, function.signature, function.text, {}, {}});
     for (const ScriptName &name : Engine::scriptNames()) {
-        if (!name.name.contains(QLatin1Char('.')) && isHere(name))
+        if (!name.name.contains(QLatin1Char('.')) && isInScope(name))
             found.push_back({name.signature.isEmpty() ? Kind::Name : Kind::Function, name.name, name.signature, name.text, {}, {}});
     }
     QSet<QString> seen;
@@ -225,7 +225,7 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
         std::optional<FuzzyMatch> match = fuzzyMatch(query.prefix, item.text);
         if (!match)
             continue;
-        item.matched = std::move(match->places);
+        item.matched = std::move(match->positions);
         const int rank = item.kind == Kind::Class ? -300 : item.kind == Kind::Word ? -20 : 0;
         scored.emplace_back(match->score + rank, std::move(item));
     }
@@ -244,7 +244,7 @@ std::optional<ScriptFunction> ScriptCompletion::function(const QString &name) co
             return function;
     }
     for (const ScriptName &entry : Engine::scriptNames()) {
-        if (entry.name == name && !entry.signature.isEmpty() && isHere(entry))
+        if (entry.name == name && !entry.signature.isEmpty() && isInScope(entry))
             return ScriptFunction{entry.name, entry.signature, entry.text};
     }
     const qsizetype dot = name.lastIndexOf(QLatin1Char('.'));

@@ -45,7 +45,7 @@ struct CompletionQuery
 struct FuzzyMatch
 {
     int score = 0;
-    std::vector<int> places;
+    std::vector<int> positions;
 };
 /// Matches `typed` as a subsequence of `name`. Returns nullopt if it is not one.
 std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name);
@@ -69,7 +69,7 @@ public:
     std::optional<ScriptFunction> function(const QString &name) const;
 
 private:
-    bool isHere(const ScriptName &name) const;
+    bool isInScope(const ScriptName &name) const;
     std::vector<CompletionItem> words(const QStringList &own) const;
     std::vector<CompletionItem> members(const QString &receiver) const;
     std::vector<CompletionItem> javaMembers(const QString &package) const;

@@ -177,7 +177,7 @@ void ScriptEditor::checked()
 
 void ScriptEditor::setProblems(std::vector<CodeProblem> problems)
 {
-    m_ownersProblems = std::move(problems);
+    m_externalProblems = std::move(problems);
     showProblems();
 }
 
@@ -186,7 +186,7 @@ std::vector<CodeProblem> ScriptEditor::problems() const
     std::vector<CodeProblem> all;
     if (m_syntaxProblem)
         all.push_back(*m_syntaxProblem);
-    all.insert(all.end(), m_ownersProblems.begin(), m_ownersProblems.end());
+    all.insert(all.end(), m_externalProblems.begin(), m_externalProblems.end());
     return all;
 }
 
@@ -270,7 +270,7 @@ void ScriptEditor::caretMoved()
     if (m_callTip->isVisible())
         showCallTip();
     const std::pair<int, int> place(line(), column());
-    if (place == std::exchange(m_place, place))
+    if (place == std::exchange(m_caretPosition, place))
         return;
     m_occurrenceTimer.start();
     Q_EMIT cursorMoved(place.first, place.second);
@@ -315,17 +315,17 @@ QStringList ScriptEditor::ownWords(const QString &without) const
     return words;
 }
 
-void ScriptEditor::complete(Asked asked)
+void ScriptEditor::complete(Trigger trigger)
 {
     const int caret = m_area->caret();
     m_query = completionQuery(m_area->lineBefore(caret));
-    if (m_query.kind != CompletionQuery::Kind::Key && caret > 0 && m_area->isInTextOrComment(caret - 1))
+    if (m_query.kind != CompletionQuery::Kind::Key && caret > 0 && m_area->isInStringOrComment(caret - 1))
         m_query.kind = CompletionQuery::Kind::None;
-    if (asked == Asked::ByTyping && m_query.kind == CompletionQuery::Kind::Word && m_query.prefix.size() < 2)
+    if (trigger == Trigger::ByTyping && m_query.kind == CompletionQuery::Kind::Word && m_query.prefix.size() < 2)
         m_query.kind = CompletionQuery::Kind::None;
     std::vector<CompletionItem> items = m_completion.items(m_query, m_query.kind == CompletionQuery::Kind::Word ? ownWords(m_query.prefix) : QStringList());
     // Do not offer a word that is already complete.
-    if (asked == Asked::ByTyping && !items.empty() && items.front().insertion() == m_query.prefix)
+    if (trigger == Trigger::ByTyping && !items.empty() && items.front().insertion() == m_query.prefix)
         items.clear();
     m_completionStart = caret - int(m_query.prefix.toUtf8().size());
     m_popup->open(std::move(items), m_area->mapToGlobal(m_area->pointAt(m_completionStart)), m_area->send(CodeArea::SCI_TEXTHEIGHT));
@@ -341,7 +341,7 @@ void ScriptEditor::refreshCompletion()
         return;
     }
     if (query.prefix != m_query.prefix)
-        complete(query.prefix.isEmpty() || query.prefix.size() == 1 ? Asked::ByKey : Asked::ByTyping);
+        complete(query.prefix.isEmpty() || query.prefix.size() == 1 ? Trigger::ByKey : Trigger::ByTyping);
 }
 
 void ScriptEditor::acceptCompletion()
@@ -356,7 +356,7 @@ void ScriptEditor::acceptCompletion()
     const QString brackets = takesArguments ? QStringLiteral("()") : QString();
     m_area->replaceRange(m_completionStart, caret, item.insertion() + brackets);
     if (takesArguments && item.signature != QLatin1String("()")) {
-        m_area->mark(CodeArea::OwnBracketMark, m_area->caret() - 1, m_area->caret());
+        m_area->mark(CodeArea::AutoBracketMark, m_area->caret() - 1, m_area->caret());
         m_area->send(CodeArea::SCI_GOTOPOS, m_area->caret() - 1); // Between the parentheses.
         showCallTip();
     }
@@ -375,7 +375,7 @@ void ScriptEditor::characterAdded(int character)
     if (m_popup->isVisible())
         refreshCompletion();
     else if (character == '.' || character == '\'' || character == '"' || isWordByte(char(character)))
-        complete(Asked::ByTyping);
+        complete(Trigger::ByTyping);
 }
 
 void ScriptEditor::showCallTip()
@@ -431,7 +431,7 @@ bool ScriptEditor::keyPressed(QKeyEvent &event)
         if (hasShift)
             showCallTip();
         else if (!m_area->isReadOnly())
-            complete(Asked::ByKey);
+            complete(Trigger::ByKey);
         break;
     default: acceptCompletion(); break;
     }
@@ -481,3 +481,5 @@ void ScriptEditor::hideEvent(QHideEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_script_editor.cpp"

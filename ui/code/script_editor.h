@@ -44,7 +44,7 @@ public:
 
     /// Selects who handles undo. With Own, Ctrl+Z reaches the parent only when the editor's history
     /// is empty. With External it always does, and typingPaused() marks the end of an undo step.
-    enum class Undo { Own, Owners };
+    enum class Undo { Own, External };
     void setUndo(Undo undo);
 
     /// Use Off for fragments that are not complete scripts.
@@ -88,8 +88,8 @@ private:
 
     bool takesKey(const QKeyEvent &event) const;
     bool keyPressed(QKeyEvent &event);
-    enum class Asked { ByTyping, ByKey };
-    void complete(Asked asked);
+    enum class Trigger { ByTyping, ByKey };
+    void complete(Trigger trigger);
     void refreshCompletion();
     void acceptCompletion();
     void characterAdded(int character);
@@ -105,7 +105,7 @@ private:
     CompletionQuery m_query;
     int m_completionStart = 0; ///< The position of the prefix of m_query.
     bool m_isLoading = false;
-    std::pair<int, int> m_place{1, 1}; ///< As last reported by cursorMoved().
+    std::pair<int, int> m_caretPosition{1, 1}; ///< As last reported by cursorMoved().
 
     QTimer m_checkTimer;
     QTimer m_pauseTimer;
@@ -113,7 +113,7 @@ private:
     QFutureWatcher<std::optional<ScriptProblem>> m_check;
     SyntaxCheck m_syntaxCheck = SyntaxCheck::On;
     std::optional<CodeProblem> m_syntaxProblem;
-    std::vector<CodeProblem> m_ownersProblems;
+    std::vector<CodeProblem> m_externalProblems;
 };
 
 } // namespace millrace::ui

@@ -143,8 +143,8 @@ void ChannelCommands::trigger(Command command)
 
 void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &ids)
 {
-    const std::map<Command, ChannelVerb> verbs{{Command::Deploy, ChannelVerb::Deploy}, {Command::Undeploy, ChannelVerb::Undeploy},
-                                               {Command::Start, ChannelVerb::Start}, {Command::Stop, ChannelVerb::Stop}, {Command::Pause, ChannelVerb::Pause}};
+    const std::map<Command, ChannelAction> verbs{{Command::Deploy, ChannelAction::Deploy}, {Command::Undeploy, ChannelAction::Undeploy},
+                                               {Command::Start, ChannelAction::Start}, {Command::Stop, ChannelAction::Stop}, {Command::Pause, ChannelAction::Pause}};
     const auto verb = verbs.find(command);
     if (ids.size() == 1 || verb == verbs.end()) {
         for (const ChannelId &id : ids)
@@ -158,7 +158,7 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
                 reasons << failure.error.message;
             if (!reasons.isEmpty())
                 Q_EMIT failed(failures.size() == 1 ? tr("The action failed for 1 channel.") : tr("The action failed for %n channels.", nullptr, int(failures.size())), reasons.join(QLatin1Char('\n')));
-            else if (verb == ChannelVerb::Deploy)
+            else if (verb == ChannelAction::Deploy)
                 Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count));
         });
     };
@@ -201,7 +201,7 @@ void ChannelCommands::deploy(const ChannelId &id)
     whenSaved({id}, [this](const std::vector<ChannelId> &saved) {
         for (const ChannelId &channel : saved) {
             const ChannelSnapshot *snapshot = m_channels.find(channel);
-            const bool isTold = snapshot && tellOfQueued(*snapshot);
+            const bool isTold = snapshot && reportQueuedMessages(*snapshot);
             whenReady(this, m_engine.deploy(channel), [this, isTold, name = m_channels.name(channel)](const Result<void> &done) {
                 if (!done)
                     Q_EMIT failed(tr("%1 could not be deployed.").arg(name), done.error().message);
@@ -230,11 +230,11 @@ void ChannelCommands::run(Command command, const ChannelId &id)
 }
 
 // Queued messages will be sent with the new settings, which matters if a destination changed.
-bool ChannelCommands::tellOfQueued(const ChannelSnapshot &channel)
+bool ChannelCommands::reportQueuedMessages(const ChannelSnapshot &channel)
 {
     const qint64 queued = channel.statistics.current.queued;
     if (queued > 0)
-        Q_EMIT told((queued == 1 ? tr("1 message is queued in %1.") : tr("%n messages are queued in %1.", nullptr, int(queued))).arg(channel.name),
+        Q_EMIT noticeRaised((queued == 1 ? tr("1 message is queued in %1.") : tr("%n messages are queued in %1.", nullptr, int(queued))).arg(channel.name),
                     tr("Messages already prepared for sending keep their old address and content unless “Regenerate template” is on."));
     return queued > 0;
 }
@@ -256,10 +256,10 @@ void ChannelCommands::removeMessages(const std::vector<ChannelId> &ids, bool als
     }
 }
 
-void ChannelCommands::clearStatistics(const std::vector<ChannelId> &ids, const StatisticsClearing &what)
+void ChannelCommands::clearStatistics(const std::vector<ChannelId> &ids, const ClearStatisticsRequest &what)
 {
     for (const ChannelId &id : ids) {
-        StatisticsClearing clearing = what;
+        ClearStatisticsRequest clearing = what;
         clearing.channelId = id;
         report(m_engine.clearStatistics(clearing), tr("The statistics of %1 were not cleared.").arg(m_channels.name(id)));
     }
@@ -279,3 +279,5 @@ void ChannelCommands::remove(const ChannelId &id)
 }
 
 } // namespace millrace::ui
+
+#include "moc_channel_commands.cpp"

@@ -51,7 +51,7 @@ public:
     void runForAll(Command command, const std::vector<ChannelId> &ids);
     /// Removes all messages of the channels without asking for confirmation.
     void removeMessages(const std::vector<ChannelId> &ids, bool alsoStatistics);
-    void clearStatistics(const std::vector<ChannelId> &ids, const StatisticsClearing &what);
+    void clearStatistics(const std::vector<ChannelId> &ids, const ClearStatisticsRequest &what);
     /// The commands that apply to a single connector.
     enum class ConnectorCommand { Start, Stop };
     /// Starts or stops one connector. Connector 0 is the source.
@@ -66,7 +66,7 @@ Q_SIGNALS:
     /// Reports a successful deployment with a headline for the user.
     void deployed(const QString &lead);
     /// Reports a consequence that the user should know about, such as messages left in a queue.
-    void told(const QString &lead, const QString &text);
+    void noticeRaised(const QString &lead, const QString &text);
     void removeMessagesRequested(const std::vector<QString> &channelIds);
     void clearStatisticsRequested(const std::vector<QString> &channelIds);
     void sendRequested(const QString &channelId);
@@ -85,7 +85,7 @@ private:
     void trigger(Command command);
     void whenSaved(std::vector<ChannelId> ids, const std::function<void(const std::vector<ChannelId> &saved)> &then);
     void deploy(const ChannelId &id);
-    bool tellOfQueued(const ChannelSnapshot &channel);
+    bool reportQueuedMessages(const ChannelSnapshot &channel);
     void report(const QFuture<Result<void>> &done, const QString &lead);
     bool fits(Command command, const ChannelSnapshot &channel) const;
 

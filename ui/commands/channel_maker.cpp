@@ -133,3 +133,5 @@ void ChannelMaker::sendNext(const ChannelId &id, std::deque<QByteArray> messages
 }
 
 } // namespace millrace::ui
+
+#include "moc_channel_maker.cpp"

@@ -12,8 +12,8 @@ millrace_add_module(millrace_ui_core AUTOMOC
         channel_list.cpp
         command_registry.cpp
         message_text.cpp
-        page.h
-        place.cpp
+        page.cpp
+        navigation_target.cpp
         value_text.cpp
         write_file.cpp
 )

@@ -64,3 +64,5 @@ int Activity::feed(const Key &key, qint64 received, Count count)
 }
 
 } // namespace millrace::ui
+
+#include "moc_activity.cpp"

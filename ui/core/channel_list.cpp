@@ -58,14 +58,14 @@ int ChannelList::freePort(int first) const
 void ChannelList::saveGroups(const std::vector<ChannelGroup> &groups)
 {
     m_groups = byName(groups);
-    Q_EMIT partsChanged();
+    Q_EMIT groupsOrTagsChanged();
     await(m_engine.saveChannelGroups(groups));
 }
 
 void ChannelList::saveTags(const std::vector<ChannelTag> &tags)
 {
     m_tags = byName(tags);
-    Q_EMIT partsChanged();
+    Q_EMIT groupsOrTagsChanged();
     await(m_engine.saveChannelTags(tags));
 }
 
@@ -90,7 +90,7 @@ void ChannelList::takeParts()
         return;
     m_groups = std::move(groups);
     m_tags = std::move(tags);
-    Q_EMIT partsChanged();
+    Q_EMIT groupsOrTagsChanged();
 }
 
 void ChannelList::reload()
@@ -120,3 +120,5 @@ void ChannelList::take(const std::vector<ChannelSnapshot> &changed)
 }
 
 } // namespace millrace::ui
+
+#include "moc_channel_list.cpp"

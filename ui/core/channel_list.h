@@ -49,7 +49,7 @@ Q_SIGNALS:
     void listChanged();
     /// Emitted with the channels whose state or statistics changed.
     void channelsChanged(const std::vector<millrace::ChannelSnapshot> &changed);
-    void partsChanged();
+    void groupsOrTagsChanged();
     /// Reports a failed save with a headline and the engine's error message.
     void failed(const QString &lead, const QString &reason);
 

@@ -27,7 +27,7 @@ QString written(const QKeySequence &key)
 
 CommandRegistry::CommandRegistry(QWidget *window) : QObject(window), m_window(window) {}
 
-QAction *CommandRegistry::add(const QString &id, const CommandFace &face, std::function<void()> run)
+QAction *CommandRegistry::add(const QString &id, const CommandAppearance &face, std::function<void()> run)
 {
     auto *action = new QAction(face.text, this);
     action->setObjectName(id);
@@ -66,7 +66,7 @@ void CommandRegistry::learn(QAction *action)
 
 void CommandRegistry::showKey(QAction *action) const
 {
-    action->setToolTip(withKey(whatOf(action), written(action->shortcut())));
+    action->setToolTip(withKey(descriptionOf(action), written(action->shortcut())));
 }
 
 void CommandRegistry::setPageCommands(const QList<QAction *> &actions)
@@ -117,7 +117,7 @@ void CommandRegistry::run(const QString &id) const
         action->trigger(); // does nothing while disabled
 }
 
-QString CommandRegistry::whatOf(const QAction *action) const
+QString CommandRegistry::descriptionOf(const QAction *action) const
 {
     return m_known.value(action->objectName()).what;
 }
@@ -151,3 +151,5 @@ QAction *CommandRegistry::commandWith(const QKeySequence &key, const QAction *ex
 }
 
 } // namespace millrace::ui
+
+#include "moc_command_registry.cpp"

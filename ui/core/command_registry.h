@@ -16,7 +16,7 @@ namespace millrace::ui {
 
 /// The text, icon, default shortcut and tooltip of a command. The registry appends the shortcut to
 /// the tooltip.
-struct CommandFace
+struct CommandAppearance
 {
     QString text; ///< Includes the mnemonic, as in "&Import".
     QString iconName = {};
@@ -37,7 +37,7 @@ public:
     explicit CommandRegistry(QWidget *window);
 
     /// Creates a command, owned by the registry, that calls `run`.
-    QAction *add(const QString &id, const CommandFace &face, std::function<void()> run);
+    QAction *add(const QString &id, const CommandAppearance &face, std::function<void()> run);
     /// Registers an existing action without taking ownership.
     void add(QAction *action);
     /// Replaces the commands of the current page. Their shortcuts are window-wide only while the
@@ -54,7 +54,7 @@ public:
     /// Triggers the command. Does nothing if it is unknown or disabled.
     void run(const QString &id) const;
     /// Returns the command's tooltip without the shortcut.
-    QString whatOf(const QAction *action) const;
+    QString descriptionOf(const QAction *action) const;
 
     QKeySequence defaultKey(const QAction *action) const;
     /// Sets and stores the shortcut without checking for conflicts. An empty `key` removes the

@@ -98,7 +98,7 @@ QString destinationsText(const MessageSummary &message)
         if (!text.isEmpty())
             text += connector.chainId == chain ? QLatin1String(", ") : QLatin1String(" | ");
         chain = connector.chainId;
-        text += statusWord(connector.status);
+        text += messageStatusLabel(connector.status);
     }
     return text;
 }

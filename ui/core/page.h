@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 
 #include <QWidget>
 
@@ -22,9 +22,9 @@ public:
     using QWidget::QWidget;
 
     /// Returns the current position, for the navigation history and the saved session.
-    virtual Place place() const = 0;
+    virtual NavigationTarget place() const = 0;
     /// Navigates within the page. If the subpath no longer exists, goes to the nearest match.
-    virtual void goTo(const Place &place) = 0;
+    virtual void goTo(const NavigationTarget &place) = 0;
     /// Returns the tab's title.
     virtual QString title() const = 0;
     /// Returns the name of the tab's icon; see icon().
@@ -48,9 +48,9 @@ Q_SIGNALS:
     /// Emitted when the position changes. Adds an entry to the navigation history.
     void moved();
     /// Asks the main window to navigate to a target on any page.
-    void placeRequested(const millrace::ui::Place &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &place);
     /// Emitted when the page's subject has been deleted. The page is then closed.
-    void subjectGone();
+    void subjectRemoved();
 };
 
 } // namespace millrace::ui

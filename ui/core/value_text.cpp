@@ -7,7 +7,7 @@
 
 namespace millrace::ui {
 
-QString typeWord(const Value &value)
+QString valueTypeLabel(const Value &value)
 {
     struct Names
     {
@@ -30,7 +30,7 @@ QString typeWord(const Value &value)
 QString valueText(const Value &value)
 {
     if (const Response *response = value.response()) {
-        QString text = statusWord(response->status);
+        QString text = messageStatusLabel(response->status);
         if (!response->statusMessage.isEmpty())
             text += QStringLiteral(": ") + response->statusMessage;
         if (!response->message.isEmpty())

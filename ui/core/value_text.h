@@ -9,7 +9,7 @@
 namespace millrace::ui {
 
 /// Returns the type's name as script authors know it, such as "Integer" or "List".
-QString typeWord(const Value &value);
+QString valueTypeLabel(const Value &value);
 /// Returns `value` as text. Bytes appear as truncated hex, dates in local time, and responses with
 /// their status.
 QString valueText(const Value &value);

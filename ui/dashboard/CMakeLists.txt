@@ -8,7 +8,7 @@ millrace_add_module(millrace_ui_dashboard AUTOMOC
         millrace_ui_commands
     SOURCES
         clear_statistics_dialog.cpp
-        connector_words.cpp
+        connector_labels.cpp
         dashboard_model.cpp
         dashboard_page.cpp
         dashboard_view.cpp

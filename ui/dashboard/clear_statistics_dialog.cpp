@@ -27,8 +27,8 @@ ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
     layout->addWidget(text);
     using enum MessageStatus;
     for (const MessageStatus status : {Received, Filtered, Sent, Error}) {
-        auto *box = new QCheckBox(statusWord(status), this);
-        box->setObjectName(QStringLiteral("clear") + statusWord(status));
+        auto *box = new QCheckBox(messageStatusLabel(status), this);
+        box->setObjectName(QStringLiteral("clear") + messageStatusLabel(status));
         box->setAccessibleName(box->text());
         box->setChecked(true);
         connect(box, &QCheckBox::toggled, this, &ClearStatisticsDialog::refresh);
@@ -50,15 +50,15 @@ ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
     layout->addWidget(buttons);
 }
 
-StatisticsClearing ClearStatisticsDialog::clearing() const
+ClearStatisticsRequest ClearStatisticsDialog::clearing() const
 {
-    StatisticsClearing clearing;
+    ClearStatisticsRequest clearing;
     clearing.statuses.clear();
     for (const auto &[status, box] : m_counters) {
         if (box->isChecked())
             clearing.statuses.push_back(status);
     }
-    clearing.lifetimeToo = m_lifetime->isChecked();
+    clearing.includeLifetime = m_lifetime->isChecked();
     return clearing;
 }
 
@@ -68,3 +68,5 @@ void ClearStatisticsDialog::refresh()
 }
 
 } // namespace millrace::ui
+
+#include "moc_clear_statistics_dialog.cpp"

@@ -23,7 +23,7 @@ public:
     explicit ClearStatisticsDialog(const QString &of, QWidget *parent = nullptr);
 
     /// Returns the user's choice. The caller fills in the channel.
-    StatisticsClearing clearing() const;
+    ClearStatisticsRequest clearing() const;
 
 private:
     void refresh();

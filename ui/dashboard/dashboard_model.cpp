@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/dashboard_model.h"
 
-#include "ui/dashboard/connector_words.h"
+#include "ui/dashboard/connector_labels.h"
 #include "ui/theme/status_chip.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/cell_delegates.h"
-#include "ui/widgets/change_words.h"
+#include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
 
 #include <QDateTime>
@@ -66,7 +66,7 @@ DashboardModel::DashboardModel(const ChannelList &channels, const Activity &acti
 {
     reconcile();
     connect(&channels, &ChannelList::listChanged, this, &DashboardModel::reconcile);
-    connect(&channels, &ChannelList::partsChanged, this, &DashboardModel::reconcile);
+    connect(&channels, &ChannelList::groupsOrTagsChanged, this, &DashboardModel::reconcile);
     connect(&channels, &ChannelList::channelsChanged, this, &DashboardModel::follow);
     connect(&activity, &Activity::stepped, this, [this] { changedBelow(m_root.get(), LastMinutes, LastMinutes); });
     connect(&m_ageTimer, &QTimer::timeout, this, [this] { changedBelow(m_root.get(), LastMessage, LastMessage); });
@@ -191,11 +191,11 @@ void DashboardModel::reconcile()
         }
         update(channel, snapshot);
     }
-    dropGone();
+    removeStaleRows();
 }
 
 // Must run after the channels of deleted groups have been moved.
-void DashboardModel::dropGone()
+void DashboardModel::removeStaleRows()
 {
     std::vector<Node *> gone;
     for (const auto &node : m_root->children) {
@@ -308,7 +308,7 @@ QVariant DashboardModel::data(const QModelIndex &index, int role) const
     case Qt::TextAlignmentRole: return int((isNumber(column) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     case Qt::AccessibleTextRole:
         return QStringLiteral("%1 %2").arg(headerData(column, Qt::Horizontal).toString(), display(node, column).toString());
-    case InkRole: return ink(node, column);
+    case TextColorTokenRole: return ink(node, column);
     case BoldRole:
         return (column == Name && node.kind == Kind::Group) || ((column == Queued || column == Errors) && valueOf(counters(node), column) > 0);
     case LinkRole: return node.kind != Kind::Group && isCounter(column) && display(node, column).toString() != nothing;
@@ -367,10 +367,10 @@ QVariant DashboardModel::display(const Node &node, int column) const
     case Name: return connector ? connectorName(*connector) : channel.name;
     case State:
         if (connector)
-            return connectionWord(*connector);
+            return connectionStateText(*connector);
         if (channel.enabled)
-            return channelStateWord(channel.state);
-        return channel.state == ChannelState::Undeployed ? tr("Disabled") : tr("%1, disabled").arg(channelStateWord(channel.state));
+            return channelStateLabel(channel.state);
+        return channel.state == ChannelState::Undeployed ? tr("Disabled") : tr("%1, disabled").arg(channelStateLabel(channel.state));
     case Endpoint:
         if (connector)
             return endpointText(*connector);
@@ -484,3 +484,5 @@ QVariant DashboardModel::headerData(int section, Qt::Orientation orientation, in
 }
 
 } // namespace millrace::ui
+
+#include "moc_dashboard_model.cpp"

@@ -70,7 +70,7 @@ private:
     Node *findChannel(const ChannelId &id) const;
     Node *findGroup(const QString &id) const;
     void reconcile();
-    void dropGone();
+    void removeStaleRows();
     Node *append(Node *parent, std::unique_ptr<Node> child);
     std::unique_ptr<Node> take(Node *node);
     void follow(const std::vector<ChannelSnapshot> &changed);

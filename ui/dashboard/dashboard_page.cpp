@@ -180,7 +180,7 @@ void DashboardPage::makeConnectorActions()
 void DashboardPage::connectView()
 {
     connect(m_view, &DashboardView::cellActivated, this, &DashboardPage::openCell);
-    connect(m_view, &DashboardView::renameAsked, this, [this](const QString &id) { m_commands.run(ChannelCommands::Command::Rename, id); });
+    connect(m_view, &DashboardView::renameRequested, this, [this](const QString &id) { m_commands.run(ChannelCommands::Command::Rename, id); });
     connect(m_view, &DashboardView::tagClicked, m_filter, &QLineEdit::setText);
     connect(m_view, &DashboardView::hovered, this, [this](bool isOver) { m_proxy->setFrozen(isOver); });
     connect(m_view, &QWidget::customContextMenuRequested, this, &DashboardPage::showMenu);
@@ -203,17 +203,17 @@ void DashboardPage::showMenu(const QPoint &position)
     menu.exec(m_view->viewport()->mapToGlobal(position));
 }
 
-Place DashboardPage::place() const
+NavigationTarget DashboardPage::place() const
 {
     return {QStringLiteral("dashboard"), {}, {}};
 }
 
-void DashboardPage::goTo(const Place &place)
+void DashboardPage::goTo(const NavigationTarget &place)
 {
-    if (!place.spot.isEmpty()) {
-        m_commands.setSelection({place.spot[0]});
-        selectChannel(place.spot[0]);
-        expandChannel(place.spot[0]);
+    if (!place.subpath.isEmpty()) {
+        m_commands.setSelection({place.subpath[0]});
+        selectChannel(place.subpath[0]);
+        expandChannel(place.subpath[0]);
     } else if (m_commands.selection().empty() && !m_channels.all().empty()) {
         m_commands.setSelection({m_channels.all().front().id}); // so that the commands have something to act on
     } else if (m_commands.selection().size() == 1) {
@@ -379,3 +379,5 @@ void DashboardPage::openCell(const QModelIndex &proxyIndex)
 }
 
 } // namespace millrace::ui
+
+#include "moc_dashboard_page.cpp"

@@ -33,8 +33,8 @@ public:
     DashboardPage(const ChannelList &channels, const Activity &activity, ChannelCommands &commands, QWidget *parent = nullptr);
     ~DashboardPage() override;
 
-    Place place() const override;
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override;
+    void goTo(const NavigationTarget &place) override;
     QString title() const override;
     QString iconName() const override;
 

@@ -178,7 +178,7 @@ void DashboardView::keyPressEvent(QKeyEvent *event)
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     const QString channel = currentIndex().data(DashboardModel::ChannelIdRole).toString();
     if (event->key() == Qt::Key_F2 && !channel.isEmpty()) { // a group is renamed in the workspace
-        Q_EMIT renameAsked(channel);
+        Q_EMIT renameRequested(channel);
         return;
     }
     if (!isEnter || !currentIndex().isValid()) {
@@ -204,3 +204,5 @@ bool DashboardView::viewportEvent(QEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_dashboard_view.cpp"

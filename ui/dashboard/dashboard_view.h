@@ -72,7 +72,7 @@ Q_SIGNALS:
     /// Emitted for a click on a link, a double click or Enter.
     void cellActivated(const QModelIndex &index);
     /// Emitted when F2 is pressed on a channel.
-    void renameAsked(const QString &channelId);
+    void renameRequested(const QString &channelId);
     void tagClicked(const QString &name);
     /// Emitted when the pointer enters or leaves the table.
     void hovered(bool isOver);

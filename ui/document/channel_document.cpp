@@ -159,3 +159,5 @@ Result<void> ChannelDocument::recover(PropertyTree document)
 }
 
 } // namespace millrace::ui
+
+#include "moc_channel_document.cpp"

@@ -163,3 +163,5 @@ void ChannelDocuments::discardRecovery(const ChannelId &id)
 }
 
 } // namespace millrace::ui
+
+#include "moc_channel_documents.cpp"

@@ -81,7 +81,7 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
     PropertyTree properties = element("properties");
     properties.attributes.insert(properties.attributes.begin(), {"class", type.propertiesClass});
     for (const PropertySpec &spec : type.properties)
-        properties.set(spec.key, spec.fallback);
+        properties.set(spec.key, spec.defaultValue);
     for (const char *shared : {"sourceConnectorProperties", "destinationConnectorProperties", "pollConnectorProperties", "listenerConnectorProperties"}) {
         if (PropertyTree *part = properties.child(shared))
             part->attributes = {{"version", fileVersion}};
@@ -114,8 +114,8 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
         // types.
         for (const PropertySpec &spec : before ? before->properties : std::vector<PropertySpec>()) {
             const auto same = std::find_if(type.properties.begin(), type.properties.end(), [&](const PropertySpec &other) { return other.key == spec.key; });
-            if (same != type.properties.end() && old->value(spec.key, spec.fallback).trimmed() == spec.fallback)
-                properties.set(same->key, same->fallback);
+            if (same != type.properties.end() && old->value(spec.key, spec.defaultValue).trimmed() == spec.defaultValue)
+                properties.set(same->key, same->defaultValue);
         }
         *old = std::move(properties);
     } else {
@@ -131,7 +131,7 @@ void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescrip
     PropertyTree properties = element(isInbound ? "inboundProperties" : "outboundProperties");
     properties.attributes.insert(properties.attributes.begin(), {"class", type.propertiesClass});
     for (const PropertySpec &spec : type.properties)
-        properties.set(spec.key, spec.fallback);
+        properties.set(spec.key, spec.defaultValue);
     // "….hl7v2.HL7v2DataTypeProperties" has parts such as "….hl7v2.HL7v2BatchProperties".
     const QByteArray family = QByteArray(type.propertiesClass).replace("DataTypeProperties", "");
     for (PropertyTree &part : properties.children) {

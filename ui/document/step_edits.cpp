@@ -69,7 +69,7 @@ void setOperator(PropertyTree &rule, const QByteArray &name)
 }
 
 // The first rule has no operator, the others must.
-void mendOperator(PropertyTree &rule, bool isFirst)
+void normalizeOperator(PropertyTree &rule, bool isFirst)
 {
     const QByteArray name = rule.value("operator").trimmed();
     if (isFirst)
@@ -86,7 +86,7 @@ void number(PropertyTree &list, const QByteArray &prefix = {})
         const QByteArray sequence = prefix + QByteArray::number(qulonglong(at));
         step.set("sequenceNumber", sequence);
         if (isRule(step.name))
-            mendOperator(step, at == 0);
+            normalizeOperator(step, at == 0);
         if (PropertyTree *children = childList(step))
             number(*children, sequence + "-");
     }
@@ -217,7 +217,7 @@ PropertyTree *stepElement(PropertyTree &document, const StepList &list, const St
     return elements ? at(*elements, path) : nullptr;
 }
 
-std::vector<const PropertyTree *> iteratorsAround(const PropertyTree &document, const StepList &list, StepPath path)
+std::vector<const PropertyTree *> enclosingIterators(const PropertyTree &document, const StepList &list, StepPath path)
 {
     std::vector<const PropertyTree *> iterators;
     while (path.size() > 1) {
@@ -303,7 +303,7 @@ StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vect
     return first;
 }
 
-StepPath stepBeside(const PropertyTree &document, const StepList &list, const StepPath &path, int direction)
+StepPath adjacentStepPath(const PropertyTree &document, const StepList &list, const StepPath &path, int direction)
 {
     if (path.empty() || !stepElement(document, list, path))
         return {};

@@ -37,7 +37,7 @@ const PropertyTree *stepHolder(const PropertyTree &document, const StepList &lis
 const PropertyTree *stepElement(const PropertyTree &document, const StepList &list, const StepPath &path);
 PropertyTree *stepElement(PropertyTree &document, const StepList &list, const StepPath &path);
 /// Returns the Iterators that contain the step, outermost first.
-std::vector<const PropertyTree *> iteratorsAround(const PropertyTree &document, const StepList &list, StepPath path);
+std::vector<const PropertyTree *> enclosingIterators(const PropertyTree &document, const StepList &list, StepPath path);
 /// Returns the path of the step with `sequenceNumber`, or the nearest match. Imported files may not
 /// number their steps consecutively.
 StepPath stepPathOf(const PropertyTree &document, const StepList &list, const QString &sequenceNumber);
@@ -52,7 +52,7 @@ void removeSteps(PropertyTree &document, const StepList &list, const std::vector
 StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths, const StepPath &to);
 /// Returns the moveSteps() target for moving one row up (-1) or down (1), entering and leaving
 /// Iterators. Returns an empty path at either end.
-StepPath stepBeside(const PropertyTree &document, const StepList &list, const StepPath &path, int direction);
+StepPath adjacentStepPath(const PropertyTree &document, const StepList &list, const StepPath &path, int direction);
 /// Inserts copies after the last of the steps. Returns the path of the first copy.
 StepPath duplicateSteps(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths);
 

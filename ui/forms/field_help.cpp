@@ -127,7 +127,7 @@ void FieldHelp::setField(const PropertySpec &spec)
 {
     m_title->setText(specText(spec.label));
     m_text->setText(specText(spec.help));
-    m_facts[0]->setText(valueText(spec, spec.fallback));
+    m_facts[0]->setText(valueText(spec, spec.defaultValue));
     m_facts[1]->setText(acceptedText(spec));
     m_facts[2]->setText(breakable(QString::fromUtf8(spec.key.mid(spec.key.lastIndexOf('/') + 1))));
     const bool takesVariables = spec.use == PropertyUse::Template;
@@ -160,3 +160,5 @@ QString FieldHelp::text() const
 }
 
 } // namespace millrace::ui
+
+#include "moc_field_help.cpp"

@@ -6,7 +6,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/error_line.h"
-#include "ui/widgets/ink_label.h"
+#include "ui/widgets/color_label.h"
 
 #include <QGridLayout>
 #include <QKeyEvent>
@@ -25,7 +25,7 @@ constexpr double mostLabel = 176;
 
 
 FormRow::FormRow(PropertyField *field, QWidget *parent)
-    : QWidget(parent), m_field(field), m_label(new InkLabel(Token::Text2, this)), m_error(new ErrorLine(this))
+    : QWidget(parent), m_field(field), m_label(new ColorLabel(Token::Text2, this)), m_error(new ErrorLine(this))
 {
     m_label->setText(field->hasOwnLabel() ? QString() : specText(field->spec().label));
     m_label->setWordWrap(true);
@@ -63,7 +63,7 @@ void FormRow::setProblem(const QString &sentence)
     if (m_sentence == sentence)
         return;
     m_sentence = sentence;
-    m_label->setInk(sentence.isEmpty() ? Token::Text2 : Token::Error);
+    m_label->setColorToken(sentence.isEmpty() ? Token::Text2 : Token::Error);
     m_error->setText(sentence);
     m_error->setVisible(!sentence.isEmpty());
     m_field->setProblem(sentence);
@@ -216,3 +216,5 @@ void FormSection::showRows()
 }
 
 } // namespace millrace::ui
+
+#include "moc_form_section.cpp"

@@ -16,7 +16,7 @@ class QVBoxLayout;
 namespace millrace::ui {
 
 class ErrorLine;
-class InkLabel;
+class ColorLabel;
 
 /// A label, a field and the field's error message. Takes ownership of the field.
 class FormRow : public QWidget
@@ -40,7 +40,7 @@ public:
 
 private:
     PropertyField *m_field;
-    InkLabel *m_label;
+    ColorLabel *m_label;
     ErrorLine *m_error;
     QString m_sentence;
     bool m_isWanted = true;

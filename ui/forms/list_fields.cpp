@@ -255,3 +255,5 @@ void RowsField::fitHeight()
 }
 
 } // namespace millrace::ui
+
+#include "moc_list_fields.cpp"

@@ -228,3 +228,5 @@ void MetaDataColumnsTable::fitHeight()
 }
 
 } // namespace millrace::ui
+
+#include "moc_metadata_columns.cpp"

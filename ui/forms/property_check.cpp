@@ -40,7 +40,7 @@ QString orVariable(const PropertySpec &spec)
 
 std::optional<QString> portProblem(const PropertySpec &spec, const QByteArray &value)
 {
-    const int least = spec.fallback == "0" ? 0 : 1; // where 0 is the default, it means any
+    const int least = spec.defaultValue == "0" ? 0 : 1; // where 0 is the default, it means any
     bool isNumber = false;
     const int port = value.trimmed().toInt(&isNumber);
     if (isNumber && port >= least && port <= mostPorts)
@@ -55,7 +55,7 @@ std::optional<QString> numberProblem(const PropertySpec &spec, const QByteArray 
 {
     bool isNumber = false;
     value.trimmed().toLongLong(&isNumber);
-    if (isNumber || (value.trimmed().isEmpty() && spec.fallback.isEmpty()))
+    if (isNumber || (value.trimmed().isEmpty() && spec.defaultValue.isEmpty()))
         return std::nullopt;
     return PropertyCheckTr::tr("\"%1\" is not a number. Use digits only%2.").arg(QString::fromUtf8(value.trimmed()), orVariable(spec));
 }
@@ -115,7 +115,7 @@ QString specText(const QString &text)
 
 QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &properties)
 {
-    return properties.value(spec.key, spec.fallback);
+    return properties.value(spec.key, spec.defaultValue);
 }
 
 bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs, const PropertyTree &properties)
@@ -167,7 +167,7 @@ QString acceptedText(const PropertySpec &spec)
 {
     QStringList accepted;
     switch (spec.kind) {
-    case PropertyKind::Port: accepted += QStringLiteral("%1–%2").arg(spec.fallback == "0" ? 0 : 1).arg(mostPorts); break;
+    case PropertyKind::Port: accepted += QStringLiteral("%1–%2").arg(spec.defaultValue == "0" ? 0 : 1).arg(mostPorts); break;
     case PropertyKind::Number:
     case PropertyKind::NumberList: accepted += PropertyCheckTr::tr("whole numbers"); break;
     case PropertyKind::Duration: accepted += PropertyCheckTr::tr("milliseconds"); break;

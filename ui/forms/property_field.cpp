@@ -63,7 +63,7 @@ bool PropertyField::eventFilter(QObject *watched, QEvent *event)
         return true;
     }
     const bool isText = qobject_cast<QLineEdit *>(watched) || qobject_cast<QPlainTextEdit *>(watched);
-    return (isText && leavesUndoToWindow(event)) || QWidget::eventFilter(watched, event);
+    return (isText && forwardUndoShortcut(event)) || QWidget::eventFilter(watched, event);
 }
 
 PropertyField *makePropertyField(const PropertySpec &spec, const std::vector<PropertySpec> &siblings, const ChannelList &channels, QWidget *parent)
@@ -101,3 +101,5 @@ PropertyField *makePropertyField(const PropertySpec &spec, const std::vector<Pro
 }
 
 } // namespace millrace::ui
+
+#include "moc_property_field.cpp"

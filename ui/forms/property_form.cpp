@@ -143,7 +143,7 @@ void PropertyForm::check(FormRow &row)
     row.setProblem(found == m_found.end() ? QString() : found->second);
 }
 
-void PropertyForm::setFound(std::map<QByteArray, QString> sentences)
+void PropertyForm::setExternalProblems(std::map<QByteArray, QString> sentences)
 {
     if (sentences == m_found)
         return;
@@ -278,3 +278,5 @@ void PropertyForm::arrange()
 }
 
 } // namespace millrace::ui
+
+#include "moc_property_form.cpp"

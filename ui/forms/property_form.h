@@ -53,9 +53,9 @@ public:
     using AfterEdit = std::function<void(PropertyTree &properties, const PropertySpec &spec)>;
     void setAfterEdit(AfterEdit afterEdit) { m_afterEdit = std::move(afterEdit); }
     /// Sets error messages by property key, shown at fields that pass the form's own validation.
-    void setFound(std::map<QByteArray, QString> sentences);
+    void setExternalProblems(std::map<QByteArray, QString> sentences);
     /// Puts the fields after `before`, which must be focusable, in the tab order.
-    void setFocusBehind(QWidget *before) { m_before = before; }
+    void setTabPredecessor(QWidget *before) { m_before = before; }
     /// Forces a single column at any width.
     void setSingleColumn(bool isSingle);
 

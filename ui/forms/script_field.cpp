@@ -24,14 +24,14 @@ ScriptField::ScriptField(PropertySpec fieldSpec, QWidget *parent) : PropertyFiel
     adopt(m_script);
     if (QWidget *area = m_script->focusProxy())
         area->installEventFilter(this); // it is what gets the focus
-    m_script->setUndo(ScriptEditor::Undo::Owners);
+    m_script->setUndo(ScriptEditor::Undo::External);
     connect(m_script, &ScriptEditor::textEdited, this, &PropertyField::edited);
     connect(m_script, &ScriptEditor::typingPaused, this, &PropertyField::left);
 }
 
 void ScriptField::read(const PropertyTree &properties)
 {
-    const QString script = properties.string(spec().key, QString::fromUtf8(spec().fallback));
+    const QString script = properties.string(spec().key, QString::fromUtf8(spec().defaultValue));
     if (m_script->text() != script)
         m_script->setText(script);
 }
@@ -42,3 +42,5 @@ void ScriptField::write(PropertyTree &properties) const
 }
 
 } // namespace millrace::ui
+
+#include "moc_script_field.cpp"

@@ -25,7 +25,7 @@ void collectFromScript(const QString &script, std::set<QString> &names)
         names.insert(match.next().captured(1));
 }
 
-void collectFromElements(const std::vector<ScriptElement> &elements, SettingTexts &found)
+void collectFromElements(const std::vector<ScriptElement> &elements, VariableSources &found)
 {
     for (const ScriptElement &element : elements) {
         if (element.className.endsWith(".MapperStep"))
@@ -37,14 +37,14 @@ void collectFromElements(const std::vector<ScriptElement> &elements, SettingText
 
 } // namespace
 
-qsizetype SettingTexts::bytes() const
+qsizetype VariableSources::bytes() const
 {
     return std::accumulate(scripts.begin(), scripts.end(), qsizetype(0), [](qsizetype sum, const QByteArray &script) { return sum + script.size(); });
 }
 
-SettingTexts settingTexts(const ChannelConfig &channel)
+VariableSources variableSources(const ChannelConfig &channel)
 {
-    SettingTexts found;
+    VariableSources found;
     found.scripts << channel.scripts.preprocessing.toUtf8() << channel.scripts.deploy.toUtf8();
     std::vector<const ConnectorConfig *> connectors{&channel.source};
     for (const ConnectorConfig &destination : channel.destinations)
@@ -58,7 +58,7 @@ SettingTexts settingTexts(const ChannelConfig &channel)
     return found;
 }
 
-std::vector<TemplateVariable> templateVariables(const SettingTexts &texts)
+std::vector<TemplateVariable> templateVariables(const VariableSources &texts)
 {
     std::set<QString> names;
     for (const QByteArray &variable : texts.variables)

@@ -20,18 +20,18 @@ struct TemplateVariable
 
 /// The parts of a channel that can set map variables. Cheap to collect and copy, so that a large
 /// channel can be scanned off the UI thread.
-struct SettingTexts
+struct VariableSources
 {
     QByteArrayList scripts;
     QByteArrayList variables; ///< The variables of Mapper steps.
 
     qsizetype bytes() const;
-    bool operator==(const SettingTexts &) const = default;
+    bool operator==(const VariableSources &) const = default;
 };
 /// Collects the scripts and Mapper variables of `channel`.
-SettingTexts settingTexts(const ChannelConfig &channel);
+VariableSources variableSources(const ChannelConfig &channel);
 
 /// Returns the channel's map variables sorted by name, followed by the built-in variables.
-std::vector<TemplateVariable> templateVariables(const SettingTexts &texts);
+std::vector<TemplateVariable> templateVariables(const VariableSources &texts);
 
 } // namespace millrace::ui

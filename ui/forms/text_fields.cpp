@@ -114,7 +114,7 @@ bool LineField::isWide() const
 
 void LineField::read(const PropertyTree &properties)
 {
-    const QString text = QString::fromUtf8(properties.value(spec().key, spec().fallback));
+    const QString text = QString::fromUtf8(properties.value(spec().key, spec().defaultValue));
     if (m_line->text() != text)
         m_line->setText(text);
 }
@@ -169,7 +169,7 @@ MultiLineField::MultiLineField(PropertySpec fieldSpec, QWidget *parent)
 void MultiLineField::read(const PropertyTree &properties)
 {
     // The editor normalizes line endings, so the stored text is kept until the user edits it.
-    QString text = QString::fromUtf8(properties.value(spec().key, spec().fallback));
+    QString text = QString::fromUtf8(properties.value(spec().key, spec().defaultValue));
     text.replace(QStringLiteral("\r\n"), QStringLiteral("\n")).replace(QLatin1Char('\r'), QLatin1Char('\n'));
     if (m_text->toPlainText() == text)
         return;
@@ -202,3 +202,5 @@ void MultiLineField::fitHeight()
 }
 
 } // namespace millrace::ui
+
+#include "moc_text_fields.cpp"

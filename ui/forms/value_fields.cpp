@@ -52,7 +52,7 @@ FlagField::FlagField(PropertySpec fieldSpec, QWidget *parent) : PropertyField(st
 
 void FlagField::read(const PropertyTree &properties)
 {
-    m_box->setChecked(properties.flag(spec().key, spec().fallback == "true"));
+    m_box->setChecked(properties.flag(spec().key, spec().defaultValue == "true"));
 }
 
 void FlagField::write(PropertyTree &properties) const
@@ -76,7 +76,7 @@ ChoiceField::ChoiceField(PropertySpec fieldSpec, QWidget *parent) : PropertyFiel
 
 void ChoiceField::read(const PropertyTree &properties)
 {
-    const QByteArray value = properties.value(spec().key, spec().fallback).trimmed();
+    const QByteArray value = properties.value(spec().key, spec().defaultValue).trimmed();
     int row = m_box->findData(value);
     if (row < 0) {
         m_box->addItem(QString::fromUtf8(value), value);
@@ -115,7 +115,7 @@ void EditableChoiceField::addChoice(const QString &text, const QByteArray &value
 
 void EditableChoiceField::read(const PropertyTree &properties)
 {
-    const QByteArray value = properties.value(spec().key, spec().fallback);
+    const QByteArray value = properties.value(spec().key, spec().defaultValue);
     const int row = m_box->findData(value.trimmed());
     const QString text = row < 0 ? QString::fromUtf8(value) : m_box->itemText(row);
     if (m_box->currentText() == text) // the caret stays, too
@@ -163,7 +163,7 @@ void ChannelField::fill()
     if (m_box->count() > 0)
         write(shown);
     else
-        shown.set(spec().key, spec().fallback);
+        shown.set(spec().key, spec().defaultValue);
     m_box->clear();
     addChoice(tr("None"), "none");
     for (const ChannelSnapshot &channel : m_channels.all())
@@ -251,3 +251,5 @@ void QueueField::write(PropertyTree &properties) const
 }
 
 } // namespace millrace::ui
+
+#include "moc_value_fields.cpp"

@@ -28,7 +28,7 @@ QString stepsPart(ProblemPart part)
     }
 }
 
-QString summaryItem(const ProblemPlace &place)
+QString summaryItem(const ProblemLocation &place)
 {
     switch (place.part) {
     case ProblemPart::Storage: return QStringLiteral("storage");
@@ -102,9 +102,9 @@ QString ProblemList::countText(const Count &count)
     return count.errors == 0 ? warnings : count.warnings == 0 ? errors : tr("%1, %2").arg(errors, warnings);
 }
 
-Place ProblemList::placeOf(const ChannelId &id, const ChannelProblem &problem)
+NavigationTarget ProblemList::placeOf(const ChannelId &id, const ChannelProblem &problem)
 {
-    const ProblemPlace &place = problem.place;
+    const ProblemLocation &place = problem.place;
     const QString page = QStringLiteral("channel");
     switch (place.part) {
     case ProblemPart::Summary:
@@ -292,3 +292,5 @@ void ProblemList::checkDestinations(const ChannelId &id)
 }
 
 } // namespace millrace::ui
+
+#include "moc_problem_list.cpp"

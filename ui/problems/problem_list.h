@@ -3,7 +3,7 @@
 
 #include "engine/services/engine.h"
 #include "engine/model/channel_problem.h"
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 
 #include <QObject>
 #include <QTimer>
@@ -62,7 +62,7 @@ public:
     /// Returns text such as "2 errors, 1 warning".
     static QString countText(const Count &count);
     /// Returns the editor location at which the problem can be fixed.
-    static Place placeOf(const ChannelId &id, const ChannelProblem &problem);
+    static NavigationTarget placeOf(const ChannelId &id, const ChannelProblem &problem);
 
 Q_SIGNALS:
     /// Emitted when problemsOf() or isCurrent() changes for the channel.

@@ -103,7 +103,7 @@ ChannelId ProblemModel::channelAt(const QModelIndex &index) const
     return m_groups[size_t(isChannel(index) ? index.row() : rowOfKey(index.internalId()))].id;
 }
 
-Place ProblemModel::placeAt(const QModelIndex &index) const
+NavigationTarget ProblemModel::placeAt(const QModelIndex &index) const
 {
     if (!index.isValid())
         return {};
@@ -155,7 +155,7 @@ QVariant ProblemModel::groupData(const Group &group, int column, int role) const
     switch (role) {
     case Qt::DisplayRole: return column == ProblemColumn ? group.name : ProblemList::countText(m_problems.countOf(group.id));
     case BoldRole: return column == ProblemColumn;
-    case InkRole: return int(column == ProblemColumn ? Token::Text : Token::Text2);
+    case TextColorTokenRole: return int(column == ProblemColumn ? Token::Text : Token::Text2);
     case IconRole: return column == ProblemColumn ? QStringLiteral("channel") : QString();
     case ChannelIdRole: return group.id;
     default: return {};
@@ -174,12 +174,12 @@ QVariant ProblemModel::problemData(const Group &group, const ChannelProblem &pro
         const QString text = beginningLarge(problem.text);
         return problem.isError() ? tr("Error: %1").arg(text) : tr("Warning: %1").arg(text);
     }
-    case InkRole: return int(column == ProblemColumn ? Token::Text : Token::Text2);
+    case TextColorTokenRole: return int(column == ProblemColumn ? Token::Text : Token::Text2);
     case IconRole:
         if (column != ProblemColumn)
             return {};
         return problem.isError() ? QStringLiteral("error") : QStringLiteral("warning");
-    case IconInkRole: return int(problem.isError() ? Token::Error : Token::Warning);
+    case IconColorTokenRole: return int(problem.isError() ? Token::Error : Token::Warning);
     case IsErrorRole: return problem.isError();
     case ChannelIdRole: return group.id;
     case SearchRole: return group.name + QLatin1Char(' ') + where + QLatin1Char(' ') + problem.text;
@@ -195,3 +195,5 @@ QVariant ProblemModel::headerData(int section, Qt::Orientation orientation, int 
 }
 
 } // namespace millrace::ui
+
+#include "moc_problem_model.cpp"

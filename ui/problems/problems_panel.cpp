@@ -199,8 +199,8 @@ void ProblemsPanel::makeView()
 
 void ProblemsPanel::activate(const QModelIndex &index)
 {
-    if (const Place place = m_model->placeAt(m_proxy->mapToSource(index)); !place.isNull())
-        Q_EMIT placeRequested(place);
+    if (const NavigationTarget place = m_model->placeAt(m_proxy->mapToSource(index)); !place.isNull())
+        Q_EMIT navigationRequested(place);
 }
 
 bool ProblemsPanel::eventFilter(QObject *watched, QEvent *event)
@@ -223,7 +223,7 @@ void ProblemsPanel::copySelected() const
     QGuiApplication::clipboard()->setText(lines.join(QLatin1Char('\n')));
 }
 
-ChannelId ProblemsPanel::channelInQuestion() const
+ChannelId ProblemsPanel::currentChannel() const
 {
     if (const ChannelId id = m_model->channelAt(m_proxy->mapToSource(m_view->currentIndex())); !id.isEmpty())
         return id;
@@ -232,7 +232,7 @@ ChannelId ProblemsPanel::channelInQuestion() const
 
 void ProblemsPanel::checkDestinations()
 {
-    if (const ChannelId id = channelInQuestion(); !id.isEmpty())
+    if (const ChannelId id = currentChannel(); !id.isEmpty())
         m_problems.checkDestinations(id);
 }
 
@@ -241,10 +241,10 @@ void ProblemsPanel::refresh()
     const ProblemList::Count count = m_problems.count();
     m_severities->setText(Errors, count.errors > 0 ? tr("Errors %1").arg(grouped(count.errors)) : tr("Errors"));
     m_severities->setText(Warnings, count.warnings > 0 ? tr("Warnings %1").arg(grouped(count.warnings)) : tr("Warnings"));
-    m_severities->setIconInk(Errors, count.errors > 0 ? Token::Error : Token::Text);
-    m_severities->setIconInk(Warnings, count.warnings > 0 ? Token::Warning : Token::Text);
+    m_severities->setIconColorToken(Errors, count.errors > 0 ? Token::Error : Token::Text);
+    m_severities->setIconColorToken(Warnings, count.warnings > 0 ? Token::Warning : Token::Text);
 
-    const ChannelId channel = channelInQuestion();
+    const ChannelId channel = currentChannel();
     const QString name = m_problems.channelName(channel);
     const bool isBusy = m_problems.isCheckingDestinations();
     m_check->setEnabled(!name.isEmpty() && !isBusy);
@@ -263,3 +263,5 @@ void ProblemsPanel::refresh()
 }
 
 } // namespace millrace::ui
+
+#include "moc_problems_panel.cpp"

@@ -34,7 +34,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted when the user clicks a row or presses Enter, with the location to open.
-    void placeRequested(const millrace::ui::Place &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &place);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -46,7 +46,7 @@ private:
     void copySelected() const;
     void refresh();
     /// Returns the channel of the current row, or else the one selected in the UI, or an empty ID.
-    ChannelId channelInQuestion() const;
+    ChannelId currentChannel() const;
     void checkDestinations();
 
     ProblemList &m_problems;

@@ -3,7 +3,7 @@
 
 #include "engine/model/script_text.h"
 #include "ui/code/script_editor.h"
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/scripts/script_set.h"
 
 #include <QBoxLayout>
@@ -58,7 +58,7 @@ ChannelScriptsView::ChannelScriptsView(ChannelDocument &document, const Engine &
     setFocusProxy(m_scripts);
     m_namesTimer.setSingleShot(true);
     m_namesTimer.setInterval(namesDelay);
-    connect(&m_namesTimer, &QTimer::timeout, this, &ChannelScriptsView::offerNames);
+    connect(&m_namesTimer, &QTimer::timeout, this, &ChannelScriptsView::updateCompletions);
     connect(&m_engine, &Engine::workspaceChanged, &m_namesTimer, qOverload<>(&QTimer::start));
     connect(&m_document, &ChannelDocument::changed, this, &ChannelScriptsView::showDocument);
     connect(m_scripts, &ScriptSet::scriptEdited, this, &ChannelScriptsView::edited);
@@ -68,13 +68,13 @@ ChannelScriptsView::ChannelScriptsView(ChannelDocument &document, const Engine &
     });
     for (size_t i = 0; i < parts.size(); ++i) {
         ScriptEditor *editor = m_scripts->editor(int(i));
-        editor->setUndo(ScriptEditor::Undo::Owners);
+        editor->setUndo(ScriptEditor::Undo::External);
         connect(editor, &ScriptEditor::typingPaused, &m_document, &ChannelDocument::endMerging);
     }
     connect(m_scripts, &ScriptSet::statusTextChanged, this, &ChannelScriptsView::statusTextChanged);
     connect(m_scripts, &ScriptSet::problemsChanged, this, &ChannelScriptsView::problemsChanged);
     showDocument();
-    offerNames();
+    updateCompletions();
 }
 
 void ChannelScriptsView::showDocument()
@@ -96,30 +96,30 @@ void ChannelScriptsView::edited(int index)
         Q_EMIT editFailed(done.error().message);
 }
 
-void ChannelScriptsView::offerNames()
+void ChannelScriptsView::updateCompletions()
 {
     const std::vector<CodeTemplate> templates = codeTemplatesOf(m_document.id(), m_engine.codeTemplateLibraries());
     for (size_t i = 0; i < parts.size() && templates != m_templates; ++i)
         m_scripts->editor(int(i))->setFunctions(functionsOf(templates, parts[i].context));
     m_templates = templates;
-    KeyTexts texts = keyTexts(m_document.channel());
+    MapKeySources texts = keyTexts(m_document.channel());
     if (texts == m_keyTexts)
         return;
     m_keyTexts = texts;
-    nowOrAside(this, texts.bytes(), [texts] { return variablesOf(texts); }, [this, round = ++m_variablesRound](const QStringList &variables) {
+    runInlineOrAsync(this, texts.bytes(), [texts] { return variablesOf(texts); }, [this, round = ++m_variablesRound](const QStringList &variables) {
         for (size_t i = 0; i < parts.size() && round == m_variablesRound; ++i)
             m_scripts->editor(int(i))->setVariables(variables);
     });
 }
 
-QStringList ChannelScriptsView::spot() const
+QStringList ChannelScriptsView::subpath() const
 {
-    return m_scripts->spot();
+    return m_scripts->subpath();
 }
 
-void ChannelScriptsView::goTo(const QStringList &spot)
+void ChannelScriptsView::goTo(const QStringList &subpath)
 {
-    m_scripts->goTo(spot);
+    m_scripts->goTo(subpath);
 }
 
 QString ChannelScriptsView::statusText() const
@@ -136,8 +136,10 @@ int ChannelScriptsView::scriptCount() const
 {
     int count = 0;
     for (const Part &part : parts)
-        count += countsAsNoScript(m_document.channel().scripts.*part.text) ? 0 : 1;
+        count += isEmptyScript(m_document.channel().scripts.*part.text) ? 0 : 1;
     return count;
 }
 
 } // namespace millrace::ui
+
+#include "moc_channel_scripts_view.cpp"

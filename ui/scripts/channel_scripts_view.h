@@ -26,9 +26,9 @@ public:
 
     /// Returns the navigation path: "preprocessor", "postprocessor", "deploy" or "undeploy", then
     /// line and column.
-    QStringList spot() const;
+    QStringList subpath() const;
     /// Shows the given navigation path. An unknown script is ignored.
-    void goTo(const QStringList &spot);
+    void goTo(const QStringList &subpath);
     /// Returns the cursor position for the status bar.
     QString statusText() const;
     int problemCount() const;
@@ -45,14 +45,14 @@ Q_SIGNALS:
 private:
     void showDocument();
     void edited(int index);
-    void offerNames();
+    void updateCompletions();
 
     ChannelDocument &m_document;
     const Engine &m_engine;
     ScriptSet *m_scripts;
     QTimer m_namesTimer;
     std::vector<CodeTemplate> m_templates; ///< The source of function completions.
-    KeyTexts m_keyTexts; ///< The source of variable completions.
+    MapKeySources m_keyTexts; ///< The source of variable completions.
     int m_variablesRound = 0; ///< Identifies stale background results.
 };
 

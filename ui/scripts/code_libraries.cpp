@@ -172,7 +172,7 @@ QString CodeLibraries::duplicateTemplate(const QString &id)
     return copy.id;
 }
 
-QString CodeLibraries::takeTemplates(const QString &libraryId, std::vector<CodeTemplate> templates, Known known)
+QString CodeLibraries::importTemplates(const QString &libraryId, std::vector<CodeTemplate> templates, Known known)
 {
     QString first;
     edit(tr("Import code templates"), [&](Libraries &libraries) {
@@ -249,3 +249,5 @@ void CodeLibraries::reload()
 }
 
 } // namespace millrace::ui
+
+#include "moc_code_libraries.cpp"

@@ -34,7 +34,7 @@ public:
     bool isModified() const { return !m_undoStack.isClean(); }
     bool isSaving() const { return m_saving.isRunning(); }
     /// Returns true if the stored libraries have changed since they were loaded.
-    bool areOutdated() const { return m_engine.codeTemplateLibraries() != m_stored; }
+    bool isOutdated() const { return m_engine.codeTemplateLibraries() != m_stored; }
 
     using Change = std::function<void(Libraries &libraries)>;
     /// Applies `change` as one undo step named `text`. Consecutive edits with the same non-empty
@@ -54,7 +54,7 @@ public:
     enum class Known { Replace, Copy };
     /// Appends the templates to the library, or replaces existing ones as `known` specifies.
     /// Returns the resulting ID of the first.
-    QString takeTemplates(const QString &libraryId, std::vector<CodeTemplate> templates, Known known);
+    QString importTemplates(const QString &libraryId, std::vector<CodeTemplate> templates, Known known);
 
     /// Saves asynchronously, then emits saved() or saveFailed(). Ignored while a save is running.
     void save();

@@ -98,14 +98,14 @@ QWidget *CodeLibraryForm::buildChannels()
         // Existing channels keep their current state.
         edit(tr("Change “Include new channels”"), [this, on](CodeTemplateLibrary &library) {
             for (const ChannelSnapshot &channel : m_channelList.all())
-                library.setOnFor(channel.id, library.isOnFor(channel.id));
+                library.setEnabledFor(channel.id, library.isEnabledFor(channel.id));
             library.includeNewChannels = on;
         });
     });
     connect(m_channels, &QListWidget::itemChanged, this, [this](const QListWidgetItem *item) {
         edit(tr("Change a library's channels"), [id = item->data(Qt::UserRole).toString(), on = item->checkState() == Qt::Checked](CodeTemplateLibrary &library) {
-            if (library.isOnFor(id) != on)
-                library.setOnFor(id, on);
+            if (library.isEnabledFor(id) != on)
+                library.setEnabledFor(id, on);
         });
     });
     return section;
@@ -177,7 +177,7 @@ void CodeLibraryForm::showChannels(const CodeTemplateLibrary &library)
     int on = 0;
     for (int row = 0; row < m_channels->count(); ++row) {
         QListWidgetItem *item = m_channels->item(row);
-        const bool isOn = library.isOnFor(item->data(Qt::UserRole).toString());
+        const bool isOn = library.isEnabledFor(item->data(Qt::UserRole).toString());
         item->setCheckState(isOn ? Qt::Checked : Qt::Unchecked);
         on += isOn ? 1 : 0;
     }
@@ -201,3 +201,5 @@ void CodeLibraryForm::showNameProblem()
 }
 
 } // namespace millrace::ui
+
+#include "moc_code_library_form.cpp"

@@ -3,7 +3,7 @@
 
 #include "ui/code/channel_names.h"
 #include "ui/code/script_editor.h"
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/error_line.h"
@@ -83,7 +83,7 @@ CodeTemplateForm::CodeTemplateForm(CodeLibraries &libraries, QWidget *parent) : 
     layout->addWidget(buildContexts());
     m_editor->setObjectName(QStringLiteral("templateCode"));
     m_editor->setLabel(tr("Template code"));
-    m_editor->setUndo(ScriptEditor::Undo::Owners);
+    m_editor->setUndo(ScriptEditor::Undo::External);
     connect(m_editor, &ScriptEditor::typingPaused, &m_libraries, &CodeLibraries::endMerging);
     connect(m_editor, &ScriptEditor::textEdited, this, [this] {
         edit(tr("Edit code"), [code = m_editor->text().toUtf8()](CodeTemplate &codeTemplate) { codeTemplate.code = code; }, QStringLiteral("code"));
@@ -213,10 +213,10 @@ void CodeTemplateForm::showTemplate()
     m_editor->setText(QString::fromUtf8(codeTemplate->code));
     showContexts(*codeTemplate);
     showNameProblem();
-    offerFunctions();
+    updateCompletions();
 }
 
-void CodeTemplateForm::offerFunctions()
+void CodeTemplateForm::updateCompletions()
 {
     std::vector<CodeTemplate> templates;
     qsizetype bytes = 0;
@@ -229,7 +229,7 @@ void CodeTemplateForm::offerFunctions()
     if (templates == m_offered)
         return;
     m_offered = templates;
-    nowOrAside(this, bytes, [templates = std::move(templates)] { return functionsOf(templates, CodeContext::None); },
+    runInlineOrAsync(this, bytes, [templates = std::move(templates)] { return functionsOf(templates, CodeContext::None); },
                [this, round = ++m_offerRound](const std::vector<ScriptFunction> &functions) {
                    if (round == m_offerRound)
                        m_editor->setFunctions(functions);
@@ -283,3 +283,5 @@ void CodeTemplateForm::contextsClicked()
 }
 
 } // namespace millrace::ui
+
+#include "moc_code_template_form.cpp"

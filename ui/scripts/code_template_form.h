@@ -40,7 +40,7 @@ private:
     void showTemplate();
     void showNameProblem();
     void showContexts(const CodeTemplate &codeTemplate);
-    void offerFunctions();
+    void updateCompletions();
     void contextsClicked();
     void edit(const QString &text, const std::function<void(CodeTemplate &)> &change, const QString &mergeKey = {});
 

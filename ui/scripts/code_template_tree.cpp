@@ -109,3 +109,5 @@ QVariant CodeTemplateTree::data(const QModelIndex &index, int role) const
 }
 
 } // namespace millrace::ui
+
+#include "moc_code_template_tree.cpp"

@@ -12,7 +12,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/strong_selection.h"
+#include "ui/widgets/selection_highlight.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -147,7 +147,7 @@ QWidget *CodeTemplatesPage::buildSide()
     m_tree->setModel(m_model);
     m_tree->setItemDelegate(new RowDelegate(m_tree));
     m_tree->setHeaderHidden(true);
-    keepSelectionStrong(m_tree); // it drives the form beside it
+    keepSelectionHighlighted(m_tree); // it drives the form beside it
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setUniformRowHeights(true);
     m_tree->setEditTriggers(QAbstractItemView::NoEditTriggers);
@@ -239,7 +239,7 @@ void CodeTemplatesPage::showLibraries()
 
 void CodeTemplatesPage::followWorkspace()
 {
-    if (m_libraries.isSaving() || m_importing.isRunning() || !m_libraries.areOutdated())
+    if (m_libraries.isSaving() || m_importing.isRunning() || !m_libraries.isOutdated())
         return;
     if (!m_libraries.isModified())
         m_libraries.reload();
@@ -248,21 +248,21 @@ void CodeTemplatesPage::followWorkspace()
                     {{tr("Reload"), [this] { m_libraries.reload(); }}});
 }
 
-Place CodeTemplatesPage::place() const
+NavigationTarget CodeTemplatesPage::place() const
 {
-    Place place{QStringLiteral("codeTemplates"), {}, {}};
+    NavigationTarget place{QStringLiteral("codeTemplates"), {}, {}};
     if (const QString id = currentId(); !id.isEmpty())
-        place.spot = {id};
+        place.subpath = {id};
     return place;
 }
 
-void CodeTemplatesPage::goTo(const Place &place)
+void CodeTemplatesPage::goTo(const NavigationTarget &place)
 {
-    if (place.spot.isEmpty() || !m_model->indexOf(place.spot.front()).isValid())
+    if (place.subpath.isEmpty() || !m_model->indexOf(place.subpath.front()).isValid())
         return;
-    choose(place.spot.front());
-    if (place.spot.size() > 1)
-        m_templateForm->editor()->goTo(place.spot[1].toInt(), std::max(1, place.spot.value(2).toInt()));
+    choose(place.subpath.front());
+    if (place.subpath.size() > 1)
+        m_templateForm->editor()->goTo(place.subpath[1].toInt(), std::max(1, place.subpath.value(2).toInt()));
 }
 
 QString CodeTemplatesPage::statusText() const
@@ -332,7 +332,7 @@ void CodeTemplatesPage::importFile(const QString &path)
     else if (templates->empty())
         importLibraries(xml);
     else
-        askAboutKnown(*templates);
+        askAboutDuplicates(*templates);
 }
 
 // The engine saves imported libraries directly, so there must be no unsaved edits.
@@ -341,7 +341,7 @@ void CodeTemplatesPage::importLibraries(const QByteArray &xml)
     whenSaved(tr("There are unsaved changes."), tr("Save and import"), [this, xml] { m_importing.setFuture(m_engine.importXml(xml)); });
 }
 
-void CodeTemplatesPage::askAboutKnown(std::vector<CodeTemplate> templates)
+void CodeTemplatesPage::askAboutDuplicates(std::vector<CodeTemplate> templates)
 {
     QStringList known;
     for (const CodeTemplate &codeTemplate : templates) {
@@ -349,19 +349,19 @@ void CodeTemplatesPage::askAboutKnown(std::vector<CodeTemplate> templates)
             known << QStringLiteral("%1 / %2").arg(library->name, m_libraries.codeTemplate(codeTemplate.id)->name);
     }
     if (known.isEmpty())
-        return takeTemplates(templates, CodeLibraries::Known::Replace);
+        return importTemplates(templates, CodeLibraries::Known::Replace);
     m_bar->show(MessageBar::Kind::Warning, known.size() == 1 ? tr("The code template already exists.") : tr("Some code templates already exist."),
                 known.join(QStringLiteral(", ")),
-                {{tr("Replace"), [this, templates] { takeTemplates(templates, CodeLibraries::Known::Replace); }},
-                 {tr("Import a copy"), [this, templates] { takeTemplates(templates, CodeLibraries::Known::Copy); }}});
+                {{tr("Replace"), [this, templates] { importTemplates(templates, CodeLibraries::Known::Replace); }},
+                 {tr("Import a copy"), [this, templates] { importTemplates(templates, CodeLibraries::Known::Copy); }}});
 }
 
 // Imported templates are ordinary edits that can be undone.
-void CodeTemplatesPage::takeTemplates(const std::vector<CodeTemplate> &templates, CodeLibraries::Known known)
+void CodeTemplatesPage::importTemplates(const std::vector<CodeTemplate> &templates, CodeLibraries::Known known)
 {
     m_bar->dismiss();
     const QString library = currentLibraryId().isEmpty() ? m_libraries.addLibrary() : currentLibraryId();
-    const QString first = m_libraries.takeTemplates(library, templates, known);
+    const QString first = m_libraries.importTemplates(library, templates, known);
     m_tree->expandAll();
     choose(first);
     m_bar->show(MessageBar::Kind::Good, tr("Imported."), tr("Save to keep it."));
@@ -393,3 +393,5 @@ void CodeTemplatesPage::exportTo(const QString &path)
 }
 
 } // namespace millrace::ui
+
+#include "moc_code_templates_page.cpp"

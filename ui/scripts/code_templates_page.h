@@ -31,8 +31,8 @@ public:
     CodeTemplatesPage(Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
     ~CodeTemplatesPage() override;
 
-    Place place() const override;
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override;
+    void goTo(const NavigationTarget &place) override;
     QString title() const override { return tr("Code templates"); }
     QString iconName() const override { return QStringLiteral("braces"); }
     QString statusText() const override;
@@ -63,8 +63,8 @@ private:
     void removeCurrent();
     void chooseImport();
     void importLibraries(const QByteArray &xml);
-    void askAboutKnown(std::vector<CodeTemplate> templates);
-    void takeTemplates(const std::vector<CodeTemplate> &templates, CodeLibraries::Known known);
+    void askAboutDuplicates(std::vector<CodeTemplate> templates);
+    void importTemplates(const std::vector<CodeTemplate> &templates, CodeLibraries::Known known);
     void chooseExport();
     /// Calls `run` now if there are no unsaved edits, and otherwise offers to save first.
     void whenSaved(const QString &question, const QString &link, std::function<void()> run);

@@ -50,9 +50,9 @@ GlobalScriptsPage::GlobalScriptsPage(Engine &engine, QWidget *parent)
     setFocusProxy(m_scripts);
     m_saved = m_engine.globalScripts();
     showScripts(m_saved);
-    offerNames();
+    updateCompletions();
     connect(&m_engine, &Engine::workspaceChanged, this, [this] {
-        offerNames();
+        updateCompletions();
         followWorkspace();
     });
     connect(m_scripts, &ScriptSet::scriptEdited, this, &GlobalScriptsPage::edited);
@@ -66,14 +66,14 @@ QString GlobalScriptsPage::statusText() const
     return m_scripts->statusText();
 }
 
-QStringList GlobalScriptsPage::spot() const
+QStringList GlobalScriptsPage::subpath() const
 {
-    return m_scripts->spot();
+    return m_scripts->subpath();
 }
 
-void GlobalScriptsPage::goTo(const Place &place)
+void GlobalScriptsPage::goTo(const NavigationTarget &place)
 {
-    m_scripts->goTo(place.spot);
+    m_scripts->goTo(place.subpath);
 }
 
 ChannelScripts GlobalScriptsPage::texts() const
@@ -90,7 +90,7 @@ void GlobalScriptsPage::showScripts(const ChannelScripts &scripts)
         m_scripts->setScript(int(i), scripts.*globalScriptMembers[i]);
 }
 
-void GlobalScriptsPage::offerNames()
+void GlobalScriptsPage::updateCompletions()
 {
     const std::vector<CodeTemplate> templates = codeTemplatesOf(m_engine.codeTemplateLibraries());
     for (int i = 0; i < m_scripts->count(); ++i)
@@ -158,3 +158,5 @@ void GlobalScriptsPage::saved()
 }
 
 } // namespace millrace::ui
+
+#include "moc_global_scripts_page.cpp"

@@ -23,8 +23,8 @@ class GlobalScriptsPage : public Page
 public:
     explicit GlobalScriptsPage(Engine &engine, QWidget *parent = nullptr);
 
-    Place place() const override { return {QStringLiteral("globalScripts"), {}, spot()}; }
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override { return {QStringLiteral("globalScripts"), {}, subpath()}; }
+    void goTo(const NavigationTarget &place) override;
     QString title() const override { return tr("Global scripts"); }
     QString iconName() const override { return QStringLiteral("globe"); }
     QString statusText() const override;
@@ -35,11 +35,11 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    QStringList spot() const;
+    QStringList subpath() const;
     ChannelScripts texts() const;
     void showScripts(const ChannelScripts &scripts);
     void edited();
-    void offerNames();
+    void updateCompletions();
     void saved();
     void followWorkspace();
 

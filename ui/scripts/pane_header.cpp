@@ -44,3 +44,5 @@ void PaneHeader::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_pane_header.cpp"

@@ -36,7 +36,7 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         const Tokens &tokens = Tokens::of(option.palette);
-        const bool isThere = index.data(ScriptSetModel::IsThereRole).toBool();
+        const bool isThere = index.data(ScriptSetModel::HasScriptRole).toBool();
         const bool isWrong = !index.data(ScriptSetModel::ProblemRole).toString().isEmpty();
         const bool isFocused = option.state & QStyle::State_HasFocus;
         painter->save();
@@ -73,7 +73,7 @@ public:
 
 int linesOf(const QString &script)
 {
-    return countsAsNoScript(script) ? 0 : int(QStringView(script).trimmed().count(QLatin1Char('\n'))) + 1;
+    return isEmptyScript(script) ? 0 : int(QStringView(script).trimmed().count(QLatin1Char('\n'))) + 1;
 }
 
 } // namespace
@@ -125,7 +125,7 @@ QVariant ScriptSetModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole: return row.part.text;
     case Qt::AccessibleTextRole: return QString(row.part.name + QStringLiteral(", ") + summary);
     case SummaryRole: return summary;
-    case IsThereRole: return row.lines > 0;
+    case HasScriptRole: return row.lines > 0;
     case ProblemRole: return row.problem;
     default: return {};
     }
@@ -259,7 +259,7 @@ int ScriptSet::problemCount() const
     return count;
 }
 
-QStringList ScriptSet::spot() const
+QStringList ScriptSet::subpath() const
 {
     const ScriptEditor *editor = m_editors[size_t(current())];
     return {m_model->part(current()).id, QString::number(editor->line()), QString::number(editor->column())};
@@ -271,15 +271,17 @@ QString ScriptSet::statusText() const
     return tr("Line %1, column %2").arg(editor->line()).arg(editor->column());
 }
 
-void ScriptSet::goTo(const QStringList &spot)
+void ScriptSet::goTo(const QStringList &subpath)
 {
     for (int index = 0; index < count(); ++index) {
-        if (m_model->part(index).id.compare(spot.value(0), Qt::CaseInsensitive) != 0)
+        if (m_model->part(index).id.compare(subpath.value(0), Qt::CaseInsensitive) != 0)
             continue;
         setCurrent(index);
-        if (spot.size() > 1)
-            m_editors[size_t(index)]->goTo(spot.value(1).toInt(), std::max(1, spot.value(2).toInt()));
+        if (subpath.size() > 1)
+            m_editors[size_t(index)]->goTo(subpath.value(1).toInt(), std::max(1, subpath.value(2).toInt()));
     }
 }
 
 } // namespace millrace::ui
+
+#include "moc_script_set.cpp"

@@ -32,7 +32,7 @@ class ScriptSetModel : public QAbstractListModel
     Q_OBJECT
 
 public:
-    enum Role { SummaryRole = Qt::UserRole + 1, IsThereRole, ProblemRole };
+    enum Role { SummaryRole = Qt::UserRole + 1, HasScriptRole, ProblemRole };
 
     ScriptSetModel(std::vector<ScriptPart> parts, QObject *parent);
 
@@ -80,9 +80,9 @@ public:
     int problemCount() const;
 
     /// Returns the navigation path: the script's ID, then line and column.
-    QStringList spot() const;
+    QStringList subpath() const;
     /// Shows the given navigation path. An unknown ID is ignored.
-    void goTo(const QStringList &spot);
+    void goTo(const QStringList &subpath);
     /// Returns the cursor position for the status bar.
     QString statusText() const;
 

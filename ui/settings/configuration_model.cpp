@@ -58,7 +58,7 @@ QVariant ConfigurationModel::data(const QModelIndex &index, int role) const
     case Qt::EditRole: return text;
     case Qt::ToolTipRole: return isTwice ? tr("This key already exists. Keys must be unique.") : isWrong ? tr("A value needs a key.") : text;
     case Qt::AccessibleTextRole: return QStringLiteral("%1 %2").arg(headerData(index.column(), Qt::Horizontal).toString(), text);
-    case InkRole: return int(isWrong ? Token::Error : index.column() == Comment ? Token::Text2 : Token::Text);
+    case TextColorTokenRole: return int(isWrong ? Token::Error : index.column() == Comment ? Token::Text2 : Token::Text);
     default: return {};
     }
 }
@@ -87,3 +87,5 @@ Qt::ItemFlags ConfigurationModel::flags(const QModelIndex &index) const
 }
 
 } // namespace millrace::ui
+
+#include "moc_configuration_model.cpp"

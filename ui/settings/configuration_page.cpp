@@ -160,12 +160,12 @@ QAction *ConfigurationPage::addPageAction(const QString &id, const QString &text
     return action;
 }
 
-Place ConfigurationPage::place() const
+NavigationTarget ConfigurationPage::place() const
 {
     return {QStringLiteral("configurationMap"), {}, {}};
 }
 
-void ConfigurationPage::goTo(const Place &)
+void ConfigurationPage::goTo(const NavigationTarget &)
 {
     m_view->setFocus(Qt::OtherFocusReason);
 }
@@ -304,3 +304,5 @@ void ConfigurationPage::refresh()
 }
 
 } // namespace millrace::ui
+
+#include "moc_configuration_page.cpp"

@@ -27,8 +27,8 @@ public:
     explicit ConfigurationPage(Engine &engine, QWidget *parent = nullptr);
     ~ConfigurationPage() override;
 
-    Place place() const override;
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override;
+    void goTo(const NavigationTarget &place) override;
     QString title() const override;
     QString iconName() const override;
     bool isModified() const override;

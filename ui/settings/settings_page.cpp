@@ -6,7 +6,7 @@
 #include "ui/core/write_file.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/error_line.h"
-#include "ui/widgets/ink_label.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -106,12 +106,12 @@ SettingsPage::~SettingsPage()
     m_undo->disconnect(this); // ~QUndoStack emits signals.
 }
 
-Place SettingsPage::place() const
+NavigationTarget SettingsPage::place() const
 {
     return {QStringLiteral("settings"), {}, {}};
 }
 
-void SettingsPage::goTo(const Place &)
+void SettingsPage::goTo(const NavigationTarget &)
 {
     m_deployAtStart->setFocus(Qt::OtherFocusReason);
 }
@@ -141,7 +141,7 @@ void SettingsPage::addSection(QVBoxLayout *layout, const QString &title, const Q
     layout->addWidget(heading);
     if (help.isEmpty())
         return;
-    auto *text = new InkLabel(help, Token::Text2, this);
+    auto *text = new ColorLabel(help, Token::Text2, this);
     text->setWordWrap(true);
     layout->addWidget(text);
 }
@@ -441,3 +441,5 @@ void SettingsPage::chooseBackup()
 }
 
 } // namespace millrace::ui
+
+#include "moc_settings_page.cpp"

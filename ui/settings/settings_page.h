@@ -33,8 +33,8 @@ public:
     explicit SettingsPage(Engine &engine, QWidget *parent = nullptr);
     ~SettingsPage() override;
 
-    Place place() const override;
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override;
+    void goTo(const NavigationTarget &place) override;
     QString title() const override;
     QString iconName() const override;
     bool isModified() const override;

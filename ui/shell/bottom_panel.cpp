@@ -123,3 +123,5 @@ void BottomPanel::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_bottom_panel.cpp"

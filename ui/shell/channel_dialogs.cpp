@@ -32,13 +32,13 @@ ChannelDialogs::ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCom
         openSendDialog(id);
         m_sendDialog->setContent(content, tr("the stored message"), sourceMap);
     });
-    connect(&commands, &ChannelCommands::messagesRequested, this, [this](const QString &id) { Q_EMIT placeRequested(messagesPlace(id)); });
+    connect(&commands, &ChannelCommands::messagesRequested, this, [this](const QString &id) { Q_EMIT navigationRequested(messagesPlace(id)); });
     connect(&commands, &ChannelCommands::exportRequested, this, &ChannelDialogs::chooseExport);
     connect(&commands, &ChannelCommands::removeRequested, this, &ChannelDialogs::askRemove);
     connect(&commands, &ChannelCommands::removeMessagesRequested, this, &ChannelDialogs::askRemoveMessages);
     connect(&commands, &ChannelCommands::clearStatisticsRequested, this, &ChannelDialogs::askClearStatistics);
     // A notice must not replace a pending question.
-    connect(&commands, &ChannelCommands::told, this, [this](const QString &lead, const QString &text) {
+    connect(&commands, &ChannelCommands::noticeRaised, this, [this](const QString &lead, const QString &text) {
         if (!m_notice->asks())
             m_notice->show(MessageBar::Kind::Info, lead, text);
     });
@@ -52,17 +52,17 @@ ChannelDialogs::ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCom
         });
     });
     connect(&channels, &ChannelList::failed, this, &ChannelDialogs::showFailure);
-    connect(&m_importer, &Importer::known, this, &ChannelDialogs::askKnown);
+    connect(&m_importer, &Importer::known, this, &ChannelDialogs::confirmReplace);
     connect(m_notice, &MessageBar::dismissed, this, &ChannelDialogs::noticeClosed);
     connect(&m_importer, &Importer::finished, this, &ChannelDialogs::showImport);
     connect(&maker, &ChannelMaker::failed, this, &ChannelDialogs::showFailure);
     connect(&maker, &ChannelMaker::made, this, [this](const QString &id) {
         m_channels.reload();
-        Q_EMIT placeRequested({QStringLiteral("dashboard"), {}, {id}});
+        Q_EMIT navigationRequested({QStringLiteral("dashboard"), {}, {id}});
     });
     connect(&maker, &ChannelMaker::editable, this, [this](const QString &id) {
         m_channels.reload();
-        Q_EMIT placeRequested({QStringLiteral("channel"), id, {QStringLiteral("summary"), QStringLiteral("name")}});
+        Q_EMIT navigationRequested({QStringLiteral("channel"), id, {QStringLiteral("summary"), QStringLiteral("name")}});
     });
     connect(&maker, &ChannelMaker::finished, this, &ChannelDialogs::showMade);
 }
@@ -76,7 +76,7 @@ void ChannelDialogs::showMade(const ChannelId &id)
     const QString where = channel->connectors.empty() ? QString() : channel->connectors.front().endpoint;
     m_notice->show(MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
                    where.isEmpty() ? QString() : tr("It listens on %1.").arg(where),
-                   {{tr("View messages"), [this, id] { Q_EMIT placeRequested(messagesPlace(id)); }},
+                   {{tr("View messages"), [this, id] { Q_EMIT navigationRequested(messagesPlace(id)); }},
                     {tr("Send a message"), [this, id] { openSendDialog(id); }}});
 }
 
@@ -88,7 +88,7 @@ void ChannelDialogs::chooseImport()
         m_importer.importFiles(files);
 }
 
-void ChannelDialogs::takeFiles(const QStringList &fileNames)
+void ChannelDialogs::openFiles(const QStringList &fileNames)
 {
     QStringList channelFiles;
     for (const QString &fileName : fileNames) {
@@ -109,7 +109,7 @@ void ChannelDialogs::takeFiles(const QStringList &fileNames)
         m_importer.importFiles(channelFiles);
 }
 
-void ChannelDialogs::askKnown(const std::vector<ChannelId> &ids)
+void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
 {
     m_channels.reload();
     QStringList names;
@@ -139,7 +139,7 @@ void ChannelDialogs::askKnown(const std::vector<ChannelId> &ids)
         return [this, ids, unsaved, unsavedNow, choice] {
             m_notice->dismiss();
             if (choice == Importer::Known::Replace && unsavedNow().size() > unsaved.size())
-                askKnown(ids); // There are new edits that the question did not cover.
+                confirmReplace(ids); // There are new edits that the question did not cover.
             else
                 m_importer.goOn(choice);
         };
@@ -184,16 +184,16 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
         : names.size() <= 3              ? tr("Imported %1.").arg(names.join(tr(", ")))
                                          : outcome.channels.empty() ? tr("Imported %n workspace items.", nullptr, int(names.size()))
                                                                      : tr("Imported %n channels.", nullptr, int(names.size()));
-    const Place dashboard{QStringLiteral("dashboard"), {}, {}};
+    const NavigationTarget dashboard{QStringLiteral("dashboard"), {}, {}};
     std::vector<MessageBar::Link> links;
     if (!outcome.channels.empty()) {
         m_commands.setSelection({outcome.channels.front()});
-        Q_EMIT placeRequested(dashboard);
+        Q_EMIT navigationRequested(dashboard);
         links.push_back({tr("Deploy now"), [this, channels = outcome.channels] {
                              m_notice->dismiss();
                              m_commands.runForAll(ChannelCommands::Command::Deploy, channels);
                          }});
-        links.push_back({tr("Open dashboard"), [this, dashboard] { Q_EMIT placeRequested(dashboard); }});
+        links.push_back({tr("Open dashboard"), [this, dashboard] { Q_EMIT navigationRequested(dashboard); }});
     }
     const MessageBar::Kind kind = !outcome.problems.isEmpty() ? MessageBar::Kind::Error
         : !outcome.warnings.isEmpty()                         ? MessageBar::Kind::Warning
@@ -206,7 +206,7 @@ void ChannelDialogs::openSendDialog(const ChannelId &channelId)
     if (!m_sendDialog) {
         m_sendDialog = new SendDialog(m_engine, m_channels, m_window);
         connect(m_sendDialog, &SendDialog::messageRequested, this, [this](const QString &id, qlonglong messageId) {
-            Q_EMIT placeRequested(messagePlace(id, messageId));
+            Q_EMIT navigationRequested(messagePlace(id, messageId));
             m_window->activateWindow();
         });
     }
@@ -297,3 +297,5 @@ void ChannelDialogs::showFailure(const QString &lead, const QString &reason)
 }
 
 } // namespace millrace::ui
+
+#include "moc_channel_dialogs.cpp"

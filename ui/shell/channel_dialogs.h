@@ -4,7 +4,7 @@
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/shell/importer.h"
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 
 #include <QPointer>
 
@@ -33,7 +33,7 @@ public:
     /// Asks for files and imports them.
     void chooseImport();
     /// Imports the channel files and opens a message file in the Send Message dialog.
-    void takeFiles(const QStringList &fileNames);
+    void openFiles(const QStringList &fileNames);
     void openSendDialog(const ChannelId &channelId);
     /// Asks for a file name and exports the group with its channels.
     void chooseGroupExport(const QString &groupId);
@@ -41,10 +41,10 @@ public:
     void showFailure(const QString &lead, const QString &reason);
 
 Q_SIGNALS:
-    void placeRequested(const millrace::ui::Place &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &place);
 
 private:
-    void askKnown(const std::vector<ChannelId> &ids);
+    void confirmReplace(const std::vector<ChannelId> &ids);
     void noticeClosed();
     void showImport(const Importer::Outcome &outcome);
     void showMade(const ChannelId &id);

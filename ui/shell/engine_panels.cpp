@@ -137,7 +137,7 @@ void MapsPanel::read()
 StateRow MapsPanel::row(const QString &id, const QString &map, const QString &key, const Value &value) const
 {
     const QString text = valueText(value);
-    return {id, {map, key, typeWord(value), oneLine(text)}, {}, text.left(valueLimit)};
+    return {id, {map, key, valueTypeLabel(value), oneLine(text)}, {}, text.left(valueLimit)};
 }
 
 void MapsPanel::showValue()
@@ -175,3 +175,5 @@ void ThreadsPanel::read()
 }
 
 } // namespace millrace::ui
+
+#include "moc_engine_panels.cpp"

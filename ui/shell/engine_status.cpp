@@ -64,3 +64,5 @@ void EngineStatus::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_engine_status.cpp"

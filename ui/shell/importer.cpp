@@ -101,7 +101,7 @@ void Importer::importFiles(const QStringList &fileNames)
             import.outcome.problems << QStringLiteral("%1: %2").arg(shortName, file.errorString());
     }
     whenReady(this, QtConcurrent::run([import] { return examined(import); }),
-              [this](const Import &examinedImport) { askOrGoOn(examinedImport); });
+              [this](const Import &examinedImport) { confirmOrProceed(examinedImport); });
 }
 
 // Parse errors are ignored here because the import reports them.
@@ -128,7 +128,7 @@ std::vector<ChannelId> Importer::knownOf(const Import &import) const
     return {ids.begin(), ids.end()};
 }
 
-void Importer::askOrGoOn(Import import)
+void Importer::confirmOrProceed(Import import)
 {
     if (m_waiting.files.empty() && knownOf(import).empty()) {
         next(std::move(import));
@@ -212,3 +212,5 @@ void Importer::next(Import import)
 }
 
 } // namespace millrace::ui
+
+#include "moc_importer.cpp"

@@ -68,7 +68,7 @@ private:
     };
     static Import examined(Import import);
     static Import withCopies(Import import, const std::map<ChannelId, QString> &newNames);
-    void askOrGoOn(Import import);
+    void confirmOrProceed(Import import);
     void next(Import import);
     std::vector<ChannelId> knownOf(const Import &import) const;
 

@@ -66,10 +66,10 @@ public:
             switch (index.column()) {
             case Command: return action->text().remove(QLatin1Char('&'));
             case Key: return action->shortcut().toString(QKeySequence::NativeText);
-            case What: return m_registry.whatOf(action);
+            case What: return m_registry.descriptionOf(action);
             }
             return {};
-        case InkRole: return int(index.column() == What ? Token::Text2 : index.column() == Key && isOwn ? Token::Accent : Token::Text);
+        case TextColorTokenRole: return int(index.column() == What ? Token::Text2 : index.column() == Key && isOwn ? Token::Accent : Token::Text);
         case BoldRole: return index.column() == Key && isOwn;
         default: return {};
         }
@@ -174,14 +174,14 @@ QWidget *KeysPage::makeForm()
     return form;
 }
 
-Place KeysPage::place() const
+NavigationTarget KeysPage::place() const
 {
     return {QStringLiteral("keys"), {}, {}};
 }
 
-void KeysPage::goTo(const Place &place)
+void KeysPage::goTo(const NavigationTarget &place)
 {
-    if (const QModelIndex index = m_model->indexOf(place.spot.value(0)); index.isValid()) {
+    if (const QModelIndex index = m_model->indexOf(place.subpath.value(0)); index.isValid()) {
         m_filter->clear();
         m_view->setCurrentIndex(m_proxy->mapFromSource(index));
     }
@@ -250,3 +250,5 @@ void KeysPage::assign(const QKeySequence &key)
 }
 
 } // namespace millrace::ui
+
+#include "moc_keys_page.cpp"

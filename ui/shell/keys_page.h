@@ -31,8 +31,8 @@ class KeysPage : public Page
 public:
     explicit KeysPage(CommandRegistry &registry, QWidget *parent = nullptr);
 
-    Place place() const override;
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override;
+    void goTo(const NavigationTarget &place) override;
     QString title() const override;
     QString iconName() const override;
 

@@ -179,8 +179,8 @@ QSize Locator::sizeHint() const
 
 void Locator::open(const QString &prefix)
 {
-    if (!m_isStandIn && !isVisible()) {
-        openStandIn(prefix);
+    if (!m_isOverlay && !isVisible()) {
+        openOverlay(prefix);
         return;
     }
     setText(prefix);
@@ -192,37 +192,37 @@ void Locator::open(const QString &prefix)
     refresh();
 }
 
-void Locator::openStandIn(const QString &prefix)
+void Locator::openOverlay(const QString &prefix)
 {
-    if (!m_standIn) {
-        m_standIn = new Locator(m_index, window());
-        m_standIn->m_isStandIn = true;
-        m_standIn->setObjectName(QStringLiteral("locatorStandIn"));
-        connect(m_standIn, &Locator::placeRequested, this, &Locator::placeRequested);
+    if (!m_overlay) {
+        m_overlay = new Locator(m_index, window());
+        m_overlay->m_isOverlay = true;
+        m_overlay->setObjectName(QStringLiteral("locatorStandIn"));
+        connect(m_overlay, &Locator::navigationRequested, this, &Locator::navigationRequested);
         window()->installEventFilter(this);
     }
-    placeStandIn();
-    m_standIn->show();
-    m_standIn->raise();
-    m_standIn->open(prefix);
+    positionOverlay();
+    m_overlay->show();
+    m_overlay->raise();
+    m_overlay->open(prefix);
 }
 
-void Locator::placeStandIn()
+void Locator::positionOverlay()
 {
     const QWidget *bar = parentWidget();
-    const int height = m_standIn->sizeHint().height();
-    const int width = qMin(m_standIn->maximumWidth(), window()->width() - 2 * scaled(8, this));
+    const int height = m_overlay->sizeHint().height();
+    const int width = qMin(m_overlay->maximumWidth(), window()->width() - 2 * scaled(8, this));
     const QPoint middle = bar->mapTo(window(), QPoint(bar->width() / 2, bar->height() / 2));
-    m_standIn->setGeometry(middle.x() - width / 2, middle.y() - height / 2, width, height);
-    if (m_standIn->m_popup->isVisible())
-        m_standIn->placePopup();
+    m_overlay->setGeometry(middle.x() - width / 2, middle.y() - height / 2, width, height);
+    if (m_overlay->m_popup->isVisible())
+        m_overlay->placePopup();
 }
 
 // The toolbar's geometry is final only after the window has handled the event.
 bool Locator::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == window() && event->type() == QEvent::Resize && m_standIn->isVisible())
-        QTimer::singleShot(0, this, &Locator::placeStandIn);
+    if (watched == window() && event->type() == QEvent::Resize && m_overlay->isVisible())
+        QTimer::singleShot(0, this, &Locator::positionOverlay);
     return QLineEdit::eventFilter(watched, event);
 }
 
@@ -291,7 +291,7 @@ void Locator::choose(const QModelIndex &index)
     if (item.action)
         item.action->trigger();
     else
-        Q_EMIT placeRequested(item.place);
+        Q_EMIT navigationRequested(item.place);
 }
 
 void Locator::focusInEvent(QFocusEvent *event)
@@ -306,7 +306,7 @@ void Locator::focusOutEvent(QFocusEvent *event)
     if (event->reason() != Qt::ActiveWindowFocusReason && event->reason() != Qt::PopupFocusReason)
         clear();
     refresh();
-    if (m_isStandIn && event->reason() != Qt::ActiveWindowFocusReason && event->reason() != Qt::PopupFocusReason)
+    if (m_isOverlay && event->reason() != Qt::ActiveWindowFocusReason && event->reason() != Qt::PopupFocusReason)
         hide();
 }
 
@@ -333,3 +333,5 @@ void Locator::resizeEvent(QResizeEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_locator.cpp"

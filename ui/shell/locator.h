@@ -53,7 +53,7 @@ public:
     QSize sizeHint() const override;
 
 Q_SIGNALS:
-    void placeRequested(const millrace::ui::Place &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &place);
 
 protected:
     void focusInEvent(QFocusEvent *event) override;
@@ -63,8 +63,8 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void openStandIn(const QString &prefix);
-    void placeStandIn();
+    void openOverlay(const QString &prefix);
+    void positionOverlay();
     void refresh();
     void placeKey();
     void placePopup();
@@ -79,8 +79,8 @@ private:
     QLabel *m_empty;
     KeyCap *m_key;
     QPointer<QWidget> m_before; ///< The previous focus widget.
-    Locator *m_standIn = nullptr; ///< Created when this field is hidden.
-    bool m_isStandIn = false;
+    Locator *m_overlay = nullptr; ///< Created when this field is hidden.
+    bool m_isOverlay = false;
 };
 
 } // namespace millrace::ui

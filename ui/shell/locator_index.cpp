@@ -36,8 +36,8 @@ LocatorIndex::LocatorIndex(Engine &engine, const ChannelList &channels, const Ch
 void LocatorIndex::noteTitle()
 {
     if (const Page *page = m_pages.current()) {
-        Place place = page->place();
-        place.spot.clear();
+        NavigationTarget place = page->place();
+        place.subpath.clear();
         m_titles[place.toString()] = {page->title(), tr("Recent"), page->iconName(), {}, place};
     }
 }
@@ -81,8 +81,8 @@ LocatorIndex::Items LocatorIndex::recent() const
 {
     Items items;
     const Page *current = m_pages.current();
-    for (Place place : m_pages.history().recent()) {
-        place.spot.clear();
+    for (NavigationTarget place : m_pages.history().recent()) {
+        place.subpath.clear();
         const auto title = m_titles.find(place.toString());
         const bool isKnown = std::any_of(items.begin(), items.end(), [&place](const LocatorItem &item) { return item.place == place; });
         if (title != m_titles.end() && !isKnown && !(current && current->place().isSamePage(place)))
@@ -96,7 +96,7 @@ LocatorIndex::Items LocatorIndex::commands() const
     Items items;
     for (QAction *action : m_registry.all()) {
         if (action->isEnabled() && action->isVisible())
-            items.push_back({action->text().remove(QLatin1Char('&')), m_registry.whatOf(action), {}, action, {}});
+            items.push_back({action->text().remove(QLatin1Char('&')), m_registry.descriptionOf(action), {}, action, {}});
     }
     return items;
 }
@@ -135,8 +135,8 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
         const QString id = QString::number(connector.metaDataId);
         const QString name = connector.isSource() ? tr("Source") : connector.name;
         if (hasEditor) {
-            const QStringList spot = connector.isSource() ? QStringList{QStringLiteral("source")} : QStringList{QStringLiteral("destinations"), id};
-            items.push_back({name, tr("%1 · %2").arg(channel.name, connector.transportName), QStringLiteral("plug"), {}, {QStringLiteral("channel"), channel.id, spot}});
+            const QStringList subpath = connector.isSource() ? QStringList{QStringLiteral("source")} : QStringList{QStringLiteral("destinations"), id};
+            items.push_back({name, tr("%1 · %2").arg(channel.name, connector.transportName), QStringLiteral("plug"), {}, {QStringLiteral("channel"), channel.id, subpath}});
         }
         if (!hasSteps)
             return;
@@ -176,3 +176,5 @@ LocatorIndex::Items LocatorIndex::message(const QString &number) const
 }
 
 } // namespace millrace::ui
+
+#include "moc_locator_index.cpp"

@@ -3,7 +3,7 @@
 
 #include "engine/services/engine.h"
 #include "ui/shell/phrase_match.h"
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 
 #include <QAction>
 #include <QObject>
@@ -26,7 +26,7 @@ struct LocatorItem
     QString detail; ///< The item's kind or location.
     QString iconName;
     QPointer<QAction> action; ///< The command to trigger, if any.
-    Place place; ///< The target if there is no command.
+    NavigationTarget place; ///< The target if there is no command.
     QList<int> positions = {}; ///< The indexes of the matched characters in `text`.
 };
 

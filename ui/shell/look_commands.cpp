@@ -76,3 +76,5 @@ void LookCommands::addLanguages()
 }
 
 } // namespace millrace::ui
+
+#include "moc_look_commands.cpp"

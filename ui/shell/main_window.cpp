@@ -56,8 +56,8 @@ const QString foldedKey = QStringLiteral("window/bottomFolded");
 const QString paneKey = QStringLiteral("window/bottomPane");
 
 const QString channelPage = QStringLiteral("channel");
-const Place startPlace{QStringLiteral("start"), {}, {}};
-const Place dashboardPlace{QStringLiteral("dashboard"), {}, {}};
+const NavigationTarget startPlace{QStringLiteral("start"), {}, {}};
+const NavigationTarget dashboardPlace{QStringLiteral("dashboard"), {}, {}};
 
 } // namespace
 
@@ -80,13 +80,13 @@ MainWindow::MainWindow(Engine &engine, QWidget *parent)
     setWindowTitle(tr("%1 – Millrace").arg(QDir(engine.dataDir()).dirName()));
     setAcceptDrops(true);
     m_commands.setDocuments(&m_documents);
-    makeCentre();
+    makeCentralWidget();
     makeCommands();
     makePageCommands();
     makePanels();
     makeMenus();
     m_status = new StatusLine(statusBar(), m_channels, m_commands, m_theme);
-    connect(m_status, &StatusLine::errorsRequested, this, [this](const QString &id) { openPlace(messagesPlace(m_engine, id, {MessageStatus::Error}, std::nullopt)); });
+    connect(m_status, &StatusLine::errorsRequested, this, [this](const QString &id) { navigateTo(messagesPlace(m_engine, id, {MessageStatus::Error}, std::nullopt)); });
     m_dialogs = new ChannelDialogs(engine, m_channels, m_commands, m_maker, m_documents, m_notice, this);
     connectParts();
     restoreLayout();
@@ -108,7 +108,7 @@ MainWindow::~MainWindow()
     delete centralWidget();
 }
 
-void MainWindow::openPlace(const Place &place)
+void MainWindow::navigateTo(const NavigationTarget &place)
 {
     if (m_pages->open(place))
         return;
@@ -117,18 +117,18 @@ void MainWindow::openPlace(const Place &place)
         m_dialogs->showFailure(tr("The page can't be opened."), tr("The item is no longer in this workspace."));
 }
 
-void MainWindow::takeFiles(const QStringList &fileNames)
+void MainWindow::openFiles(const QStringList &fileNames)
 {
-    m_dialogs->takeFiles(fileNames);
+    m_dialogs->openFiles(fileNames);
 }
 
 
-void MainWindow::makeCentre()
+void MainWindow::makeCentralWidget()
 {
     m_newChannelMenu = new QMenu(tr("New channel from a &template"), this);
     for (size_t at = 0; at < channelTemplates().size(); ++at) {
         m_newChannelMenu->addAction(channelTemplates()[at].title, this,
-                                    [this, at] { openPlace({startPlace.page, {}, {QStringLiteral("template"), QString::number(at)}}); });
+                                    [this, at] { navigateTo({startPlace.page, {}, {QStringLiteral("template"), QString::number(at)}}); });
     }
     m_columns = new QSplitter(Qt::Horizontal, this);
     m_columns->setObjectName(QStringLiteral("columns"));
@@ -161,7 +161,7 @@ void MainWindow::makeCommands()
 {
     m_registry->add(QStringLiteral("file.newChannel"),
                     {tr("&New channel…"), QStringLiteral("plus"), QStringLiteral("Ctrl+N"), tr("New channel from a template")},
-                    [this] { openPlace({startPlace.page, {}, {QStringLiteral("template")}}); });
+                    [this] { navigateTo({startPlace.page, {}, {QStringLiteral("template")}}); });
     QAction *import = m_registry->add(QStringLiteral("file.import"),
                                       {tr("&Import channels…"), QStringLiteral("import"), QStringLiteral("Ctrl+I"),
                                        tr("Import channel files from OIE or Mirth Connect")},
@@ -173,7 +173,7 @@ void MainWindow::makeCommands()
     m_registry->add(QStringLiteral("file.quit"), {tr("&Quit"), {}, QStringLiteral("Ctrl+Q"), tr("Stop the engine and quit")}, [this] { close(); });
     m_registry->add(QStringLiteral("view.dashboard"),
                     {tr("&Dashboard"), QStringLiteral("columns"), QStringLiteral("Ctrl+Alt+D"), tr("All channels with state and counters")},
-                    [this] { openPlace(dashboardPlace); });
+                    [this] { navigateTo(dashboardPlace); });
     QAction *workspace = m_registry->add(QStringLiteral("view.workspace"),
                                          {tr("&Workspace"), QStringLiteral("panel-left"), QStringLiteral("Ctrl+Alt+W"), tr("Show or hide the workspace")},
                                          [] {});
@@ -184,7 +184,7 @@ void MainWindow::makeCommands()
                     [this] { focusNextPane(1); });
     m_registry->add(QStringLiteral("window.previousPane"), {tr("Pre&vious pane"), {}, QStringLiteral("Shift+F6"), tr("Move to the previous pane")},
                     [this] { focusNextPane(-1); });
-    m_registry->add(QStringLiteral("help.start"), {tr("&Start page"), QStringLiteral("star"), {}, tr("Show the start page")}, [this] { openPlace(startPlace); });
+    m_registry->add(QStringLiteral("help.start"), {tr("&Start page"), QStringLiteral("star"), {}, tr("Show the start page")}, [this] { navigateTo(startPlace); });
     m_registry->add(QStringLiteral("help.about"), {tr("&About Millrace"), {}, {}, tr("Version and license")}, [this] { showAbout(); });
     m_registry->add(QStringLiteral("go.locator"), {tr("&Go to…"), QStringLiteral("search"), QStringLiteral("Ctrl+K"), tr("Go to a channel, step, message or command")},
                     [this] { m_locator->open(); });
@@ -192,7 +192,7 @@ void MainWindow::makeCommands()
                     [this] { m_locator->open(QStringLiteral("> ")); });
     for (const PageType &type : pageTypes()) {
         if (type.title)
-            m_registry->add(QStringLiteral("tools.") + type.name, {type.title(), {}, {}, tr("Open the page “%1”").arg(type.title())}, [this, name = type.name] { openPlace({name, {}, {}}); });
+            m_registry->add(QStringLiteral("tools.") + type.name, {type.title(), {}, {}, tr("Open the page “%1”").arg(type.title())}, [this, name = type.name] { navigateTo({name, {}, {}}); });
     }
     m_registry->add(m_workspace->newGroupAction());
     m_registry->add(m_workspace->editTagsAction());
@@ -222,12 +222,12 @@ void MainWindow::makePageCommands()
                         if (panes->isSplit())
                             panes->join();
                         else if (Page *page = panes->current())
-                            panes->moveAside(page);
+                            panes->moveToOtherSide(page);
                     });
     m_registry->add(QStringLiteral("window.moveAside"), {tr("Move to the other &side"), {}, {}, tr("Move the current page to the other side")},
                     [panes = m_pages->panes()] {
                         if (Page *page = panes->current())
-                            panes->moveAside(page);
+                            panes->moveToOtherSide(page);
                     });
     m_registry->add(QStringLiteral("window.moveOut"), {tr("Move to a new &window"), {}, {}, tr("Open the current page in a separate window")},
                     [panes = m_pages->panes()] {
@@ -276,10 +276,10 @@ void MainWindow::makePanels()
     auto *queues = new QueuesPanel(m_engine, m_channels);
     addPanel(queues, QStringLiteral("queues"), tr("Queues"), tr("Queued messages and their age"), queued);
     connect(queues, &QueuesPanel::countChanged, queued, &CountBadge::setCount);
-    connect(queues, &StatePanel::placeRequested, this, &MainWindow::openPlace);
+    connect(queues, &StatePanel::navigationRequested, this, &MainWindow::navigateTo);
     addPanel(new MapsPanel(m_engine, m_channels), QStringLiteral("maps"), tr("Maps"), tr("Global maps and the configuration map"));
     addPanel(new ThreadsPanel(m_channels), QStringLiteral("threads"), tr("Threads"), tr("Engine threads"));
-    connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) { openPlace(messagePlace(id, message)); });
+    connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) { navigateTo(messagePlace(id, message)); });
 }
 
 void MainWindow::addProblems()
@@ -288,7 +288,7 @@ void MainWindow::addProblems()
     auto *errors = new CountBadge(CountBadge::Kind::Error);
     errors->setObjectName(QStringLiteral("problemErrors"));
     addPanel(panel, QStringLiteral("problems"), tr("Problems"), tr("Channel errors and warnings"), errors);
-    connect(panel, &ProblemsPanel::placeRequested, this, &MainWindow::openPlace);
+    connect(panel, &ProblemsPanel::navigationRequested, this, &MainWindow::navigateTo);
     auto *count = new QToolButton(statusBar());
     count->setObjectName(QStringLiteral("statusProblems"));
     count->setAutoRaise(true);
@@ -322,7 +322,7 @@ void MainWindow::makeMenus()
     connect(look, &LookCommands::rebuildRequested, this, [this] { m_unsaved->whenAllIsSaved(tr("continue"), [this] { Q_EMIT rebuildRequested(); }); });
     auto *menus = new WindowMenus(this, *m_registry, m_newChannelMenu);
     m_locator = new Locator(new LocatorIndex(m_engine, m_channels, m_commands, *m_registry, *m_pages, this), this);
-    connect(m_locator, &Locator::placeRequested, this, &MainWindow::openPlace);
+    connect(m_locator, &Locator::navigationRequested, this, &MainWindow::navigateTo);
     menus->addToToolBar(m_locator);
     auto *gap = new QWidget(this);
     // Takes the remaining width.
@@ -336,8 +336,8 @@ void MainWindow::makeMenus()
 
 void MainWindow::connectParts()
 {
-    connect(m_dialogs, &ChannelDialogs::placeRequested, this, &MainWindow::openPlace);
-    connect(m_pages, &PageArea::placeRequested, this, &MainWindow::openPlace);
+    connect(m_dialogs, &ChannelDialogs::navigationRequested, this, &MainWindow::navigateTo);
+    connect(m_pages, &PageArea::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages, &PageArea::currentChanged, this, &MainWindow::currentPageChanged);
     connect(m_pages, &PageArea::currentTextChanged, this, &MainWindow::currentTextChanged);
     connect(m_pages, &PageArea::entered, this, &MainWindow::pageEntered);
@@ -356,14 +356,14 @@ void MainWindow::connectParts()
             m_bottomHeight = m_bottom->height();
     });
     connect(m_workspace, &WorkspacePane::channelOpened, this, [this](const QString &id) {
-        openPlace(m_pages->knows(channelPage) ? Place{channelPage, id, {}} : messagesPlace(id));
+        navigateTo(m_pages->knows(channelPage) ? NavigationTarget{channelPage, id, {}} : messagesPlace(id));
     });
-    connect(m_workspace, &WorkspacePane::placeRequested, this, &MainWindow::openPlace);
+    connect(m_workspace, &WorkspacePane::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_workspace, &WorkspacePane::groupExportRequested, m_dialogs, &ChannelDialogs::chooseGroupExport);
     connect(m_workspace, &WorkspacePane::newChannelRequested, this, [this] { m_registry->run(QStringLiteral("file.newChannel")); });
-    connect(&m_commands, &ChannelCommands::editRequested, this, [this](const QString &id) { openPlace({channelPage, id, {}}); });
+    connect(&m_commands, &ChannelCommands::editRequested, this, [this](const QString &id) { navigateTo({channelPage, id, {}}); });
     connect(&m_commands, &ChannelCommands::renameRequested, this,
-            [this](const QString &id) { openPlace({channelPage, id, {QStringLiteral("summary"), QStringLiteral("name")}}); });
+            [this](const QString &id) { navigateTo({channelPage, id, {QStringLiteral("summary"), QStringLiteral("name")}}); });
     connect(&m_commands, &ChannelCommands::cloneRequested, &m_maker, &ChannelMaker::clone);
     connect(&m_commands, &ChannelCommands::selectionChanged, m_workspace, [this] {
         if (m_commands.selection().size() == 1)
@@ -377,7 +377,7 @@ void MainWindow::connectParts()
 
 void MainWindow::showFirstPage()
 {
-    openPlace(m_channels.all().empty() ? startPlace : dashboardPlace);
+    navigateTo(m_channels.all().empty() ? startPlace : dashboardPlace);
 }
 
 void MainWindow::currentPageChanged()
@@ -388,7 +388,7 @@ void MainWindow::currentPageChanged()
     if (const Page *page = m_pages->current(); page && !m_channels.find(page->place().subject)) {
         if (!page->place().isSamePage(dashboardPlace))
             m_commands.setSelection({});
-        m_workspace->selectPlace(page->place());
+        m_workspace->selectTarget(page->place());
     }
     refreshPageCommands();
     currentTextChanged();
@@ -435,7 +435,7 @@ void MainWindow::offerRecovery()
                            // The page holds the document from here on.
                            const Result<std::shared_ptr<ChannelDocument>> document = m_documents.recover(id);
                            if (document)
-                               openPlace({channelPage, id, {}});
+                               navigateTo({channelPage, id, {}});
                            else
                                m_dialogs->showFailure(tr("The edits can't be recovered."), document.error().message);
                            offerRecovery();
@@ -541,7 +541,7 @@ void MainWindow::dropEvent(QDropEvent *event)
             files << url.toLocalFile();
     }
     event->acceptProposedAction();
-    takeFiles(files);
+    openFiles(files);
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
@@ -558,3 +558,5 @@ void MainWindow::closeEvent(QCloseEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_main_window.cpp"

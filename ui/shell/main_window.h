@@ -7,7 +7,7 @@
 #include "ui/commands/channel_commands.h"
 #include "ui/core/channel_list.h"
 #include "ui/commands/channel_maker.h"
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 #include "ui/theme/language.h"
 #include "ui/theme/theme.h"
 
@@ -44,14 +44,14 @@ public:
     ~MainWindow() override;
 
     /// Opens the page for the target, or shows an error if its subject no longer exists.
-    void openPlace(const Place &place);
+    void navigateTo(const NavigationTarget &place);
     PageArea *pages() const { return m_pages; }
     CommandRegistry *registry() const { return m_registry; }
     ChannelDocuments &documents() { return m_documents; }
     StallWatchdog *watchdog() const { return m_watchdog; } ///< Null in release builds.
     /// Imports the channel files and opens a message file in the Send Message dialog. Files are
     /// classified by content; see fileKind().
-    void takeFiles(const QStringList &fileNames);
+    void openFiles(const QStringList &fileNames);
 
 Q_SIGNALS:
     /// Asks the application to switch to the workspace in `folder`.
@@ -66,7 +66,7 @@ protected:
     void closeEvent(QCloseEvent *event) override;
 
 private:
-    void makeCentre();
+    void makeCentralWidget();
     void makeCommands();
     void makePageCommands();
     void makePanels();

@@ -3,7 +3,7 @@
 
 namespace millrace::ui {
 
-void NavigationHistory::visit(const Place &place)
+void NavigationHistory::visit(const NavigationTarget &place)
 {
     if (place.isNull() || (m_at >= 0 && m_places[m_at] == place))
         return;
@@ -15,7 +15,7 @@ void NavigationHistory::visit(const Place &place)
     Q_EMIT changed();
 }
 
-Place NavigationHistory::back()
+NavigationTarget NavigationHistory::back()
 {
     if (!canGoBack())
         return {};
@@ -24,7 +24,7 @@ Place NavigationHistory::back()
     return m_places[m_at];
 }
 
-Place NavigationHistory::forward()
+NavigationTarget NavigationHistory::forward()
 {
     if (!canGoForward())
         return {};
@@ -33,9 +33,9 @@ Place NavigationHistory::forward()
     return m_places[m_at];
 }
 
-QList<Place> NavigationHistory::recent() const
+QList<NavigationTarget> NavigationHistory::recent() const
 {
-    QList<Place> recent;
+    QList<NavigationTarget> recent;
     for (auto place = m_places.crbegin(); place != m_places.crend(); ++place) {
         if (!recent.contains(*place))
             recent << *place;
@@ -43,7 +43,7 @@ QList<Place> NavigationHistory::recent() const
     return recent;
 }
 
-void NavigationHistory::forget(const Place &page)
+void NavigationHistory::forget(const NavigationTarget &page)
 {
     for (qsizetype at = m_places.size() - 1; at >= 0; --at) {
         const bool repeats = at > 0 && m_places[at] == m_places[at - 1];
@@ -59,3 +59,5 @@ void NavigationHistory::forget(const Place &page)
 }
 
 } // namespace millrace::ui
+
+#include "moc_navigation_history.cpp"

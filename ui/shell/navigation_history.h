@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 
 #include <QList>
 #include <QObject>
@@ -20,23 +20,23 @@ public:
     using QObject::QObject;
 
     /// Records a visit and clears the forward history. Ignores a null target and the current one.
-    void visit(const Place &place);
+    void visit(const NavigationTarget &place);
     /// Moves one entry back and returns it, or returns a null target if there is none.
-    Place back();
+    NavigationTarget back();
     /// Moves one entry forward and returns it, or returns a null target if there is none.
-    Place forward();
+    NavigationTarget forward();
     bool canGoBack() const { return m_at > 0; }
     bool canGoForward() const { return m_at + 1 < m_places.size(); }
     /// Returns the distinct targets, latest first.
-    QList<Place> recent() const;
+    QList<NavigationTarget> recent() const;
     /// Removes all entries on the same page as `page`.
-    void forget(const Place &page);
+    void forget(const NavigationTarget &page);
 
 Q_SIGNALS:
     void changed();
 
 private:
-    QList<Place> m_places;
+    QList<NavigationTarget> m_places;
     qsizetype m_at = -1;
 };
 

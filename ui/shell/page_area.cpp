@@ -34,7 +34,7 @@ PageArea::PageArea(const std::vector<PageType> &types, const PageContext &contex
     connect(m_panes, &PagePanes::entered, this, &PageArea::entered);
     connect(m_panes, &PagePanes::closeRequested, this, [this](Page *page) { close({page}); });
     connect(m_panes, &PagePanes::menuRequested, this, &PageArea::showMenu);
-    connect(m_panes, &PagePanes::windowMade, this, [this](QWidget *window) { m_context.registry.attachTo(window); });
+    connect(m_panes, &PagePanes::windowCreated, this, [this](QWidget *window) { m_context.registry.attachTo(window); });
 }
 
 PageArea::~PageArea()
@@ -62,14 +62,14 @@ Page *PageArea::current() const
     return m_panes->current();
 }
 
-Page *PageArea::find(const Place &place) const
+Page *PageArea::find(const NavigationTarget &place) const
 {
     const QList<Page *> open = pages();
     const auto found = std::find_if(open.begin(), open.end(), [&place](const Page *page) { return page->place().isSamePage(place); });
     return found == open.end() ? nullptr : *found;
 }
 
-Page *PageArea::make(const Place &place, PagePane *pane)
+Page *PageArea::make(const NavigationTarget &place, PagePane *pane)
 {
     const auto type = std::find_if(m_types.begin(), m_types.end(), [&place](const PageType &candidate) { return candidate.name == place.page; });
     Page *page = type == m_types.end() ? nullptr : type->make(place, m_context, this);
@@ -80,7 +80,7 @@ Page *PageArea::make(const Place &place, PagePane *pane)
     return page;
 }
 
-Page *PageArea::open(const Place &place)
+Page *PageArea::open(const NavigationTarget &place)
 {
     Page *page = find(place);
     if (!page)
@@ -88,12 +88,12 @@ Page *PageArea::open(const Place &place)
     if (!page)
         return nullptr;
     // Keep the page's previous position out of the history.
-    const bool travels = std::exchange(m_travels, true);
+    const bool travels = std::exchange(m_isNavigating, true);
     m_panes->bringToFront(page);
     page->goTo(place);
-    m_travels = travels;
+    m_isNavigating = travels;
     takeFocus(page);
-    if (!m_travels)
+    if (!m_isNavigating)
         m_history.visit(page->place());
     return page;
 }
@@ -110,12 +110,12 @@ void PageArea::takeFocus(Page *page)
 void PageArea::watch(Page *page)
 {
     page->installEventFilter(this);
-    connect(page, &Page::placeRequested, this, &PageArea::placeRequested);
+    connect(page, &Page::navigationRequested, this, &PageArea::navigationRequested);
     connect(page, &Page::moved, this, [this, page] {
-        if (page == current() && !m_travels)
+        if (page == current() && !m_isNavigating)
             m_history.visit(page->place());
     });
-    connect(page, &Page::subjectGone, this, [this, page] {
+    connect(page, &Page::subjectRemoved, this, [this, page] {
         m_history.forget(page->place());
         closeNow(page);
     });
@@ -150,7 +150,7 @@ void PageArea::currentPageChanged()
     if (page)
         m_panes->paneOf(page)->question()->dismiss();
     m_undoGroup->setActiveStack(page ? page->undoStack() : nullptr);
-    if (page && !m_travels)
+    if (page && !m_isNavigating)
         m_history.visit(page->place());
     Q_EMIT currentChanged();
 }
@@ -259,16 +259,16 @@ void PageArea::closeNow(Page *page)
 
 void PageArea::goBack()
 {
-    m_travels = true;
+    m_isNavigating = true;
     while (m_history.canGoBack() && !open(m_history.back())) { }
-    m_travels = false;
+    m_isNavigating = false;
 }
 
 void PageArea::goForward()
 {
-    m_travels = true;
+    m_isNavigating = true;
     while (m_history.canGoForward() && !open(m_history.forward())) { }
-    m_travels = false;
+    m_isNavigating = false;
 }
 
 
@@ -290,8 +290,8 @@ void PageArea::showMenu(Page *page, const QPoint &position)
     if (m_panes->isInWindow(page)) {
         menu.addAction(tr("Move &back to the main window"), this, [this, page] { m_panes->moveBack(page); });
     } else {
-        QAction *aside = menu.addAction(m_panes->isSplit() ? tr("Move to the other &side") : tr("&Split to the right"), this, [this, page] { m_panes->moveAside(page); });
-        aside->setEnabled(m_panes->canMoveAside(page));
+        QAction *aside = menu.addAction(m_panes->isSplit() ? tr("Move to the other &side") : tr("&Split to the right"), this, [this, page] { m_panes->moveToOtherSide(page); });
+        aside->setEnabled(m_panes->canMoveToOtherSide(page));
         menu.addAction(tr("Move to a new &window"), this, [this, page] { m_panes->moveToWindow(page); });
     }
     menu.exec(position);
@@ -322,7 +322,7 @@ QByteArray PageArea::session() const
 
 bool PageArea::restoreSession(const QByteArray &session)
 {
-    m_travels = true;
+    m_isNavigating = true;
     Page *front = nullptr; // of the first side
     for (const QJsonValue &value : QJsonDocument::fromJson(session).array()) {
         PagePanes::State state;
@@ -333,7 +333,7 @@ bool PageArea::restoreSession(const QByteArray &session)
         Page *current = nullptr;
         const QJsonArray places = value[QStringLiteral("places")].toArray();
         for (qsizetype at = 0; at < places.size(); ++at) {
-            const Place place = Place::fromString(places[at].toString());
+            const NavigationTarget place = NavigationTarget::fromString(places[at].toString());
             if (place.isNull() || find(place))
                 continue;
             if (!pane)
@@ -354,10 +354,12 @@ bool PageArea::restoreSession(const QByteArray &session)
     }
     if (front)
         m_panes->bringToFront(front);
-    m_travels = false;
+    m_isNavigating = false;
     if (front)
         m_history.visit(front->place());
     return front;
 }
 
 } // namespace millrace::ui
+
+#include "moc_page_area.cpp"

@@ -28,9 +28,9 @@ public:
 
     /// Navigates to the target, creating its page if needed. Returns null if the page type or
     /// subject does not exist.
-    Page *open(const Place &place);
+    Page *open(const NavigationTarget &place);
     /// Returns the open page for the target, or null.
-    Page *find(const Place &place) const;
+    Page *find(const NavigationTarget &place) const;
     /// Returns the current page, or null if none is open.
     Page *current() const;
     /// Returns whether `page` names a registered page type.
@@ -69,13 +69,13 @@ Q_SIGNALS:
     /// Emitted when the last page has closed.
     void emptied();
     /// Forwards Page::navigationRequested().
-    void placeRequested(const millrace::ui::Place &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &place);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    Page *make(const Place &place, PagePane *pane);
+    Page *make(const NavigationTarget &place, PagePane *pane);
     void watch(Page *page);
     void takeFocus(Page *page);
     void showMenu(Page *page, const QPoint &position);
@@ -93,7 +93,7 @@ private:
     QPointer<Page> m_current;
     QPointer<Page> m_closesWhenSaved;
     QList<QPointer<Page>> m_closing; ///< Still to be closed; the first may await confirmation.
-    bool m_travels = false; ///< Suppresses history entries for intermediate positions.
+    bool m_isNavigating = false; ///< Suppresses history entries for intermediate positions.
 };
 
 } // namespace millrace::ui

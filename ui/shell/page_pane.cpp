@@ -238,7 +238,7 @@ void PagePane::setCurrent(Page *page)
         Q_EMIT currentChanged();
 }
 
-void PagePane::setQuiet(bool quiet)
+void PagePane::setInactive(bool quiet)
 {
     m_tabs->setProperty("quiet", quiet);
     m_tabs->update();
@@ -292,3 +292,5 @@ void PagePane::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_page_pane.cpp"

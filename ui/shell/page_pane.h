@@ -35,7 +35,7 @@ public:
     MessageBar *question() const { return m_question; }
     QTabBar *tabs() const { return m_tabs; }
     /// Removes the accent from the current tab while another pane is active.
-    void setQuiet(bool quiet);
+    void setInactive(bool quiet);
 
 Q_SIGNALS:
     void currentChanged();

@@ -108,7 +108,7 @@ PagePane *PagePanes::makeWindow(const QByteArray &geometry)
     if (!window->restoreGeometry(geometry))
         window->resize(scaled(960, this), scaled(680, this));
     window->installEventFilter(this);
-    Q_EMIT windowMade(window);
+    Q_EMIT windowCreated(window);
     return pane;
 }
 
@@ -150,7 +150,7 @@ void PagePanes::activate(PagePane *pane)
     if (m_sides.contains(pane))
         m_lastSide = pane;
     for (PagePane *side : std::as_const(m_sides))
-        side->setQuiet(isSplit() && side != m_lastSide);
+        side->setInactive(isSplit() && side != m_lastSide);
     Q_EMIT currentChanged();
 }
 
@@ -205,7 +205,7 @@ void PagePanes::move(Page *page, PagePane *to)
     bringToFront(page);
     removeIfEmpty(from);
     for (PagePane *side : std::as_const(m_sides))
-        side->setQuiet(isSplit() && side != m_lastSide);
+        side->setInactive(isSplit() && side != m_lastSide);
     page->setFocus(Qt::OtherFocusReason);
 }
 
@@ -214,15 +214,15 @@ bool PagePanes::isInWindow(const Page *page) const
     return m_windows.contains(paneOf(page));
 }
 
-bool PagePanes::canMoveAside(const Page *page) const
+bool PagePanes::canMoveToOtherSide(const Page *page) const
 {
     const PagePane *pane = paneOf(page);
     return m_sides.contains(pane) && (isSplit() || pane->pages().size() > 1);
 }
 
-void PagePanes::moveAside(Page *page)
+void PagePanes::moveToOtherSide(Page *page)
 {
-    if (!canMoveAside(page))
+    if (!canMoveToOtherSide(page))
         return;
     PagePane *other = otherSide(paneOf(page));
     move(page, other ? other : makeSide());
@@ -271,7 +271,7 @@ void PagePanes::drop(Page *page, const QPoint &globalPosition)
         if (pane != from)
             move(page, pane);
         else if (!isSplit() && m_sides.contains(pane) && isRight)
-            moveAside(page);
+            moveToOtherSide(page);
         return;
     }
     if (!window()->geometry().contains(globalPosition))
@@ -316,3 +316,5 @@ std::vector<PagePanes::State> PagePanes::state() const
 }
 
 } // namespace millrace::ui
+
+#include "moc_page_panes.cpp"

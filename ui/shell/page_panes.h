@@ -39,9 +39,9 @@ public:
     bool isSplit() const { return m_sides.size() > 1; }
     /// Returns whether `page` is in a detached window.
     bool isInWindow(const Page *page) const;
-    bool canMoveAside(const Page *page) const;
+    bool canMoveToOtherSide(const Page *page) const;
     /// Moves `page` to the other side of the main window, splitting it if needed.
-    void moveAside(Page *page);
+    void moveToOtherSide(Page *page);
     void moveToWindow(Page *page, const QRect &geometry = {});
     /// Moves `page` from a detached window to the main window.
     void moveBack(Page *page);
@@ -70,7 +70,7 @@ Q_SIGNALS:
     void entered();
     void closeRequested(millrace::ui::Page *page);
     void menuRequested(millrace::ui::Page *page, const QPoint &position);
-    void windowMade(QWidget *window);
+    void windowCreated(QWidget *window);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -24,7 +24,7 @@ namespace millrace::ui {
 
 namespace {
 
-Page *makeStart(const Place &, const PageContext &context, QWidget *parent)
+Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     auto *page = new StartPage(context.channels, context.engine.dataDir(), parent);
     QObject::connect(page, &StartPage::exampleRequested, &context.maker, &ChannelMaker::makeExample);
@@ -37,19 +37,19 @@ Page *makeStart(const Place &, const PageContext &context, QWidget *parent)
     return page;
 }
 
-Page *makeDashboard(const Place &, const PageContext &context, QWidget *parent)
+Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     auto *page = new DashboardPage(context.channels, context.activity, context.commands, parent);
     CommandRegistry *registry = &context.registry;
     QObject::connect(page, &DashboardPage::importRequested, registry, [registry] { registry->run(QStringLiteral("file.import")); });
     QObject::connect(page, &DashboardPage::messagesRequested, page,
                      [page, engine = &context.engine](const QString &channel, const std::vector<MessageStatus> &statuses, int connector) {
-                         Q_EMIT page->placeRequested(messagesPlace(*engine, channel, statuses, connector < 0 ? std::nullopt : std::optional<MetaDataId>(connector)));
+                         Q_EMIT page->navigationRequested(messagesPlace(*engine, channel, statuses, connector < 0 ? std::nullopt : std::optional<MetaDataId>(connector)));
                      });
     return page;
 }
 
-Page *makeMessages(const Place &place, const PageContext &context, QWidget *parent)
+Page *makeMessages(const NavigationTarget &place, const PageContext &context, QWidget *parent)
 {
     if (!context.channels.find(place.subject))
         return nullptr;
@@ -62,39 +62,39 @@ Page *makeMessages(const Place &place, const PageContext &context, QWidget *pare
     return page;
 }
 
-Page *makeChannel(const Place &place, const PageContext &context, QWidget *parent)
+Page *makeChannel(const NavigationTarget &place, const PageContext &context, QWidget *parent)
 {
     std::shared_ptr<ChannelDocument> document = context.documents.open(place.subject);
-    return document ? new ChannelPage(std::move(document), context.engine, context.channels, context.commands, context.problems, place.spot.value(0), parent)
+    return document ? new ChannelPage(std::move(document), context.engine, context.channels, context.commands, context.problems, place.subpath.value(0), parent)
                     : nullptr;
 }
 
-Page *makeKeys(const Place &, const PageContext &context, QWidget *parent)
+Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return new KeysPage(context.registry, parent);
 }
 
-Page *makeGlobalScripts(const Place &, const PageContext &context, QWidget *parent)
+Page *makeGlobalScripts(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return new GlobalScriptsPage(context.engine, parent);
 }
 
-Page *makeCodeTemplates(const Place &, const PageContext &context, QWidget *parent)
+Page *makeCodeTemplates(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return new CodeTemplatesPage(context.engine, context.channels, parent);
 }
 
-Page *makeConfiguration(const Place &, const PageContext &context, QWidget *parent)
+Page *makeConfiguration(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return new ConfigurationPage(context.engine, parent);
 }
 
-Page *makeSettings(const Place &, const PageContext &context, QWidget *parent)
+Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     return new SettingsPage(context.engine, parent);
 }
 
-Page *makeSteps(const Place &place, const PageContext &context, QWidget *parent)
+Page *makeSteps(const NavigationTarget &place, const PageContext &context, QWidget *parent)
 {
     auto document = context.documents.open(place.subject);
     return document ? new StepsPage(std::move(document), context.engine, context.channels, context.commands, context.problems, parent) : nullptr;

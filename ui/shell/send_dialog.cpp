@@ -258,10 +258,10 @@ void SendDialog::showOutcome(const ChannelId &id, const Result<SendOutcome> &res
     }
     const MessageId messageId = result->messageId;
     const bool failed = result->status == MessageStatus::Error;
-    const QString lead = tr("Message %1: %2.").arg(grouped(messageId), statusWord(result->status));
+    const QString lead = tr("Message %1: %2.").arg(grouped(messageId), messageStatusLabel(result->status));
     QString text = tr("No response.");
     if (result->response) {
-        text = tr("Response: %1.").arg(statusWord(result->response->status));
+        text = tr("Response: %1.").arg(messageStatusLabel(result->response->status));
         if (!result->response->statusMessage.isEmpty())
             text += QLatin1Char(' ') + result->response->statusMessage;
     }
@@ -273,3 +273,5 @@ void SendDialog::showOutcome(const ChannelId &id, const Result<SendOutcome> &res
 }
 
 } // namespace millrace::ui
+
+#include "moc_send_dialog.cpp"

@@ -37,3 +37,5 @@ void StallWatchdog::beat()
 }
 
 } // namespace millrace::ui
+
+#include "moc_stall_watchdog.cpp"

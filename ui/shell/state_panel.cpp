@@ -101,7 +101,7 @@ QVariant StateModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole: return row.cells.value(index.column()).left(1000);
     case Qt::TextAlignmentRole: return int((m_numbers.contains(index.column()) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     case LinkRole: return index.column() == m_link && !row.place.isNull();
-    case InkRole: return index.column() == m_link ? QVariant(int(Token::Accent)) : QVariant();
+    case TextColorTokenRole: return index.column() == m_link ? QVariant(int(Token::Accent)) : QVariant();
     default: return {};
     }
 }
@@ -189,7 +189,7 @@ void StatePanel::open(const QModelIndex &index)
 {
     const StateRow &row = m_model->row(m_proxy->mapToSource(index));
     if (!row.place.isNull())
-        Q_EMIT placeRequested(row.place);
+        Q_EMIT navigationRequested(row.place);
 }
 
 void StatePanel::showEmptyState()
@@ -214,3 +214,5 @@ void StatePanel::hideEvent(QHideEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_state_panel.cpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 #include "ui/theme/tokens.h"
 
 #include <QAbstractTableModel>
@@ -25,7 +25,7 @@ struct StateRow
 {
     QString key; ///< Identifies the row across refreshes. Must be unique.
     QStringList cells;
-    Place place = {}; ///< The link target, or null.
+    NavigationTarget place = {}; ///< The link target, or null.
     QString whole = {}; ///< The full text for a detail view.
 
     bool operator==(const StateRow &) const = default;
@@ -89,7 +89,7 @@ public:
     StateModel *model() const { return m_model; }
 
 Q_SIGNALS:
-    void placeRequested(const millrace::ui::Place &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &place);
 
 protected:
     /// Fetches the state and calls setRows(), immediately or asynchronously.

@@ -2,7 +2,7 @@
 #include "ui/shell/status_line.h"
 
 #include "ui/theme/fonts.h"
-#include "ui/widgets/change_words.h"
+#include "ui/widgets/revision_text.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/text.h"
 
@@ -116,3 +116,5 @@ void StatusLine::openErrors()
 }
 
 } // namespace millrace::ui
+
+#include "moc_status_line.cpp"

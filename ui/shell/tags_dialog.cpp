@@ -5,7 +5,7 @@
 #include "ui/theme/style.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/error_line.h"
-#include "ui/widgets/ink_label.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/tag_chips.h"
 
@@ -32,7 +32,7 @@ namespace {
 class Swatch : public QAbstractButton
 {
 public:
-    Swatch(const QString &name, const TagColour &colour, QWidget *parent) : QAbstractButton(parent), m_colour(colour)
+    Swatch(const QString &name, const TagColor &colour, QWidget *parent) : QAbstractButton(parent), m_colour(colour)
     {
         setCheckable(true);
         setText(name);
@@ -41,7 +41,7 @@ public:
         setFocusPolicy(Qt::StrongFocus);
         setFixedSize(scaled(28, this), scaled(28, this));
     }
-    const TagColour &colour() const { return m_colour; }
+    const TagColor &colour() const { return m_colour; }
 
 protected:
     void paintEvent(QPaintEvent *) override
@@ -62,7 +62,7 @@ protected:
     }
 
 private:
-    const TagColour m_colour;
+    const TagColor m_colour;
 };
 
 const ChannelTag *findTag(const std::vector<ChannelTag> &tags, const QString &id)
@@ -71,7 +71,7 @@ const ChannelTag *findTag(const std::vector<ChannelTag> &tags, const QString &id
     return found == tags.end() ? nullptr : &*found;
 }
 
-QIcon dotIcon(const TagColour &colour, const QWidget *widget)
+QIcon dotIcon(const TagColor &colour, const QWidget *widget)
 {
     const int side = scaled(16, widget);
     QPixmap pixmap(QSize(side, side) * widget->devicePixelRatioF());
@@ -93,7 +93,7 @@ TagsDialog::TagsDialog(std::vector<ChannelTag> tags, QWidget *parent)
     , m_stored(tags)
     , m_tags(std::move(tags))
     , m_list(new QListWidget(this))
-    , m_empty(new InkLabel(Token::Text2, m_list->viewport()))
+    , m_empty(new ColorLabel(Token::Text2, m_list->viewport()))
     , m_remove(new LinkButton(tr("Delete tag"), this))
 {
     setObjectName(QStringLiteral("tagsDialog"));
@@ -144,7 +144,7 @@ QWidget *TagsDialog::buildForm()
     m_name->setAccessibleName(tr("Tag name"));
     m_problem = new ErrorLine(form);
     m_problem->setObjectName(QStringLiteral("tagProblem"));
-    m_channels = new InkLabel(Token::Text2, form);
+    m_channels = new ColorLabel(Token::Text2, form);
     m_channels->setObjectName(QStringLiteral("tagChannels"));
     m_channels->setFont(secondaryFont(font()));
     auto *swatches = new QWidget(form);
@@ -172,7 +172,7 @@ void TagsDialog::addSwatches(QWidget *row)
     auto *layout = new QHBoxLayout(row);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    for (const NamedTagColour &named : tagColours()) {
+    for (const NamedTagColor &named : tagColors()) {
         auto *swatch = new Swatch(named.name, named.colour, row);
         swatch->setObjectName(QStringLiteral("tagColour%1").arg(m_swatches->buttons().size()));
         m_swatches->addButton(swatch);
@@ -284,7 +284,7 @@ void TagsDialog::rename(const QString &name)
     refresh();
 }
 
-void TagsDialog::setColour(const TagColour &colour)
+void TagsDialog::setColour(const TagColor &colour)
 {
     const int row = m_list->currentRow();
     m_tags[size_t(row)].colour = colour;
@@ -310,7 +310,7 @@ void TagsDialog::addTag()
     QString name = tr("New tag");
     for (int number = 2; isTaken(name); ++number)
         name = tr("New tag %1").arg(number);
-    m_tags.push_back({QUuid::createUuid().toString(QUuid::WithoutBraces), name, nextTagColour(m_tags.size()), {}});
+    m_tags.push_back({QUuid::createUuid().toString(QUuid::WithoutBraces), name, nextTagColor(m_tags.size()), {}});
     m_list->addItem(new QListWidgetItem);
     refreshRow(m_list->count() - 1);
     m_list->setCurrentRow(m_list->count() - 1);
@@ -330,3 +330,5 @@ void TagsDialog::removeTag()
 }
 
 } // namespace millrace::ui
+
+#include "moc_tags_dialog.cpp"

@@ -15,7 +15,7 @@ class QPushButton;
 namespace millrace::ui {
 
 class ErrorLine;
-class InkLabel;
+class ColorLabel;
 class LinkButton;
 
 /// A dialog for adding, removing, renaming and coloring channel tags. It edits a copy; the caller
@@ -31,7 +31,7 @@ public:
 
     const std::vector<ChannelTag> &tags() const { return m_tags; }
     /// Sets the color of the selected tag.
-    void setColour(const TagColour &colour);
+    void setColour(const TagColor &colour);
     /// Reapplies the user's edits to `stored` after the workspace's tags changed. Tags deleted from
     /// the workspace disappear from the dialog.
     void follow(const std::vector<ChannelTag> &stored);
@@ -52,12 +52,12 @@ private:
     std::vector<ChannelTag> m_stored; ///< The tags before editing.
     std::vector<ChannelTag> m_tags; ///< The edited tags, in list order.
     QListWidget *m_list;
-    InkLabel *m_empty;
+    ColorLabel *m_empty;
     LinkButton *m_remove;
     QWidget *m_form;
     QLineEdit *m_name = nullptr;
     QButtonGroup *m_swatches = nullptr;
-    InkLabel *m_channels = nullptr;
+    ColorLabel *m_channels = nullptr;
     ErrorLine *m_problem = nullptr;
     QPushButton *m_save = nullptr;
 };

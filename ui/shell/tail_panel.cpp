@@ -98,7 +98,7 @@ QVariant TailModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole: return column == 0 ? dateAndTime(row.time) : row.cells.value(column - 1);
     case Qt::TextAlignmentRole:
         return int(column == m_messageColumn ? Qt::AlignRight | Qt::AlignVCenter : Qt::AlignLeft | Qt::AlignVCenter);
-    case InkRole:
+    case TextColorTokenRole:
         if (column == 0 || (column == 3 && column != m_messageColumn))
             return int(Token::Text2);
         if (column == m_messageColumn)
@@ -350,8 +350,8 @@ void LogPanel::rowsAdded()
     const qint64 warnings = model()->count(LogLevel::Warning);
     m_levels->setText(0, errors > 0 ? tr("Error %1").arg(grouped(errors)) : tr("Error"));
     m_levels->setText(1, warnings > 0 ? tr("Warn %1").arg(grouped(warnings)) : tr("Warn"));
-    m_levels->setIconInk(0, errors > 0 ? Token::Error : Token::Text);
-    m_levels->setIconInk(1, warnings > 0 ? Token::Warning : Token::Text);
+    m_levels->setIconColorToken(0, errors > 0 ? Token::Error : Token::Text);
+    m_levels->setIconColorToken(1, warnings > 0 ? Token::Warning : Token::Text);
     Q_EMIT countsChanged(errors, warnings);
 }
 
@@ -373,7 +373,7 @@ std::vector<TailRow> ConnectionsPanel::newRows()
         m_last = event.number;
         const LogLevel level = event.state == ConnectionState::Failure ? LogLevel::Error : LogLevel::Info;
         rows.push_back({event.time, level,
-                        {connectionStateWord(event.state), event.channelName, event.metaDataId == sourceMetaDataId ? tr("Source") : event.connectorName,
+                        {connectionStateLabel(event.state), event.channelName, event.metaDataId == sourceMetaDataId ? tr("Source") : event.connectorName,
                          event.text},
                         event.channelId, 0});
     }
@@ -381,3 +381,5 @@ std::vector<TailRow> ConnectionsPanel::newRows()
 }
 
 } // namespace millrace::ui
+
+#include "moc_tail_panel.cpp"

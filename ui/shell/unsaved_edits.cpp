@@ -14,21 +14,21 @@ UnsavedEdits::UnsavedEdits(PageArea *pages, MessageBar *notice, QObject *parent)
 
 void UnsavedEdits::save()
 {
-    delete m_plan;
+    delete m_pendingAction;
     if (Page *page = m_pages->current(); page && page->isModified())
         page->save();
 }
 
 void UnsavedEdits::saveAll()
 {
-    delete m_plan;
+    delete m_pendingAction;
     for (Page *page : m_pages->modifiedPages())
         page->save();
 }
 
 void UnsavedEdits::whenAllIsSaved(const QString &doing, std::function<void()> then)
 {
-    delete m_plan;
+    delete m_pendingAction;
     QStringList titles;
     for (const Page *page : m_pages->modifiedPages())
         titles << page->title();
@@ -45,11 +45,11 @@ void UnsavedEdits::whenAllIsSaved(const QString &doing, std::function<void()> th
                     {tr("Discard and %1").arg(doing),
                      [this, then] {
                          m_notice->dismiss();
-                         m_goesUnsaved = true;
+                         m_discardOnClose = true;
                          then();
                          // If the action failed, the window and its edits remain and need a new
                          // confirmation.
-                         QMetaObject::invokeMethod(this, [this] { m_goesUnsaved = false; }, Qt::QueuedConnection);
+                         QMetaObject::invokeMethod(this, [this] { m_discardOnClose = false; }, Qt::QueuedConnection);
                      }},
                     {tr("Cancel"), [this] { m_notice->dismiss(); }}});
 }
@@ -59,36 +59,38 @@ void UnsavedEdits::whenAllIsSaved(const QString &doing, std::function<void()> th
 void UnsavedEdits::saveAllThen(const std::function<void()> &then)
 {
     saveAll();
-    m_plan = new QObject(this);
+    m_pendingAction = new QObject(this);
     const QList<Page *> saving = m_pages->modifiedPages();
     for (const Page *page : saving) {
         if (page->undoStack())
-            connect(page->undoStack(), &QUndoStack::indexChanged, m_plan, [this] { delete m_plan; });
+            connect(page->undoStack(), &QUndoStack::indexChanged, m_pendingAction, [this] { delete m_pendingAction; });
     }
     const auto look = [this, saving, then] {
         const QList<Page *> left = m_pages->modifiedPages();
         if (std::any_of(left.begin(), left.end(), [&saving](Page *page) { return !saving.contains(page); })) {
-            delete m_plan;
+            delete m_pendingAction;
         } else if (left.isEmpty()) {
-            delete m_plan;
+            delete m_pendingAction;
             then();
         }
     };
-    connect(m_pages, &PageArea::currentTextChanged, m_plan, look);
+    connect(m_pages, &PageArea::currentTextChanged, m_pendingAction, look);
     look();
 }
 
 bool UnsavedEdits::isDecided() const
 {
-    return m_goesUnsaved || m_pages->modifiedPages().isEmpty();
+    return m_discardOnClose || m_pages->modifiedPages().isEmpty();
 }
 
 void UnsavedEdits::leave()
 {
-    if (!m_goesUnsaved)
+    if (!m_discardOnClose)
         return;
     for (Page *page : m_pages->modifiedPages())
         m_pages->discardEdits(page);
 }
 
 } // namespace millrace::ui
+
+#include "moc_unsaved_edits.cpp"

@@ -39,8 +39,8 @@ private:
 
     PageArea *m_pages;
     MessageBar *m_notice;
-    QPointer<QObject> m_plan; ///< Deleting this connection context cancels the action.
-    bool m_goesUnsaved = false; ///< Set only while the confirmed action runs.
+    QPointer<QObject> m_pendingAction; ///< Deleting this connection context cancels the action.
+    bool m_discardOnClose = false; ///< Set only while the confirmed action runs.
 };
 
 } // namespace millrace::ui

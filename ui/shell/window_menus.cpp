@@ -118,3 +118,5 @@ void WindowMenus::addToToolBar(QWidget *widget)
 }
 
 } // namespace millrace::ui
+
+#include "moc_window_menus.cpp"

@@ -145,12 +145,12 @@ void WorkspacePane::connectTree()
     m_view->installEventFilter(this);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &WorkspacePane::selectionChanged);
     connect(m_view, &QTreeView::doubleClicked, this, [this](const QModelIndex &index) {
-        if (workspaceRowKind(index) != WorkspaceModel::Kind::Place)
+        if (workspaceRowKind(index) != WorkspaceModel::Kind::NavigationTarget)
             openRow(index);
     });
     connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex &index) {
         // A plain click opens a page's row. With a modifier it only changes the selection.
-        if (workspaceRowKind(index) == WorkspaceModel::Kind::Place && QApplication::keyboardModifiers() == Qt::NoModifier)
+        if (workspaceRowKind(index) == WorkspaceModel::Kind::NavigationTarget && QApplication::keyboardModifiers() == Qt::NoModifier)
             openRow(index);
     });
     connect(m_view, &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
@@ -169,7 +169,7 @@ void WorkspacePane::connectTree()
 
 void WorkspacePane::fillMenu(QMenu *menu, const QModelIndex &index)
 {
-    if (index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::Place) {
+    if (index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::NavigationTarget) {
         menu->addAction(tr("Open"), this, [this, index = QPersistentModelIndex(index)] { openRow(index); });
         return;
     }
@@ -226,7 +226,7 @@ void WorkspacePane::openRow(const QModelIndex &index)
     switch (workspaceRowKind(index)) {
     case WorkspaceModel::Kind::Group: m_view->setExpanded(index, !m_view->isExpanded(index)); break;
     case WorkspaceModel::Kind::Channel: Q_EMIT channelOpened(idOf(index)); break;
-    case WorkspaceModel::Kind::Place: Q_EMIT placeRequested({idOf(index), {}, {}}); break;
+    case WorkspaceModel::Kind::NavigationTarget: Q_EMIT navigationRequested({idOf(index), {}, {}}); break;
     }
 }
 
@@ -304,7 +304,7 @@ void WorkspacePane::askForTag(const std::vector<ChannelId> &channels)
     connect(dialog, &QInputDialog::textValueSelected, this, [this, channels](const QString &text) {
         std::vector<ChannelTag> tags = m_channels.tags();
         if (!text.trimmed().isEmpty()) {
-            tags.push_back({newId(), text.trimmed(), nextTagColour(tags.size()), {channels.begin(), channels.end()}});
+            tags.push_back({newId(), text.trimmed(), nextTagColor(tags.size()), {channels.begin(), channels.end()}});
             m_channels.saveTags(tags);
         }
     });
@@ -315,7 +315,7 @@ void WorkspacePane::editTags()
 {
     auto *dialog = new TagsDialog(m_channels.tags(), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(&m_channels, &ChannelList::partsChanged, dialog, [this, dialog] { dialog->follow(m_channels.tags()); });
+    connect(&m_channels, &ChannelList::groupsOrTagsChanged, dialog, [this, dialog] { dialog->follow(m_channels.tags()); });
     connect(dialog, &QDialog::accepted, this, [this, dialog] { m_channels.saveTags(dialog->tags()); });
     dialog->open();
 }
@@ -325,7 +325,7 @@ void WorkspacePane::selectChannel(const ChannelId &id)
     select(m_model->findChannel(id));
 }
 
-void WorkspacePane::selectPlace(const Place &place)
+void WorkspacePane::selectTarget(const NavigationTarget &place)
 {
     select(m_model->findPlace(place.page));
 }
@@ -374,3 +374,5 @@ void WorkspacePane::selectionChanged()
 }
 
 } // namespace millrace::ui
+
+#include "moc_workspace_pane.cpp"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/commands/channel_commands.h"
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 
 #include <QWidget>
 
@@ -35,7 +35,7 @@ public:
     /// channel is unknown or filtered out.
     void selectChannel(const ChannelId &id);
     /// Selects the row of the target's page, or clears the selection if it has none.
-    void selectPlace(const Place &place);
+    void selectTarget(const NavigationTarget &place);
     QTreeView *view() const;
     QAction *newGroupAction() const { return m_newGroup; }
     QAction *editTagsAction() const { return m_editTags; }
@@ -45,7 +45,7 @@ public:
 Q_SIGNALS:
     void channelOpened(const QString &channelId);
     void newChannelRequested();
-    void placeRequested(const millrace::ui::Place &place);
+    void navigationRequested(const millrace::ui::NavigationTarget &place);
     void groupExportRequested(const QString &groupId);
 
 protected:

@@ -5,7 +5,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/cell_delegates.h"
-#include "ui/widgets/change_words.h"
+#include "ui/widgets/revision_text.h"
 #include "ui/widgets/tag_chips.h"
 #include "ui/widgets/text.h"
 
@@ -130,7 +130,7 @@ WorkspaceModel::WorkspaceModel(const ChannelList &channels, QObject *parent) : Q
     addPlaces();
     reconcile();
     connect(&channels, &ChannelList::listChanged, this, &WorkspaceModel::reconcile);
-    connect(&channels, &ChannelList::partsChanged, this, &WorkspaceModel::reconcile);
+    connect(&channels, &ChannelList::groupsOrTagsChanged, this, &WorkspaceModel::reconcile);
     connect(&channels, &ChannelList::channelsChanged, this, &WorkspaceModel::refreshStates);
     connect(this, &QStandardItemModel::itemChanged, this, [this](QStandardItem *item) {
         if (!m_filling && workspaceRowKind(item) == Kind::Group)
@@ -157,7 +157,7 @@ void WorkspaceModel::addPlaces()
         const auto &types = pageTypes();
         if (std::none_of(types.begin(), types.end(), [&](const PageType &type) { return type.name == place.page; }))
             continue;
-        QStandardItem *item = newItem(Kind::Place, place.page, place.iconName);
+        QStandardItem *item = newItem(Kind::NavigationTarget, place.page, place.iconName);
         item->setText(place.text);
         item->setData(place.text, FilterRole);
         appendRow(item);
@@ -190,7 +190,7 @@ QStandardItem *WorkspaceModel::findChannel(const ChannelId &id) const
 QStandardItem *WorkspaceModel::findPlace(const QString &page) const
 {
     for (int row = 0; row < rowCount(); ++row) {
-        if (workspaceRowKind(item(row)) == Kind::Place && item(row)->data(IdRole).toString() == page)
+        if (workspaceRowKind(item(row)) == Kind::NavigationTarget && item(row)->data(IdRole).toString() == page)
             return item(row);
     }
     return nullptr;
@@ -222,14 +222,14 @@ void WorkspaceModel::reconcile()
         }
         fill(known, channel);
     }
-    dropGone();
+    removeStaleRows();
     for (int row = 0; row < rowCount(); ++row) {
         if (workspaceRowKind(item(row)) == Kind::Group)
             item(row)->setData(item(row)->rowCount(), CountRole);
     }
 }
 
-void WorkspaceModel::dropGone()
+void WorkspaceModel::removeStaleRows()
 {
     for (int row = rowCount() - 1; row >= 0; --row) {
         QStandardItem *top = item(row);
@@ -263,14 +263,14 @@ void WorkspaceModel::fill(QStandardItem *item, const ChannelGroup &group)
 
 void WorkspaceModel::fill(QStandardItem *item, const ChannelSnapshot &channel) const
 {
-    const QString state = channelStateWord(channel.state);
+    const QString state = channelStateLabel(channel.state);
     const std::vector<ChannelTag> own = tagsOf(m_channels.tags(), channel.id);
     QStringList tags;
     for (const ChannelTag &tag : own)
         tags << tag.name;
     item->setData(QVariant::fromValue(own), TagsRole);
     item->setText(channel.name);
-    item->setData(int(channel.enabled ? Token::Text : Token::Text2), InkRole);
+    item->setData(int(channel.enabled ? Token::Text : Token::Text2), TextColorTokenRole);
     item->setData(int(channel.state), ChannelStateRole);
     item->setData(channel.isChangedSinceDeployed(), DifferentRole);
     item->setData(QString(channel.name + QLatin1Char(' ') + tags.join(QLatin1Char(' '))), FilterRole);
@@ -304,13 +304,13 @@ WorkspaceProxy::WorkspaceProxy(QObject *parent) : QSortFilterProxyModel(parent)
 bool WorkspaceProxy::lessThan(const QModelIndex &left, const QModelIndex &right) const
 {
     const auto isDashboard = [](const QModelIndex &index) {
-        return workspaceRowKind(index) == WorkspaceModel::Kind::Place && index.data(WorkspaceModel::IdRole).toString() == dashboardPage;
+        return workspaceRowKind(index) == WorkspaceModel::Kind::NavigationTarget && index.data(WorkspaceModel::IdRole).toString() == dashboardPage;
     };
     if (isDashboard(left) || isDashboard(right))
         return !isDashboard(right); // above all others
     if (workspaceRowKind(left) != workspaceRowKind(right))
         return workspaceRowKind(left) < workspaceRowKind(right);
-    if (workspaceRowKind(left) == WorkspaceModel::Kind::Place)
+    if (workspaceRowKind(left) == WorkspaceModel::Kind::NavigationTarget)
         return left.row() < right.row();
     return m_order.compare(left.data().toString(), right.data().toString()) < 0;
 }
@@ -420,3 +420,5 @@ void WorkspaceTree::drawRow(QPainter *painter, const QStyleOptionViewItem &optio
 }
 
 } // namespace millrace::ui
+
+#include "moc_workspace_tree.cpp"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/core/channel_list.h"
-#include "ui/core/place.h"
+#include "ui/core/navigation_target.h"
 
 #include <QCollator>
 #include <QSortFilterProxyModel>
@@ -23,7 +23,7 @@ class WorkspaceModel : public QStandardItemModel
 
 public:
     /// The kinds of rows, in display order.
-    enum class Kind { Group, Channel, Place };
+    enum class Kind { Group, Channel, NavigationTarget };
     enum Role { KindRole = Qt::UserRole + 1, IdRole, CountRole, DifferentRole, FilterRole, TagsRole };
 
     explicit WorkspaceModel(const ChannelList &channels, QObject *parent = nullptr);
@@ -41,7 +41,7 @@ Q_SIGNALS:
 private:
     void reconcile();
     void refreshStates();
-    void dropGone();
+    void removeStaleRows();
     void fill(QStandardItem *item, const ChannelGroup &group);
     void fill(QStandardItem *item, const ChannelSnapshot &channel) const;
     void addPlaces();

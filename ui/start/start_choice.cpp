@@ -101,3 +101,5 @@ void StartChoice::keyPressEvent(QKeyEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_start_choice.cpp"

@@ -270,17 +270,17 @@ void StartPage::showEvent(QShowEvent *event)
     m_example->setFocus(Qt::OtherFocusReason);
 }
 
-Place StartPage::place() const
+NavigationTarget StartPage::place() const
 {
     return {QStringLiteral("start"), {}, {}};
 }
 
-void StartPage::goTo(const Place &place)
+void StartPage::goTo(const NavigationTarget &place)
 {
-    if (place.spot.value(0) != QLatin1String("template"))
+    if (place.subpath.value(0) != QLatin1String("template"))
         return;
-    if (place.spot.size() > 1)
-        askForName(std::clamp(place.spot[1].toInt(), 0, int(channelTemplates().size()) - 1));
+    if (place.subpath.size() > 1)
+        askForName(std::clamp(place.subpath[1].toInt(), 0, int(channelTemplates().size()) - 1));
     else
         m_templateButtons.first()->setFocus(Qt::TabFocusReason);
 }
@@ -364,3 +364,5 @@ void StartPage::setNameProblem(const QString &sentence)
 }
 
 } // namespace millrace::ui
+
+#include "moc_start_page.cpp"

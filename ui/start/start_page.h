@@ -28,8 +28,8 @@ class StartPage : public Page
 public:
     StartPage(const ChannelList &channels, const QString &workspaceFolder, QWidget *parent = nullptr);
 
-    Place place() const override;
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override;
+    void goTo(const NavigationTarget &place) override;
     /// Hides the form after the channel has been created.
     void closeForm();
     QString title() const override;

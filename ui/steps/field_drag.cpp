@@ -100,7 +100,7 @@ QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTre
     return expression;
 }
 
-PropertyTree stepOfField(const FieldDrag &field, StepPart part, const std::vector<const PropertyTree *> &iterators)
+PropertyTree stepForField(const FieldDrag &field, StepPart part, const std::vector<const PropertyTree *> &iterators)
 {
     const QString expression = expressionIn(field, iterators);
     if (part == StepPart::Filter) {

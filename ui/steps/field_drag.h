@@ -45,7 +45,7 @@ QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTre
 
 /// Returns the step that dropping `field` creates: a Rule Builder in a filter, otherwise a Mapper
 /// for an inbound field or a Message Builder for an outbound one.
-PropertyTree stepOfField(const FieldDrag &field, StepPart part, const std::vector<const PropertyTree *> &iterators);
+PropertyTree stepForField(const FieldDrag &field, StepPart part, const std::vector<const PropertyTree *> &iterators);
 /// Suggests a variable name: "familyName" from the label, or "pid5_1" if there is none.
 QString variableName(const FieldDrag &field);
 

@@ -369,7 +369,7 @@ bool SamplePane::eventFilter(QObject *watched, QEvent *event)
     if (watched == m_text && event->type() == QEvent::PaletteChange)
         m_highlighter->rehighlight();
     // Undo shortcuts apply to the document's undo stack.
-    if (watched == m_text && leavesUndoToWindow(event)) {
+    if (watched == m_text && forwardUndoShortcut(event)) {
         flush();
         return true;
     }
@@ -558,3 +558,5 @@ void SamplePane::openFile()
 }
 
 } // namespace millrace::ui
+
+#include "moc_sample_pane.cpp"

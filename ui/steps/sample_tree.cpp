@@ -64,7 +64,7 @@ public:
     }
 
 private:
-    bool isFull() const { return m_tree.nodes.size() >= mostSampleNodes; }
+    bool isFull() const { return m_tree.nodes.size() >= maxSampleNodes; }
     int add(int parent, const QString &name, const QString &member)
     {
         ContentNode node;
@@ -174,7 +174,7 @@ SampleTree jsonTree(const QByteArray &json)
     tree.isXml = false;
     const DisplayText text = displayText(json, TextKind::Json, Indent::Off);
     tree.nodes = contentNodes(text, TextKind::Json, FieldMap());
-    tree.isCut = tree.nodes.size() > mostSampleNodes;
+    tree.isCut = tree.nodes.size() > maxSampleNodes;
     tree.paths.assign(tree.nodes.size(), {});
     for (size_t at = 0; at < tree.nodes.size(); ++at) {
         const ContentNode &node = tree.nodes[at];
@@ -288,3 +288,5 @@ QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelI
 }
 
 } // namespace millrace::ui
+
+#include "moc_sample_tree.cpp"

@@ -20,7 +20,7 @@ struct SampleTree
 };
 
 /// The size at which an XML tree is cut off.
-inline constexpr size_t mostSampleNodes = 20000;
+inline constexpr size_t maxSampleNodes = 20000;
 
 /// Builds the tree of serialized XML or JSON; other text gives only a root. Repeated elements get
 /// an index, and names in a namespace use `.*::name`. Malformed input gives the recognizable nodes

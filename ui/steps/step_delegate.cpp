@@ -165,3 +165,5 @@ void StepDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewI
 }
 
 } // namespace millrace::ui
+
+#include "moc_step_delegate.cpp"

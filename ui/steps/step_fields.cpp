@@ -223,7 +223,7 @@ bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int>
     return isChanged;
 }
 
-std::set<int> faultyEntries(const StepField &field, const PropertyTree &step)
+std::set<int> invalidEntries(const StepField &field, const PropertyTree &step)
 {
     std::set<int> faulty;
     const PropertyTree *const value = step.find(field.path);

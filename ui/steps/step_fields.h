@@ -60,7 +60,7 @@ std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTr
 /// counted from 1, or 0 for a single value. Returns false if nothing changed.
 bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int> &entries);
 /// Returns the entries that are not valid JavaScript, numbered as for putInQuotes().
-std::set<int> faultyEntries(const StepField &field, const PropertyTree &step);
+std::set<int> invalidEntries(const StepField &field, const PropertyTree &step);
 
 /// Returns the first problem of `step`, ignoring an Iterator's children, or nullopt. Blocks to read
 /// the file of an External Script.

@@ -2,12 +2,12 @@
 #include "ui/steps/step_form.h"
 
 #include "ui/code/script_editor.h"
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/steps/step_inputs.h"
 #include "ui/steps/step_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/error_line.h"
-#include "ui/widgets/ink_label.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
 
 #include <QEvent>
@@ -36,7 +36,7 @@ void followName(const PropertyTree &before, PropertyTree &step)
         step.set("name", step.value(path));
 }
 
-bool isIn(const ProblemPlace &place, const StepList &list)
+bool isIn(const ProblemLocation &place, const StepList &list)
 {
     const ProblemPart part = list.part == StepPart::Filter       ? ProblemPart::Filter
                              : list.part == StepPart::Transformer ? ProblemPart::Transformer
@@ -88,7 +88,7 @@ StepForm::StepForm(ChannelDocument &document, QWidget *parent)
     connect(&m_scriptTimer, &QTimer::timeout, this, &StepForm::flush);
     connect(m_script, &ScriptEditor::textEdited, this, &StepForm::scriptEdited);
     connect(m_script, &ScriptEditor::cursorMoved, this, [this](int line) { Q_EMIT lineChanged(line); });
-    m_script->setUndo(ScriptEditor::Undo::Owners);
+    m_script->setUndo(ScriptEditor::Undo::External);
     connect(m_script, &ScriptEditor::typingPaused, this, [this] {
         flush();
         m_document.endMerging();
@@ -148,7 +148,7 @@ void StepForm::addRow(const StepField &field)
     Row row;
     row.input = makeStepInput(field, m_grid->parentWidget());
     const int at = m_grid->rowCount();
-    row.label = new InkLabel(field.input == StepField::Input::Flag ? QString() : field.label, Token::Text2, m_grid->parentWidget());
+    row.label = new ColorLabel(field.input == StepField::Input::Flag ? QString() : field.label, Token::Text2, m_grid->parentWidget());
     row.label->setBuddy(row.input);
     row.label->setMinimumHeight(scaled(28, this));
     row.label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -230,7 +230,7 @@ void StepForm::check(Row &row, const PropertyTree &step)
     if (!problem)
         showWarning(row, step);
     else
-        offerQuotes(row, step, faultyEntries(row.input->field(), step));
+        offerQuotes(row, step, invalidEntries(row.input->field(), step));
 }
 
 void StepForm::showProblem(Row &row, const std::optional<StepProblem> &problem)
@@ -240,7 +240,7 @@ void StepForm::showProblem(Row &row, const std::optional<StepProblem> &problem)
     row.problem->setText(problem ? problem->text : QString());
     row.problem->setVisible(problem.has_value());
     row.quotes->hide();
-    row.label->setInk(problem ? Token::Error : Token::Text2);
+    row.label->setColorToken(problem ? Token::Error : Token::Text2);
     row.input->setInvalid(problem.has_value());
 }
 
@@ -257,7 +257,7 @@ void StepForm::setProblems(std::vector<ChannelProblem> problems)
     }
 }
 
-std::set<int> StepForm::entriesWithWords(const StepField &field) const
+std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
 {
     std::set<int> entries;
     for (const ChannelProblem &problem : m_problems) {
@@ -270,7 +270,7 @@ std::set<int> StepForm::entriesWithWords(const StepField &field) const
 
 void StepForm::showWarning(Row &row, const PropertyTree &step)
 {
-    const std::set<int> entries = isShown(row.input->field(), step) ? entriesWithWords(row.input->field()) : std::set<int>();
+    const std::set<int> entries = isShown(row.input->field(), step) ? entriesWithUndefinedNames(row.input->field()) : std::set<int>();
     if (entries.empty())
         return;
     row.help->hide();
@@ -367,11 +367,11 @@ void StepForm::updateScriptContext()
     if (m_functionsFor != context)
         m_script->setFunctions(functionsOf(m_templates, context));
     m_functionsFor = context;
-    KeyTexts texts = keyTexts(m_document.channel());
+    MapKeySources texts = keyTexts(m_document.channel());
     if (texts == m_keyTexts)
         return;
     m_keyTexts = texts;
-    nowOrAside(this, texts.bytes(), [texts] { return variablesOf(texts); }, [this, round = ++m_variablesRound](const QStringList &variables) {
+    runInlineOrAsync(this, texts.bytes(), [texts] { return variablesOf(texts); }, [this, round = ++m_variablesRound](const QStringList &variables) {
         if (round == m_variablesRound)
             m_script->setVariables(variables);
     });
@@ -414,3 +414,5 @@ void StepForm::goToLine(int line)
 }
 
 } // namespace millrace::ui
+
+#include "moc_step_form.cpp"

@@ -22,7 +22,7 @@ class QStackedLayout;
 namespace millrace::ui {
 
 class ErrorLine;
-class InkLabel;
+class ColorLabel;
 class LinkButton;
 class ScriptEditor;
 class StepInput;
@@ -64,7 +64,7 @@ private:
     struct Row
     {
         StepInput *input = nullptr;
-        InkLabel *label = nullptr;
+        ColorLabel *label = nullptr;
         QWidget *below = nullptr; ///< Holds the help or error below the input.
         QLabel *help = nullptr;
         ErrorLine *problem = nullptr;
@@ -82,7 +82,7 @@ private:
     void showWarning(Row &row, const PropertyTree &step);
     void offerQuotes(Row &row, const PropertyTree &step, std::set<int> entries);
     void putInQuotes(Row &row);
-    std::set<int> entriesWithWords(const StepField &field) const;
+    std::set<int> entriesWithUndefinedNames(const StepField &field) const;
     /// Discards the problems found in the field's previous value.
     void forgetProblems(const StepField &field);
     void scriptEdited();
@@ -104,7 +104,7 @@ private:
     bool m_isUntouched = false; ///< A new step shows no errors until it is edited.
     std::vector<CodeTemplate> m_templates;
     std::optional<CodeContext> m_functionsFor; ///< The context of the completed functions.
-    KeyTexts m_keyTexts; ///< The source of the completed variables.
+    MapKeySources m_keyTexts; ///< The source of the completed variables.
     int m_variablesRound = 0; ///< Identifies stale background results.
     QTimer m_scriptTimer;
     bool m_isScriptWaiting = false;

@@ -30,7 +30,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr double fieldWidth = 264; // of names and choices
-constexpr int mostRows = 10;
+constexpr int maxVisibleRows = 10;
 
 QHBoxLayout *rowOf(QWidget *widget)
 {
@@ -61,7 +61,7 @@ bool StepInput::eventFilter(QObject *watched, QEvent *event)
         Q_EMIT entered();
     if (event->type() == QEvent::FocusOut && static_cast<QFocusEvent *>(event)->reason() != Qt::PopupFocusReason)
         Q_EMIT left();
-    return leavesUndoToWindow(event) || QWidget::eventFilter(watched, event);
+    return forwardUndoShortcut(event) || QWidget::eventFilter(watched, event);
 }
 
 void StepInput::setInvalid(bool isInvalid)
@@ -142,8 +142,8 @@ void LineInput::chooseFile()
 }
 
 
-ExpressionEdit::ExpressionEdit(int fewestLines, int mostLines, QWidget *parent)
-    : QPlainTextEdit(parent), m_fewestLines(fewestLines), m_mostLines(mostLines)
+ExpressionEdit::ExpressionEdit(int minLines, int maxLines, QWidget *parent)
+    : QPlainTextEdit(parent), m_minLines(minLines), m_maxLines(maxLines)
 {
     setFrameShape(QFrame::NoFrame);
     setTabChangesFocus(true);
@@ -159,8 +159,8 @@ ExpressionEdit::ExpressionEdit(int fewestLines, int mostLines, QWidget *parent)
 void ExpressionEdit::fitHeight()
 {
     const int needed = int(std::ceil(document()->size().height()));
-    const int lines = std::clamp(needed, m_fewestLines, m_mostLines);
-    setVerticalScrollBarPolicy(needed > m_mostLines ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
+    const int lines = std::clamp(needed, m_minLines, m_maxLines);
+    setVerticalScrollBarPolicy(needed > m_maxLines ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
     const int height = int(std::ceil(lines * QFontMetricsF(font()).lineSpacing() + 2 * document()->documentMargin())) + 6;
     if (height != minimumHeight())
         setFixedHeight(height);
@@ -368,7 +368,7 @@ RowsInput::RowsInput(StepField stepField, QWidget *parent) : StepInput(std::move
     setRows({});
     connect(m_table->itemDelegate(), &QAbstractItemDelegate::closeEditor, this, [this](QWidget *, QAbstractItemDelegate::EndEditHint hint) {
         if (hint == QAbstractItemDelegate::SubmitModelCache) // Enter
-            goOn();
+            editNextCell();
     });
     connect(m_table, &QTableWidget::itemChanged, this, [this] {
         if (m_isReading)
@@ -415,7 +415,7 @@ void RowsInput::tidy()
 }
 
 // There is always a next cell, because the last row is blank.
-void RowsInput::goOn()
+void RowsInput::editNextCell()
 {
     const bool isRowDone = m_table->currentColumn() + 1 >= m_table->columnCount();
     const int row = m_table->currentRow() + (isRowDone ? 1 : 0);
@@ -426,8 +426,8 @@ void RowsInput::fitHeight()
 {
     const int header = m_table->horizontalHeader()->isHidden() ? 0 : scaled(28, this);
     const int rows = m_table->rowCount();
-    m_table->setVerticalScrollBarPolicy(rows > mostRows ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
-    m_table->setFixedHeight(header + m_table->verticalHeader()->defaultSectionSize() * std::clamp(rows, 1, mostRows) + 2 * m_table->frameWidth() + 1);
+    m_table->setVerticalScrollBarPolicy(rows > maxVisibleRows ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
+    m_table->setFixedHeight(header + m_table->verticalHeader()->defaultSectionSize() * std::clamp(rows, 1, maxVisibleRows) + 2 * m_table->frameWidth() + 1);
 }
 
 bool RowsInput::isTyping() const
@@ -482,3 +482,5 @@ bool RowsInput::eventFilter(QObject *watched, QEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_step_inputs.cpp"

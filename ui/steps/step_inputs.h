@@ -80,7 +80,7 @@ class ExpressionEdit : public QPlainTextEdit
     Q_OBJECT
 
 public:
-    ExpressionEdit(int fewestLines, int mostLines, QWidget *parent);
+    ExpressionEdit(int minLines, int maxLines, QWidget *parent);
 
 protected:
     bool event(QEvent *event) override;
@@ -92,8 +92,8 @@ protected:
 private:
     void fitHeight();
 
-    const int m_fewestLines;
-    const int m_mostLines;
+    const int m_minLines;
+    const int m_maxLines;
 };
 
 /// Edits a JavaScript expression.
@@ -176,7 +176,7 @@ private:
     Rows rows() const; ///< Omits blank rows.
     void setRows(const Rows &rows);
     void tidy();
-    void goOn();
+    void editNextCell();
     void fitHeight();
 
     QTableWidget *m_table;

@@ -217,3 +217,5 @@ bool StepListModel::dropMimeData(const QMimeData *data, Qt::DropAction action, i
 }
 
 } // namespace millrace::ui
+
+#include "moc_step_list_model.cpp"

@@ -138,8 +138,8 @@ void StepListPane::makeCommands()
         m_ofSelection.push_back(action);
         return action;
     };
-    m_moveUp = addCommand(QStringLiteral("moveUp"), tr("Move up"), QStringLiteral("chevron-up"), Qt::ALT | Qt::Key_Up, [this] { moveBeside(-1); });
-    m_moveDown = addCommand(QStringLiteral("moveDown"), tr("Move down"), QStringLiteral("chevron-down"), Qt::ALT | Qt::Key_Down, [this] { moveBeside(1); });
+    m_moveUp = addCommand(QStringLiteral("moveUp"), tr("Move up"), QStringLiteral("chevron-up"), Qt::ALT | Qt::Key_Up, [this] { moveByOne(-1); });
+    m_moveDown = addCommand(QStringLiteral("moveDown"), tr("Move down"), QStringLiteral("chevron-down"), Qt::ALT | Qt::Key_Down, [this] { moveByOne(1); });
     needsOne(addCommand(QStringLiteral("rename"), tr("Rename"), {}, Qt::Key_F2, [this] { m_view->edit(m_view->currentIndex()); }));
     needsOne(addCommand(QStringLiteral("toggle"), tr("Enable or disable"), {}, Qt::Key_Space, [this] { toggleEnabled(); }));
     m_join = addCommand(QStringLiteral("join"), tr("Swap \"and\" and \"or\""), {}, {}, [this] { toggleJoin(); });
@@ -282,8 +282,8 @@ void StepListPane::updateCommands()
     const StepPath at = current();
     for (QAction *action : m_ofSelection)
         action->setEnabled(!at.empty());
-    m_moveUp->setEnabled(!stepBeside(m_document.tree(), m_list, at, -1).empty());
-    m_moveDown->setEnabled(!stepBeside(m_document.tree(), m_list, at, 1).empty());
+    m_moveUp->setEnabled(!adjacentStepPath(m_document.tree(), m_list, at, -1).empty());
+    m_moveDown->setEnabled(!adjacentStepPath(m_document.tree(), m_list, at, 1).empty());
     m_join->setEnabled(m_view->currentIndex().data(JoinRole).isValid());
 }
 
@@ -298,7 +298,7 @@ std::vector<StepPath> StepListPane::selected() const
     return paths;
 }
 
-StepPath StepListPane::placeForNew() const
+StepPath StepListPane::insertionPath() const
 {
     StepPath at = current();
     if (at.empty())
@@ -326,13 +326,13 @@ void StepListPane::insert(std::vector<PropertyTree> steps, const StepPath &to, c
 
 void StepListPane::add(StepKind kind)
 {
-    insert({newStep(kind, m_list.part)}, placeForNew(), tr("Add %1").arg(stepKindName(kind)));
+    insert({newStep(kind, m_list.part)}, insertionPath(), tr("Add %1").arg(stepKindName(kind)));
     Q_EMIT editRequested();
 }
 
-void StepListPane::addOfField(const FieldDrag &field)
+void StepListPane::addForField(const FieldDrag &field)
 {
-    addOfField(field, placeForNew());
+    addForField(field, insertionPath());
 }
 
 void StepListPane::move(const std::vector<StepPath> &paths, const StepPath &to)
@@ -343,10 +343,10 @@ void StepListPane::move(const std::vector<StepPath> &paths, const StepPath &to)
     });
 }
 
-void StepListPane::moveBeside(int direction)
+void StepListPane::moveByOne(int direction)
 {
     std::vector<StepPath> paths = selected();
-    const StepPath to = paths.empty() ? StepPath() : stepBeside(m_document.tree(), m_list, direction < 0 ? paths.front() : paths.back(), direction);
+    const StepPath to = paths.empty() ? StepPath() : adjacentStepPath(m_document.tree(), m_list, direction < 0 ? paths.front() : paths.back(), direction);
     if (!to.empty())
         move(paths, to);
 }
@@ -390,7 +390,7 @@ void StepListPane::copy()
 void StepListPane::paste()
 {
     const QMimeData *data = QApplication::clipboard()->mimeData();
-    takeXml(data ? data->text().toUtf8() : QByteArray(), placeForNew(), tr("Paste"), tr("Not pasted."));
+    takeXml(data ? data->text().toUtf8() : QByteArray(), insertionPath(), tr("Paste"), tr("Not pasted."));
 }
 
 void StepListPane::takeXml(const QByteArray &xml, const StepPath &to, const QString &undoText, const QString &failure)
@@ -412,12 +412,12 @@ void StepListPane::takeDrop(const QMimeData *data, const StepPath &to)
         takeXml(data->text().toUtf8(), to, tr("Drop steps"), tr("Not added."));
         return;
     }
-    addOfField(*field, to);
+    addForField(*field, to);
 }
 
-void StepListPane::addOfField(const FieldDrag &field, const StepPath &to)
+void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
 {
-    const PropertyTree step = stepOfField(field, m_list.part, iteratorsAround(m_document.tree(), m_list, to));
+    const PropertyTree step = stepForField(field, m_list.part, enclosingIterators(m_document.tree(), m_list, to));
     insert({step}, to, tr("Add %1").arg(stepKindName(stepKind(step.name))));
 }
 
@@ -429,7 +429,7 @@ void StepListPane::importFile(const QString &fileName)
         m_notice->show(MessageBar::Kind::Error, failure, file.errorString());
         return;
     }
-    takeXml(file.readAll(), placeForNew(), tr("Import steps"), failure);
+    takeXml(file.readAll(), insertionPath(), tr("Import steps"), failure);
 }
 
 void StepListPane::exportFile(const QString &fileName)
@@ -469,3 +469,5 @@ void StepListPane::showMenu(const QPoint &position)
 }
 
 } // namespace millrace::ui
+
+#include "moc_step_list_pane.cpp"

@@ -43,7 +43,7 @@ public:
     /// Adds a step after the current one.
     void add(StepKind kind);
     /// Adds the step that stepForField() creates.
-    void addOfField(const FieldDrag &field);
+    void addForField(const FieldDrag &field);
     void importFile(const QString &fileName);
     void exportFile(const QString &fileName);
 
@@ -64,12 +64,12 @@ private:
     void refresh();
     void updateCommands();
     std::vector<StepPath> selected() const;
-    StepPath placeForNew() const;
+    StepPath insertionPath() const;
 
     void edit(const QString &text, const ChannelDocument::Change &change);
     void insert(std::vector<PropertyTree> steps, const StepPath &to, const QString &undoText);
-    void addOfField(const FieldDrag &field, const StepPath &to);
-    void moveBeside(int direction);
+    void addForField(const FieldDrag &field, const StepPath &to);
+    void moveByOne(int direction);
     void move(const std::vector<StepPath> &paths, const StepPath &to);
     void duplicate();
     void remove();

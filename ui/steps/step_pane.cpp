@@ -110,7 +110,7 @@ QWidget *StepPane::makeHeader()
 
 bool StepPane::eventFilter(QObject *watched, QEvent *event)
 {
-    return (watched == m_name && leavesUndoToWindow(event)) || QWidget::eventFilter(watched, event);
+    return (watched == m_name && forwardUndoShortcut(event)) || QWidget::eventFilter(watched, event);
 }
 
 void StepPane::paintEvent(QPaintEvent *)
@@ -239,3 +239,5 @@ void StepPane::focusForm()
 }
 
 } // namespace millrace::ui
+
+#include "moc_step_pane.cpp"

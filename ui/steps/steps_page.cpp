@@ -34,8 +34,8 @@ namespace millrace::ui {
 namespace {
 
 constexpr int checkDelay = 300; // Milliseconds after the last change.
-constexpr double mostNameWidth = 200;
-constexpr double roomForDataTypes = 1080; // A narrower page shows only the link.
+constexpr double maxNameWidth = 200;
+constexpr double minWidthForDataTypes = 1080; // A narrower page shows only the link.
 const QString columnsKey = QStringLiteral("steps/columns1");
 
 QString partText(StepPart part)
@@ -81,13 +81,13 @@ std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &docum
 
 } // namespace
 
-Place StepsPage::placeOf(const ChannelId &channel, const StepList &list, const QString &sequenceNumber, int line)
+NavigationTarget StepsPage::placeOf(const ChannelId &channel, const StepList &list, const QString &sequenceNumber, int line)
 {
-    Place place{QStringLiteral("steps"), channel, {QString::number(list.connector), partText(list.part)}};
+    NavigationTarget place{QStringLiteral("steps"), channel, {QString::number(list.connector), partText(list.part)}};
     if (!sequenceNumber.isEmpty())
-        place.spot << sequenceNumber;
+        place.subpath << sequenceNumber;
     if (!sequenceNumber.isEmpty() && line > 0)
-        place.spot << QString::number(line);
+        place.subpath << QString::number(line);
     return place;
 }
 
@@ -122,7 +122,7 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine, 
     connectPanes();
     connect(&channels, &ChannelList::listChanged, this, [this, channels = &channels] {
         if (!channels->find(m_document->id()))
-            Q_EMIT subjectGone();
+            Q_EMIT subjectRemoved();
     });
     connect(&problems, &ProblemList::changed, this, [this](const QString &channel) {
         if (channel == m_document->id())
@@ -192,9 +192,9 @@ QWidget *StepsPage::makeHeader()
     layout->addStretch(1);
     layout->addWidget(m_save);
     layout->addWidget(m_deploy);
-    connect(m_channelName, &LinkButton::clicked, this, [this] { Q_EMIT placeRequested({QStringLiteral("channel"), m_document->id(), {}}); });
+    connect(m_channelName, &LinkButton::clicked, this, [this] { Q_EMIT navigationRequested({QStringLiteral("channel"), m_document->id(), {}}); });
     connect(m_dataTypesLink, &LinkButton::clicked, this, [this] {
-        Q_EMIT placeRequested({QStringLiteral("channel"), m_document->id(), {QStringLiteral("summary"), QStringLiteral("dataTypes")}});
+        Q_EMIT navigationRequested({QStringLiteral("channel"), m_document->id(), {QStringLiteral("summary"), QStringLiteral("dataTypes")}});
     });
     connect(m_connector, &QComboBox::activated, this, [this] { setList({m_connector->currentData().toInt(), m_list.part}); });
     connect(m_part, &SegmentedSwitch::currentChanged, this, [this](int part) { setList({m_list.connector, StepPart(part)}); });
@@ -231,7 +231,7 @@ void StepsPage::connectPanes()
     });
     connect(m_steps, &StepListPane::editRequested, m_step, &StepPane::focusForm);
     connect(m_sample, &SamplePane::insertRequested, this, &StepsPage::insertField);
-    connect(m_sample, &SamplePane::stepRequested, this, [this](const FieldDrag &field) { m_steps->addOfField(field); });
+    connect(m_sample, &SamplePane::stepRequested, this, [this](const FieldDrag &field) { m_steps->addForField(field); });
     connect(m_sample, &SamplePane::fieldChanged, this, [this] { setStatusText(m_sample->fieldText()); });
     connect(&m_checkTimer, &QTimer::timeout, this, &StepsPage::check);
     connect(m_columns, &QSplitter::splitterMoved, this, [this] { QSettings().setValue(columnsKey, m_columns->saveState()); });
@@ -288,7 +288,7 @@ void StepsPage::fillConnectors()
 void StepsPage::refreshHeader()
 {
     const ChannelConfig &channel = m_document->channel();
-    m_channelName->setText(fontMetrics().elidedText(channel.name, Qt::ElideRight, scaled(mostNameWidth, this)));
+    m_channelName->setText(fontMetrics().elidedText(channel.name, Qt::ElideRight, scaled(maxNameWidth, this)));
     m_channelName->setToolTip(channel.name);
     m_channelName->setAccessibleName(channel.name);
     m_channelName->updateGeometry();
@@ -325,24 +325,24 @@ void StepsPage::documentChanged()
     Q_EMIT titleChanged();
 }
 
-Place StepsPage::place() const
+NavigationTarget StepsPage::place() const
 {
     return placeOf(m_document->id(), m_list, stepPathText(m_steps->current()));
 }
 
-void StepsPage::goTo(const Place &place)
+void StepsPage::goTo(const NavigationTarget &place)
 {
-    const QString connector = place.spot.value(0);
-    const StepList list{connector.isEmpty() ? sourceMetaDataId : connector.toInt(), place.spot.size() > 1 ? partOf(place.spot[1]) : m_list.part};
+    const QString connector = place.subpath.value(0);
+    const StepList list{connector.isEmpty() ? sourceMetaDataId : connector.toInt(), place.subpath.size() > 1 ? partOf(place.subpath[1]) : m_list.part};
     if (list != m_list)
         setList(list);
-    if (place.spot.size() < 3)
+    if (place.subpath.size() < 3)
         return;
     m_isMoving = true;
-    m_steps->setCurrent(stepPathOf(m_document->tree(), m_list, place.spot[2]));
+    m_steps->setCurrent(stepPathOf(m_document->tree(), m_list, place.subpath[2]));
     m_isMoving = false;
     m_steps->view()->setFocus();
-    if (const int line = place.spot.value(3).toInt(); line > 0) {
+    if (const int line = place.subpath.value(3).toInt(); line > 0) {
         m_step->focusForm();
         m_step->form()->goToLine(line);
     }
@@ -378,8 +378,8 @@ void StepsPage::saveAndDeploy()
 void StepsPage::insertField(const FieldDrag &field)
 {
     const StepPath path = m_steps->current();
-    if (path.empty() || !m_step->form()->insertExpression(expressionIn(field, iteratorsAround(m_document->tree(), m_list, path))))
-        m_steps->addOfField(field);
+    if (path.empty() || !m_step->form()->insertExpression(expressionIn(field, enclosingIterators(m_document->tree(), m_list, path))))
+        m_steps->addForField(field);
 }
 
 void StepsPage::showWhetherDeployable()
@@ -412,7 +412,7 @@ void StepsPage::check()
 void StepsPage::resizeEvent(QResizeEvent *event)
 {
     Page::resizeEvent(event);
-    m_dataTypes->setVisible(width() > scaled(roomForDataTypes, this));
+    m_dataTypes->setVisible(width() > scaled(minWidthForDataTypes, this));
 }
 
 void StepsPage::hideEvent(QHideEvent *event)
@@ -428,3 +428,5 @@ void StepsPage::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_steps_page.cpp"

@@ -44,10 +44,10 @@ public:
     /// Returns the target that opens `list`, optionally at a step and script line. Its path is
     /// {metadata ID, "filter" | "transformer" | "response", sequence number, line}; only the first
     /// item is required.
-    static Place placeOf(const ChannelId &channel, const StepList &list, const QString &sequenceNumber = {}, int line = 0);
+    static NavigationTarget placeOf(const ChannelId &channel, const StepList &list, const QString &sequenceNumber = {}, int line = 0);
 
-    Place place() const override;
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override;
+    void goTo(const NavigationTarget &place) override;
     QString title() const override;
     QString iconName() const override;
     QString statusText() const override { return m_statusText; }

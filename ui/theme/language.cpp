@@ -64,3 +64,5 @@ void Language::setChoice(const QString &code)
 }
 
 } // namespace millrace::ui
+
+#include "moc_language.cpp"

@@ -104,7 +104,7 @@ double chainWidth(size_t count)
 
 } // namespace
 
-QString statusWord(MessageStatus status)
+QString messageStatusLabel(MessageStatus status)
 {
     switch (status) {
     case MessageStatus::Received: return StatusTr::tr("Received");
@@ -210,7 +210,7 @@ std::pair<int, int> chainChipAt(const QPoint &position, const QRect &rect, const
     return {-1, -1};
 }
 
-QString channelStateWord(ChannelState state)
+QString channelStateLabel(ChannelState state)
 {
     switch (state) {
     case ChannelState::Undeployed: return StatusTr::tr("Not deployed");
@@ -226,7 +226,7 @@ QString channelStateWord(ChannelState state)
     return {};
 }
 
-QString connectionStateWord(ConnectionState state)
+QString connectionStateLabel(ConnectionState state)
 {
     switch (state) {
     case ConnectionState::Idle: return StatusTr::tr("Idle");

@@ -21,7 +21,7 @@ class QPainter;
 namespace millrace::ui {
 
 /// Returns the translated name of `status`, such as "Sent".
-QString statusWord(MessageStatus status);
+QString messageStatusLabel(MessageStatus status);
 
 QSize statusChipSize(const QFont &font); ///< 20 by 16 pixels at the base font.
 void paintStatusChip(QPainter *painter, const QPoint &topLeft, MessageStatus status, const QFont &font,
@@ -39,10 +39,10 @@ std::pair<int, int> chainChipAt(const QPoint &position, const QRect &rect, const
                                 const QFont &font);
 
 /// Returns the translated name of `state`, such as "Started".
-QString channelStateWord(ChannelState state);
+QString channelStateLabel(ChannelState state);
 Token channelStateToken(ChannelState state);
 /// Returns the translated name of `state`, such as "Idle".
-QString connectionStateWord(ConnectionState state);
+QString connectionStateLabel(ConnectionState state);
 /// Paints the symbol for `state`, such as play or pause, centered in `rect`.
 void paintChannelStateGlyph(QPainter *painter, const QRect &rect, ChannelState state, const QFont &font,
                             const Tokens &tokens);

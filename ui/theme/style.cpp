@@ -288,11 +288,11 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     case PE_IndicatorItemViewItemCheck: paintCheckBox(painter, option); return;
     case PE_IndicatorRadioButton: paintRadioButton(painter, option); return;
     case PE_IndicatorBranch:
-        if (isIn(option, State_Children)) {
+        if (hasState(option, State_Children)) {
             const int side = scaled(16, widget);
             QRect box(0, 0, side, side);
             box.moveCenter(option->rect.center());
-            paintIcon(painter, box, isIn(option, State_Open) ? QStringLiteral("chevron-down") : QStringLiteral("chevron-right"),
+            paintIcon(painter, box, hasState(option, State_Open) ? QStringLiteral("chevron-down") : QStringLiteral("chevron-right"),
                       tokens[Token::Text2]);
         }
         return;
@@ -300,7 +300,7 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     case PE_IndicatorArrowLeft:
     case PE_IndicatorArrowRight:
         paintIcon(painter, option->rect, element == PE_IndicatorArrowDown ? QStringLiteral("chevron-down") : element == PE_IndicatorArrowLeft ? QStringLiteral("chevron-left") : QStringLiteral("chevron-right"),
-                  tokens[isIn(option, State_Enabled) ? Token::Text2 : Token::Disabled]);
+                  tokens[hasState(option, State_Enabled) ? Token::Text2 : Token::Disabled]);
         return;
     case PE_IndicatorHeaderArrow: {
         const auto *header = qstyleoption_cast<const QStyleOptionHeader *>(option);
@@ -309,7 +309,7 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
         return;
     }
     case PE_IndicatorTabClose: {
-        if (isIn(option, State_MouseOver) && isIn(option, State_Enabled))
+        if (hasState(option, State_MouseOver) && hasState(option, State_Enabled))
             paintBox(painter, option->rect, tokens[Token::QuietSelection], {}, markRadius);
         const int side = scaled(14, widget);
         QRect box(0, 0, side, side);
@@ -394,7 +394,7 @@ void Style::drawControl(ControlElement element, const QStyleOption *option, QPai
     case CE_TabBarTabLabel:
         if (const auto *tab = qstyleoption_cast<const QStyleOptionTab *>(option)) {
             QStyleOptionTab copy = *tab;
-            const bool current = isIn(option, State_Selected) && !isSet(widget, "folded");
+            const bool current = hasState(option, State_Selected) && !isSet(widget, "folded");
             const Token ink = current ? Token::Text : Token::Text2;
             copy.palette.setColor(QPalette::WindowText, tokens[ink]);
             copy.state &= ~State_HasFocus; // the shape has drawn the ring
@@ -413,12 +413,12 @@ void Style::drawControl(ControlElement element, const QStyleOption *option, QPai
     case CE_MenuBarItem:
         if (const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option)) {
             painter->fillRect(item->rect, tokens[Token::Window]);
-            if (isIn(option, State_Selected) || isIn(option, State_Sunken))
+            if (hasState(option, State_Selected) || hasState(option, State_Sunken))
                 paintBox(painter, item->rect.adjusted(1, 2, -1, -2), tokens[Token::QuietSelection], {});
             int flags = Qt::AlignCenter | Qt::TextShowMnemonic | Qt::TextDontClip | Qt::TextSingleLine;
             if (!proxy()->styleHint(SH_UnderlineShortcut, option, widget))
                 flags |= Qt::TextHideMnemonic;
-            drawItemText(painter, item->rect, flags, item->palette, isIn(option, State_Enabled), item->text,
+            drawItemText(painter, item->rect, flags, item->palette, hasState(option, State_Enabled), item->text,
                          QPalette::WindowText);
         }
         return;
@@ -445,8 +445,8 @@ void Style::drawControl(ControlElement element, const QStyleOption *option, QPai
 void Style::drawToolButton(const QStyleOptionToolButton *button, QPainter *painter, const QWidget *widget) const
 {
     const Tokens &tokens = Tokens::of(button->palette);
-    const bool enabled = isIn(button, State_Enabled);
-    if (isIn(button, State_On) || isIn(button, State_Sunken) || isIn(button, State_MouseOver) || isIn(button, State_HasFocus))
+    const bool enabled = hasState(button, State_Enabled);
+    if (hasState(button, State_On) || hasState(button, State_Sunken) || hasState(button, State_MouseOver) || hasState(button, State_HasFocus))
         proxy()->drawPrimitive(PE_PanelButtonTool, button, painter, widget);
     const bool textBeside = button->toolButtonStyle == Qt::ToolButtonTextBesideIcon && !button->icon.isNull();
     if (!textBeside) {
@@ -486,7 +486,7 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
         QRect box(0, 0, side, side);
         box.moveCenter(arrow.center());
         paintIcon(painter, box, QStringLiteral("chevron-down"),
-                  Tokens::of(option->palette)[isIn(option, State_Enabled) ? Token::Text2 : Token::Disabled]);
+                  Tokens::of(option->palette)[hasState(option, State_Enabled) ? Token::Text2 : Token::Disabled]);
         return;
     }
     if (control == CC_SpinBox) {
@@ -503,3 +503,5 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
 }
 
 } // namespace millrace::ui
+
+#include "moc_style.cpp"

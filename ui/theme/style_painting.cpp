@@ -13,7 +13,7 @@
 
 namespace millrace::ui {
 
-bool isIn(const QStyleOption *option, QStyle::StateFlag state)
+bool hasState(const QStyleOption *option, QStyle::StateFlag state)
 {
     return option->state.testFlag(state);
 }
@@ -37,9 +37,9 @@ void paintBox(QPainter *painter, const QRect &rect, const QColor &fill, const QC
 void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidget *widget)
 {
     const Tokens &tokens = Tokens::of(option->palette);
-    const bool enabled = isIn(option, QStyle::State_Enabled);
-    const bool pressed = isIn(option, QStyle::State_Sunken) || isIn(option, QStyle::State_On);
-    const bool hovered = isIn(option, QStyle::State_MouseOver);
+    const bool enabled = hasState(option, QStyle::State_Enabled);
+    const bool pressed = hasState(option, QStyle::State_Sunken) || hasState(option, QStyle::State_On);
+    const bool hovered = hasState(option, QStyle::State_MouseOver);
     if (isSet(widget, "primary") && enabled) {
         QColor fill = tokens[Token::Accent];
         if (pressed)
@@ -47,7 +47,7 @@ void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidge
         else if (hovered)
             fill = fill.darker(107);
         paintBox(painter, option->rect, fill, fill);
-        if (isIn(option, QStyle::State_HasFocus))
+        if (hasState(option, QStyle::State_HasFocus))
             paintFocusRing(painter, option->rect.adjusted(2, 2, -2, -2), tokens[Token::OnAccent], markRadius);
         return;
     }
@@ -56,31 +56,31 @@ void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidge
         : hovered               ? Token::Faint
                                 : Token::Base;
     paintBox(painter, option->rect, tokens[fill], tokens[enabled ? Token::Control : Token::Line]);
-    if (isIn(option, QStyle::State_HasFocus))
+    if (hasState(option, QStyle::State_HasFocus))
         paintFocusRing(painter, option->rect, tokens[Token::Accent], controlRadius);
 }
 
 void paintToolButton(QPainter *painter, const QStyleOption *option)
 {
     const Tokens &tokens = Tokens::of(option->palette);
-    const bool enabled = isIn(option, QStyle::State_Enabled);
-    if (isIn(option, QStyle::State_On) || (enabled && isIn(option, QStyle::State_Sunken)))
+    const bool enabled = hasState(option, QStyle::State_Enabled);
+    if (hasState(option, QStyle::State_On) || (enabled && hasState(option, QStyle::State_Sunken)))
         paintBox(painter, option->rect, tokens[Token::QuietSelection], {});
-    else if (enabled && isIn(option, QStyle::State_MouseOver))
+    else if (enabled && hasState(option, QStyle::State_MouseOver))
         paintBox(painter, option->rect, tokens[Token::Faint], {});
-    if (isIn(option, QStyle::State_HasFocus))
+    if (hasState(option, QStyle::State_HasFocus))
         paintFocusRing(painter, option->rect, tokens[Token::Accent], controlRadius);
 }
 
 void paintField(QPainter *painter, const QStyleOption *option, const QWidget *widget)
 {
     const Tokens &tokens = Tokens::of(option->palette);
-    const bool enabled = isIn(option, QStyle::State_Enabled);
+    const bool enabled = hasState(option, QStyle::State_Enabled);
     paintBox(painter, option->rect, tokens[enabled ? Token::Base : Token::Window],
              tokens[enabled ? Token::Control : Token::Line]);
     if (isSet(widget, "invalid"))
         paintFocusRing(painter, option->rect, tokens[Token::Error], controlRadius);
-    else if (isIn(option, QStyle::State_HasFocus))
+    else if (hasState(option, QStyle::State_HasFocus))
         paintFocusRing(painter, option->rect, tokens[Token::Accent], controlRadius);
 }
 
@@ -90,7 +90,7 @@ void paintSpinBox(QPainter *painter, const QStyleOptionSpinBox *box, const QRect
     paintField(painter, box, widget);
     const int side = scaled(10, widget);
     const auto paintArrow = [&](const QRect &place, const char *name, QAbstractSpinBox::StepEnabledFlag step) {
-        const bool enabled = isIn(box, QStyle::State_Enabled) && box->stepEnabled.testFlag(step);
+        const bool enabled = hasState(box, QStyle::State_Enabled) && box->stepEnabled.testFlag(step);
         QRect arrow(0, 0, side, side);
         arrow.moveCenter(place.center());
         paintIcon(painter, arrow, QString::fromLatin1(name), tokens[enabled ? Token::Text2 : Token::Disabled]);
@@ -104,8 +104,8 @@ void paintSpinBox(QPainter *painter, const QStyleOptionSpinBox *box, const QRect
 void paintCheckBox(QPainter *painter, const QStyleOption *option)
 {
     const Tokens &tokens = Tokens::of(option->palette);
-    const bool enabled = isIn(option, QStyle::State_Enabled);
-    const bool on = isIn(option, QStyle::State_On) || isIn(option, QStyle::State_NoChange);
+    const bool enabled = hasState(option, QStyle::State_Enabled);
+    const bool on = hasState(option, QStyle::State_On) || hasState(option, QStyle::State_NoChange);
     const QColor fill = tokens[!enabled ? Token::Window : on ? Token::Accent : Token::Base];
     const QColor border = tokens[!enabled ? Token::Line : on ? Token::Accent : Token::Control];
     paintBox(painter, option->rect, fill, border, markRadius);
@@ -113,14 +113,14 @@ void paintCheckBox(QPainter *painter, const QStyleOption *option)
         return;
     const QColor ink = tokens[enabled ? Token::OnAccent : Token::Disabled];
     paintIcon(painter, option->rect,
-              isIn(option, QStyle::State_NoChange) ? QStringLiteral("minus") : QStringLiteral("check"), ink);
+              hasState(option, QStyle::State_NoChange) ? QStringLiteral("minus") : QStringLiteral("check"), ink);
 }
 
 void paintRadioButton(QPainter *painter, const QStyleOption *option)
 {
     const Tokens &tokens = Tokens::of(option->palette);
-    const bool enabled = isIn(option, QStyle::State_Enabled);
-    const bool on = isIn(option, QStyle::State_On);
+    const bool enabled = hasState(option, QStyle::State_Enabled);
+    const bool on = hasState(option, QStyle::State_On);
     const QRectF box = QRectF(option->rect).adjusted(0.5, 0.5, -0.5, -0.5);
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
@@ -146,7 +146,7 @@ void paintHeaderSection(QPainter *painter, const QStyleOption *option)
 void paintTab(QPainter *painter, const QStyleOptionTab *tab, const QWidget *widget)
 {
     const Tokens &tokens = Tokens::of(tab->palette);
-    const bool current = isIn(tab, QStyle::State_Selected) && !isSet(widget, "folded");
+    const bool current = hasState(tab, QStyle::State_Selected) && !isSet(widget, "folded");
     const bool bottomEdge = widget && widget->property("tabEdge").toInt() == Qt::BottomEdge;
     const QRect rect = tab->rect;
     if (current) {
@@ -154,12 +154,12 @@ void paintTab(QPainter *painter, const QStyleOptionTab *tab, const QWidget *widg
         const int y = bottomEdge ? rect.bottom() - 1 : rect.top();
         painter->fillRect(QRect(rect.left(), y, rect.width(), 2), tokens[isSet(widget, "quiet") ? Token::Control : Token::Accent]);
     } else {
-        painter->fillRect(rect, tokens[isIn(tab, QStyle::State_MouseOver) ? Token::Faint : Token::Window]);
+        painter->fillRect(rect, tokens[hasState(tab, QStyle::State_MouseOver) ? Token::Faint : Token::Window]);
         if (!bottomEdge)
             painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1), tokens[Token::Line]);
     }
     painter->fillRect(QRect(rect.right(), rect.top(), 1, rect.height()), tokens[Token::Line]);
-    if (isIn(tab, QStyle::State_HasFocus))
+    if (hasState(tab, QStyle::State_HasFocus))
         paintFocusRing(painter, rect.adjusted(2, 4, -3, -3), tokens[Token::Accent], markRadius);
 }
 
@@ -169,8 +169,8 @@ void paintScrollBar(QPainter *painter, const QStyleOptionSlider *bar, const QRec
     painter->fillRect(bar->rect, bar->palette.color(QPalette::Base));
     if (bar->minimum == bar->maximum)
         return;
-    const bool active = isIn(bar, QStyle::State_Sunken)
-        || (isIn(bar, QStyle::State_MouseOver) && bar->activeSubControls == QStyle::SC_ScrollBarSlider);
+    const bool active = hasState(bar, QStyle::State_Sunken)
+        || (hasState(bar, QStyle::State_MouseOver) && bar->activeSubControls == QStyle::SC_ScrollBarSlider);
     QColor color = tokens[Token::Control];
     color.setAlphaF(active ? 0.9f : 0.5f);
     const int inset = bar->orientation == Qt::Vertical ? bar->rect.width() / 4 : bar->rect.height() / 4;

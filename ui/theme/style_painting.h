@@ -21,7 +21,7 @@ namespace millrace::ui {
 inline constexpr double controlRadius = 4;
 inline constexpr double markRadius = 3;
 
-bool isIn(const QStyleOption *option, QStyle::StateFlag state);
+bool hasState(const QStyleOption *option, QStyle::StateFlag state);
 /// Returns whether `widget` has the boolean dynamic property set, such as "invalid".
 bool isSet(const QWidget *widget, const char *property);
 

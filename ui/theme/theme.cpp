@@ -117,3 +117,5 @@ void Theme::apply()
 }
 
 } // namespace millrace::ui
+
+#include "moc_theme.cpp"

@@ -6,18 +6,18 @@ millrace_add_module(millrace_ui_widgets AUTOMOC
         millrace_ui_theme
     SOURCES
         cell_delegates.cpp
-        change_words.cpp
+        revision_text.cpp
         elided_label.cpp
         error_line.cpp
         filter_edit.cpp
         focus_target.cpp
         header_state.cpp
-        ink_label.cpp
+        color_label.cpp
         key_cap.cpp
         link_button.cpp
         message_bar.cpp
         segmented_switch.cpp
-        strong_selection.cpp
+        selection_highlight.cpp
         tag_chips.cpp
         text.cpp
 )

@@ -35,7 +35,7 @@ QRect contentRect(const QStyleOptionViewItem &option)
 QColor inkOf(const QModelIndex &index, const QStyleOptionViewItem &option)
 {
     const Tokens &tokens = Tokens::of(option.palette);
-    const QVariant ink = index.data(InkRole);
+    const QVariant ink = index.data(TextColorTokenRole);
     return tokens[ink.isValid() ? Token(ink.toInt()) : Token::Text];
 }
 
@@ -76,7 +76,7 @@ void TextDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
     if (!iconName.isEmpty()) {
         const int side = scaled(16, itemOption.font);
         rect.setLeft(rect.left() - scaled(cellPadding - 4, itemOption.font));
-        const QVariant iconInk = index.data(IconInkRole);
+        const QVariant iconInk = index.data(IconColorTokenRole);
         paintIcon(painter, QRect(rect.left(), rect.center().y() - side / 2, side, side), iconName,
                   Tokens::of(itemOption.palette)[iconInk.isValid() ? Token(iconInk.toInt()) : Token::Text2]);
         rect.setLeft(rect.left() + side + scaled(6, itemOption.font));
@@ -215,3 +215,5 @@ void SparklineDelegate::paint(QPainter *painter, const QStyleOptionViewItem &opt
 }
 
 } // namespace millrace::ui
+
+#include "moc_cell_delegates.cpp"

@@ -14,7 +14,7 @@ namespace millrace::ui {
 
 /// The model roles that the delegates read.
 enum CellRole {
-    InkRole = Qt::UserRole + 100, ///< A Token as int.
+    TextColorTokenRole = Qt::UserRole + 100, ///< A Token as int.
     BoldRole, ///< A bool.
     LinkRole, ///< A bool: whether the cell can be activated.
     ChannelStateRole, ///< A ChannelState as int.
@@ -22,7 +22,7 @@ enum CellRole {
     SeriesRole, ///< A QList<int> of sparkline values, oldest first.
     TagRole, ///< A QString shown as an outlined tag after the text.
     IconRole, ///< The name of an icon shown before the text.
-    IconInkRole, ///< A Token as int. The default is Text2.
+    IconColorTokenRole, ///< A Token as int. The default is Text2.
     HideWhenOpenRole, ///< A bool: whether the cell is blank while its row is expanded.
 };
 

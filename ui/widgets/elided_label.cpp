@@ -34,3 +34,5 @@ void ElidedLabel::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_elided_label.cpp"

@@ -3,14 +3,14 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
-#include "ui/widgets/ink_label.h"
+#include "ui/widgets/color_label.h"
 
 #include <QHBoxLayout>
 #include <QPainter>
 
 namespace millrace::ui {
 
-ErrorLine::ErrorLine(QWidget *parent) : QWidget(parent), m_text(new InkLabel(Token::Error, this))
+ErrorLine::ErrorLine(QWidget *parent) : QWidget(parent), m_text(new ColorLabel(Token::Error, this))
 {
     m_text->setFont(secondaryFont(font()));
     m_text->setWordWrap(true);
@@ -38,7 +38,7 @@ void ErrorLine::setWordWrap(bool wraps)
 void ErrorLine::setKind(Kind kind)
 {
     m_kind = kind;
-    m_text->setInk(kind == Kind::Error ? Token::Error : Token::Warning);
+    m_text->setColorToken(kind == Kind::Error ? Token::Error : Token::Warning);
     update();
 }
 
@@ -53,3 +53,5 @@ void ErrorLine::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_error_line.cpp"

@@ -5,7 +5,7 @@
 
 namespace millrace::ui {
 
-class InkLabel;
+class ColorLabel;
 
 /// An inline validation message with an icon: red for an error, amber for a warning. It only
 /// displays the text; its owner does the validation. UI thread only.
@@ -27,7 +27,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    InkLabel *m_text;
+    ColorLabel *m_text;
     Kind m_kind = Kind::Error;
 };
 

@@ -30,3 +30,5 @@ void FilterEdit::keyPressEvent(QKeyEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_filter_edit.cpp"

@@ -70,3 +70,5 @@ void CountBadge::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_key_cap.cpp"

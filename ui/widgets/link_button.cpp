@@ -52,3 +52,5 @@ void LinkButton::keyPressEvent(QKeyEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_link_button.cpp"

@@ -163,3 +163,5 @@ void MessageBar::restyle()
 }
 
 } // namespace millrace::ui
+
+#include "moc_message_bar.cpp"

@@ -34,7 +34,7 @@ public:
         return {width, scaled(26, this)};
     }
 
-    void setIconInk(Token ink)
+    void setIconColorToken(Token ink)
     {
         m_iconInk = ink;
         update();
@@ -112,9 +112,9 @@ void SegmentedSwitch::setText(int index, const QString &text)
     button->updateGeometry();
 }
 
-void SegmentedSwitch::setIconInk(int index, Token ink)
+void SegmentedSwitch::setIconColorToken(int index, Token ink)
 {
-    static_cast<Segment *>(m_group->button(index))->setIconInk(ink);
+    static_cast<Segment *>(m_group->button(index))->setIconColorToken(ink);
 }
 
 QAbstractButton *SegmentedSwitch::segment(int index) const
@@ -157,3 +157,5 @@ void SegmentedSwitch::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_segmented_switch.cpp"

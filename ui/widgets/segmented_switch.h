@@ -28,7 +28,7 @@ public:
     /// Appends a segment and returns its index. In Exclusive mode the first one starts selected.
     int addSegment(const QString &text, const QString &iconName = {}, const QString &toolTip = {});
     void setText(int index, const QString &text);
-    void setIconInk(int index, Token ink);
+    void setIconColorToken(int index, Token ink);
     QAbstractButton *segment(int index) const;
     /// Returns the selected index in Exclusive mode, or -1 if there are no segments.
     int current() const;

@@ -51,20 +51,20 @@ void forEachChip(const QRect &rect, const std::vector<ChannelTag> &tags, const Q
 
 } // namespace
 
-std::vector<NamedTagColour> tagColours()
+std::vector<NamedTagColor> tagColors()
 {
     return {{TagColoursTr::tr("Blue"), {46, 125, 180}},   {TagColoursTr::tr("Orange"), {196, 98, 16}}, {TagColoursTr::tr("Green"), {52, 142, 86}}, {TagColoursTr::tr("Pink"), {176, 62, 110}},
             {TagColoursTr::tr("Violet"), {122, 92, 190}}, {TagColoursTr::tr("Olive"), {150, 125, 20}}, {TagColoursTr::tr("Teal"), {20, 140, 140}}, {TagColoursTr::tr("Red"), {190, 60, 50}}};
 }
 
-TagColour nextTagColour(size_t tagCount)
+TagColor nextTagColor(size_t tagCount)
 {
-    const std::vector<NamedTagColour> all = tagColours();
+    const std::vector<NamedTagColor> all = tagColors();
     return all[tagCount % all.size()].colour;
 }
 
 // The outline keeps the dot visible on any background.
-void paintTagDot(QPainter *painter, const QRectF &rect, const TagColour &colour, const Tokens &tokens)
+void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &colour, const Tokens &tokens)
 {
     painter->setPen(QPen(tokens[Token::Control], 1));
     painter->setBrush(QColor(colour.red, colour.green, colour.blue, colour.alpha));

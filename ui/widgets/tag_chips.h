@@ -17,18 +17,18 @@ class QPainter;
 namespace millrace::ui {
 
 /// A predefined tag color with its translated name.
-struct NamedTagColour
+struct NamedTagColor
 {
     QString name;
-    TagColour colour;
+    TagColor colour;
 };
 /// Returns the predefined colors, which are distinguishable in light and dark themes.
-std::vector<NamedTagColour> tagColours();
+std::vector<NamedTagColor> tagColors();
 /// Returns the color to suggest for a new tag when `tagCount` tags exist.
-TagColour nextTagColour(size_t tagCount);
+TagColor nextTagColor(size_t tagCount);
 
 QColor tagColor(const ChannelTag &tag);
-void paintTagDot(QPainter *painter, const QRectF &rect, const TagColour &colour, const Tokens &tokens);
+void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &colour, const Tokens &tokens);
 /// Paints the chips from the left, as dots only if the names do not fit. Chips that still do not
 /// fit are omitted.
 void paintTagChips(QPainter *painter, const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font, const Tokens &tokens);

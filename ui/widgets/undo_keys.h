@@ -8,7 +8,7 @@ namespace millrace::ui {
 /// Lets the Undo and Redo shortcuts bypass a text field's own history and reach the window's undo
 /// stack. Call this from the field's event filter. Returns true if the filter should consume
 /// `event`; other events are left untouched.
-inline bool leavesUndoToWindow(QEvent *event)
+inline bool forwardUndoShortcut(QEvent *event)
 {
     if (event->type() != QEvent::ShortcutOverride)
         return false;

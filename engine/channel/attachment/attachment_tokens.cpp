@@ -2,7 +2,7 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 
 #include "engine/channel/attachment/attachment_handler.h"
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 
 #include <algorithm>
@@ -151,7 +151,7 @@ Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattac
     return attachment.error();
 }
 
-Result<std::vector<Attachment>> restoreAttachments(const ChannelParts &parts, MessageId messageId, QByteArray &raw)
+Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts, MessageId messageId, QByteArray &raw)
 {
     const std::unique_ptr<MessageReader> reader = parts.store->openReader();
     const Result<std::vector<AttachmentInfo>> stored = reader->attachments(parts.config.id, messageId);

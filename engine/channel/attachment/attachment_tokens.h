@@ -14,7 +14,7 @@
 
 namespace millrace {
 
-struct ChannelParts;
+struct CompiledChannel;
 
 /// A parsed placeholder for an attachment. A local token, `${ATTACH:id}`, refers to the message
 /// that contains it; an absolute token also names a channel and a message.
@@ -45,10 +45,10 @@ bool hasAttachmentTokens(const QByteArray &text);
 class Reattacher
 {
 public:
-    Reattacher(const ChannelParts &parts, MessageId messageId) : m_parts(parts), m_messageId(messageId) {}
+    Reattacher(const CompiledChannel &parts, MessageId messageId) : m_parts(parts), m_messageId(messageId) {}
     /// Also replaces `${DICOMMESSAGE}` with the Base64 DICOM file assembled from `message` and its
     /// attachments.
-    Reattacher(const ChannelParts &parts, const ConnectorMessage &message) : m_parts(parts), m_messageId(message.messageId), m_message(&message) {}
+    Reattacher(const CompiledChannel &parts, const ConnectorMessage &message) : m_parts(parts), m_messageId(message.messageId), m_message(&message) {}
 
     /// Returns `text` with its tokens replaced. The token of a missing attachment is removed. Fails
     /// with Io or Corrupt if the store cannot be read, or Invalid for malformed DICOM data.
@@ -60,7 +60,7 @@ private:
     Result<QByteArray> wholeDicom();
     MessageReader &reader();
 
-    const ChannelParts &m_parts;
+    const CompiledChannel &m_parts;
     const MessageId m_messageId;
     const ConnectorMessage *m_message = nullptr;
     std::unique_ptr<MessageReader> m_reader;
@@ -69,6 +69,6 @@ private:
 /// Prepares a stored message for reprocessing by expanding the local tokens in `raw`, so that the
 /// attachment handler can extract them again. Returns the attachments that no token refers to, or
 /// the store's error.
-Result<std::vector<Attachment>> restoreAttachments(const ChannelParts &parts, MessageId messageId, QByteArray &raw);
+Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts, MessageId messageId, QByteArray &raw);
 
 } // namespace millrace

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/attachment/script_attachments.h"
 
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 
 namespace millrace {
 
@@ -11,9 +11,9 @@ bool ChannelAttachments::keepsNothingOf(const ChannelId &channelId) const
     return channelId == m_parts.config.id && !m_parts.storage.enabled;
 }
 
-Result<void> ChannelAttachments::settle()
+Result<void> ChannelAttachments::waitForAll()
 {
-    return m_pending ? m_pending->settle() : Result<void>();
+    return m_pending ? m_pending->waitForAll() : Result<void>();
 }
 
 MessageReader &ChannelAttachments::reader()
@@ -27,7 +27,7 @@ Result<std::vector<AttachmentInfo>> ChannelAttachments::list(const ChannelId &ch
 {
     if (keepsNothingOf(channelId))
         return std::vector<AttachmentInfo>();
-    if (const auto settled = settle(); !settled)
+    if (const auto settled = waitForAll(); !settled)
         return settled.error();
     auto listed = reader().attachments(channelId, messageId);
     if (!listed && listed.error().code == ErrorCode::NotFound)
@@ -39,7 +39,7 @@ Result<Attachment> ChannelAttachments::read(const ChannelId &channelId, MessageI
 {
     if (keepsNothingOf(channelId))
         return Error{ErrorCode::NotFound, QStringLiteral("there are no attachments in the storage mode Disabled")};
-    if (const auto settled = settle(); !settled)
+    if (const auto settled = waitForAll(); !settled)
         return settled.error();
     return reader().attachment(channelId, messageId, id);
 }
@@ -55,7 +55,7 @@ Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId mes
 
 Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QByteArray &text, Reattach what)
 {
-    if (const auto settled = settle(); !settled)
+    if (const auto settled = waitForAll(); !settled)
         return settled.error();
     return Reattacher(m_parts, messageId).replaceTokens(text, what);
 }

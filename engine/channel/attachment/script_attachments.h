@@ -2,12 +2,12 @@
 #pragma once
 
 #include "engine/channel/attachment/attachment_tokens.h"
-#include "engine/channel/flight.h"
+#include "engine/channel/processing_context.h"
 #include "engine/script/script_context.h"
 
 namespace millrace {
 
-struct ChannelParts;
+struct CompiledChannel;
 
 /// Gives a channel's scripts access to stored attachments. Each write is committed at once, so the
 /// next call sees it. Methods fail with the store's error. Used only by the thread that runs the
@@ -17,7 +17,7 @@ class ChannelAttachments final : public ScriptAttachments
 public:
     /// `pending` holds the current message's commits, which are awaited before reading. It is null
     /// for scripts without a message.
-    ChannelAttachments(const ChannelParts &parts, PendingCommits *pending) : m_parts(parts), m_pending(pending) {}
+    ChannelAttachments(const CompiledChannel &parts, PendingCommits *pending) : m_parts(parts), m_pending(pending) {}
 
     Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId, MessageId messageId) override;
     Result<Attachment> read(const ChannelId &channelId, MessageId messageId, const QString &id) override;
@@ -26,10 +26,10 @@ public:
 
 private:
     bool keepsNothingOf(const ChannelId &channelId) const;
-    Result<void> settle();
+    Result<void> waitForAll();
     MessageReader &reader();
 
-    const ChannelParts &m_parts;
+    const CompiledChannel &m_parts;
     PendingCommits *const m_pending;
     std::unique_ptr<MessageReader> m_reader;
 };

@@ -123,7 +123,7 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
         }
     }
     if (taken)
-        m_buffer.giveBack(std::move(taken->message));
+        m_buffer.requeue(std::move(taken->message));
 }
 
 std::optional<QueueBuffer::Taken> DestinationQueue::next(int bucket, const QueueBuffer::ReadPage &read, std::stop_token stop)
@@ -178,7 +178,7 @@ bool DestinationQueue::hasToKeep(Outcome outcome, ConnectorMessage &message)
     case Outcome::Queued:
         if (!m_options.settings.rotate)
             return true;
-        m_buffer.giveBack(std::move(message));
+        m_buffer.requeue(std::move(message));
         return false;
     case Outcome::Ended:
     case Outcome::Gone:
@@ -186,7 +186,7 @@ bool DestinationQueue::hasToKeep(Outcome outcome, ConnectorMessage &message)
         return false;
     case Outcome::Failed: // see reread()
     case Outcome::Halted:
-        m_buffer.giveBack(std::move(message));
+        m_buffer.requeue(std::move(message));
         return false;
     }
     return false;

@@ -115,7 +115,7 @@ void QueueBuffer::finish(MessageId messageId)
     m_changed.notify_all();
 }
 
-void QueueBuffer::giveBack(ConnectorMessage message)
+void QueueBuffer::requeue(ConnectorMessage message)
 {
     const int number = bucketOf(message);
     const MessageId id = message.messageId;

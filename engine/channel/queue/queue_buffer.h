@@ -75,7 +75,7 @@ public:
     /// Releases an acquired message whose new status has been committed.
     void finish(MessageId messageId);
     /// Returns an acquired message to the queue.
-    void giveBack(ConnectorMessage message);
+    void requeue(ConnectorMessage message);
 
     /// Sleeps before retrying an acquired message. Returns false if `stop` is requested or the
     /// message is withdrawn.

@@ -5,7 +5,7 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/error_events.h"
-#include "engine/channel/message_path.h"
+#include "engine/channel/message_processor.h"
 
 #include <system_error>
 
@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::chrono::milliseconds pollTime{1000}, pauseAfterError{1000};
 
-QueueBuffer::Options sourceBufferOptions(const ChannelParts &parts)
+QueueBuffer::Options sourceBufferOptions(const CompiledChannel &parts)
 {
     QueueBuffer::Options options;
     options.channelId = parts.config.id;
@@ -27,7 +27,7 @@ QueueBuffer::Options sourceBufferOptions(const ChannelParts &parts)
 
 } // namespace
 
-SourceQueue::SourceQueue(const ChannelParts &parts) : m_parts(parts), m_buffer(sourceBufferOptions(parts)) {}
+SourceQueue::SourceQueue(const CompiledChannel &parts) : m_parts(parts), m_buffer(sourceBufferOptions(parts)) {}
 
 Result<void> SourceQueue::start(WorkerPool &chains, std::stop_token halted)
 {
@@ -72,13 +72,13 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
         if (!taken->has_value())
             continue;
         const MessageId id = (*taken)->message.messageId;
-        auto processed = MessagePath(m_parts, chains, halted).process(std::move((*taken)->message));
+        auto processed = MessageProcessor(m_parts, chains, halted).process(std::move((*taken)->message));
         while (!processed && !halted.stop_requested()) {
             logFailure(QStringLiteral("A message in the source queue could not be processed and will be retried: "), processed.error(), id);
             sleepUnlessStopped(pauseAfterError, stop);
             if (stop.stop_requested())
                 break;
-            processed = goOn(chains, halted, *reader, id);
+            processed = resumeStored(chains, halted, *reader, id);
         }
         if (processed)
             m_buffer.finish(id);
@@ -89,7 +89,7 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
 
 // Resumes a message from its stored state after a failed commit. It has been acknowledged, so it is
 // retried now, ahead of later messages, instead of at the next start.
-Result<void> SourceQueue::goOn(WorkerPool &chains, std::stop_token halted, MessageReader &reader, MessageId id)
+Result<void> SourceQueue::resumeStored(WorkerPool &chains, std::stop_token halted, MessageReader &reader, MessageId id)
 {
     auto message = reader.load(m_parts.config.id, id);
     if (!message && message.error().code == ErrorCode::NotFound)
@@ -98,7 +98,7 @@ Result<void> SourceQueue::goOn(WorkerPool &chains, std::stop_token halted, Messa
         return message.error();
     if (message->processed || message->connectorMessages.empty())
         return {};
-    MessagePath path(m_parts, chains, halted);
+    MessageProcessor path(m_parts, chains, halted);
     ConnectorMessage &source = message->connectorMessages.front();
     return source.status == MessageStatus::Received ? path.process(std::move(source)) : path.resume(*message);
 }
@@ -115,7 +115,7 @@ void SourceQueue::putBack(MessageId id, MessageReader &reader)
     query.upTo = id;
     auto row = reader.connectorMessages(query);
     if (row && !row->empty()) {
-        m_buffer.giveBack(std::move(row->front()));
+        m_buffer.requeue(std::move(row->front()));
         return;
     }
     m_buffer.finish(id);

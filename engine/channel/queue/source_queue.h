@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/worker_pool.h"
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 #include "engine/channel/queue/queue_buffer.h"
 
 #include <stop_token>
@@ -20,7 +20,7 @@ namespace millrace {
 class SourceQueue
 {
 public:
-    explicit SourceQueue(const ChannelParts &parts);
+    explicit SourceQueue(const CompiledChannel &parts);
     ~SourceQueue() { stop(); }
     SourceQueue(const SourceQueue &) = delete;
     SourceQueue &operator=(const SourceQueue &) = delete;
@@ -41,11 +41,11 @@ public:
 
 private:
     void work(WorkerPool &chains, std::stop_token halted, std::stop_token stop);
-    Result<void> goOn(WorkerPool &chains, std::stop_token halted, MessageReader &reader, MessageId id);
+    Result<void> resumeStored(WorkerPool &chains, std::stop_token halted, MessageReader &reader, MessageId id);
     void putBack(MessageId id, MessageReader &reader);
     void logFailure(const QString &text, const Error &error, MessageId id) const;
 
-    const ChannelParts &m_parts;
+    const CompiledChannel &m_parts;
     QueueBuffer m_buffer;
     std::vector<std::jthread> m_threads;
 };

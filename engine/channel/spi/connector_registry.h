@@ -5,7 +5,7 @@
 // through this table; the table itself is connectors/builtin_connectors.cpp. Const after construction: any thread.
 
 #include "engine/channel/spi/destination_connector.h"
-#include "engine/channel/spi/outside_use.h"
+#include "engine/channel/spi/external_resource.h"
 #include "engine/channel/spi/source_connector.h"
 #include "engine/model/property_spec.h"
 
@@ -29,7 +29,7 @@ struct ConnectorType
     std::function<Result<std::unique_ptr<SourceConnector>>(const ChannelConfig &, ConnectorHost &)> createSource = {};
     std::function<Result<std::unique_ptr<DestinationConnector>>(const ChannelConfig &, const ConnectorConfig &, ConnectorHost &)> createDestination = {};
     // What it uses outside, told from its <properties>; what depends on the message is left out.
-    std::function<std::vector<OutsideUse>(const PropertyTree &)> outsideUses = {};
+    std::function<std::vector<ExternalResource>(const PropertyTree &)> externalResources = {};
     // The keys of its source map, where they are always the same: a source's.
     std::optional<QStringList> sourceMapKeys = {};
 };
@@ -51,7 +51,7 @@ public:
     QString fixedEndpoint(const ConnectorConfig &connector) const
     {
         const ConnectorType *type = find(connector.transportName, connector.mode);
-        const std::vector<OutsideUse> uses = type && type->outsideUses ? type->outsideUses(connector.properties) : std::vector<OutsideUse>();
+        const std::vector<ExternalResource> uses = type && type->externalResources ? type->externalResources(connector.properties) : std::vector<ExternalResource>();
         if (uses.empty())
             return {};
         return uses.front().port != 0 ? QStringLiteral("%1:%2").arg(uses.front().host).arg(uses.front().port) : uses.front().target;

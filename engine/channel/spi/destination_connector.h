@@ -32,7 +32,7 @@ struct OutgoingMessage
     std::function<Value(const QString &key)> sharedMapValue = {};
     std::vector<ChannelId> heldChannels; // permits held on this path (decision O27); Channel Writer passes them on
 
-    QByteArray value(QByteArrayView path, const QByteArray &fallback = {}) const { return properties->value(path, fallback); }
+    QByteArray value(QByteArrayView path, const QByteArray &defaultValue = {}) const { return properties->value(path, defaultValue); }
 };
 
 class DestinationConnector

@@ -19,11 +19,11 @@ Error invalid(const QByteArray &key, const QString &why)
     return Error{ErrorCode::Invalid, QStringLiteral("%1 %2").arg(QString::fromLatin1(key.mid(key.lastIndexOf('/') + 1)), why)};
 }
 
-Result<int> numberIn(const PropertyTree &properties, const QByteArray &key, int fallback, int least, int most)
+Result<int> numberIn(const PropertyTree &properties, const QByteArray &key, int defaultValue, int least, int most)
 {
     const QString text = properties.trimmed(key);
     bool isNumber = text.isEmpty();
-    const int number = isNumber ? fallback : text.toInt(&isNumber);
+    const int number = isNumber ? defaultValue : text.toInt(&isNumber);
     if (!isNumber || number < least || number > most)
         return invalid(key, QStringLiteral("is \"%1\", but it must be a whole number from %2 to %3").arg(text).arg(least).arg(most));
     return number;

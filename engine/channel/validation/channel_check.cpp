@@ -11,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-bool isSameAddress(const OutsideUse &a, const OutsideUse &b)
+bool isSameAddress(const ExternalResource &a, const ExternalResource &b)
 {
     const auto isEvery = [](const QString &host) { return host.isEmpty() || host == QLatin1String("0.0.0.0") || host == QLatin1String("::"); };
     const auto plain = [](const QString &host) { return host == QLatin1String("localhost") ? QStringLiteral("127.0.0.1") : host; };
@@ -21,13 +21,13 @@ bool isSameAddress(const OutsideUse &a, const OutsideUse &b)
 class ClashFinder
 {
 public:
-    ClashFinder(const ChannelConfig &config, const ConnectorRegistry &connectors, const ChannelSurroundings &around, ProblemReport &report)
-        : m_config(config), m_connectors(connectors), m_around(around), m_report(report) {}
+    ClashFinder(const ChannelConfig &config, const ConnectorRegistry &connectors, const ValidationContext &validation, ProblemReport &report)
+        : m_config(config), m_connectors(connectors), m_around(validation), m_report(report) {}
 
     void names()
     {
-        for (const NeighbourChannel &neighbour : m_around.neighbours) {
-            if (neighbour.config->name == m_config.name) {
+        for (const OtherChannel &otherChannel : m_around.otherChannels) {
+            if (otherChannel.config->name == m_config.name) {
                 m_report.error(ProblemKind::Name, {{}, ProblemPart::Summary, QStringLiteral("name")}, {},
                                QStringLiteral("There is another channel named \"%1\"; names must be unique.").arg(m_config.name));
             }
@@ -37,9 +37,9 @@ public:
     void dependencies()
     {
         std::vector<std::shared_ptr<const ChannelConfig>> others;
-        for (const NeighbourChannel &neighbour : m_around.neighbours)
-            others.push_back(neighbour.config);
-        if (const QString circle = dependencyCircle(m_config, others); !circle.isEmpty()) {
+        for (const OtherChannel &otherChannel : m_around.otherChannels)
+            others.push_back(otherChannel.config);
+        if (const QString circle = describeDependencyCycle(m_config, others); !circle.isEmpty()) {
             m_report.error(ProblemKind::Dependency, {{}, ProblemPart::Dependencies}, {},
                            QStringLiteral("The channels would depend on each other: %1.").arg(circle));
         }
@@ -47,25 +47,25 @@ public:
 
     void ports()
     {
-        std::vector<ConnectorUse> own;
-        for (ConnectorUse &use : connectorUses(m_config, m_connectors)) {
-            if (use.use.kind != OutsideUse::Kind::Listens)
+        std::vector<ConnectorResource> own;
+        for (ConnectorResource &use : connectorResources(m_config, m_connectors)) {
+            if (use.use.kind != ExternalResource::Kind::Listens)
                 continue;
-            for (const ConnectorUse &other : own) {
+            for (const ConnectorResource &other : own) {
                 if (isSameAddress(use.use, other.use)) {
                     m_report.error(ProblemKind::PortClash, use.place(), use.where(),
-                                   QStringLiteral("%1 of this channel listens on port %2 too. Choose another port.").arg(connectorPlace(*other.connector)).arg(use.use.port));
+                                   QStringLiteral("%1 of this channel listens on port %2 too. Choose another port.").arg(describeConnector(*other.connector)).arg(use.use.port));
                 }
             }
             own.push_back(std::move(use));
         }
-        for (const NeighbourChannel &neighbour : m_around.neighbours) {
-            if (!neighbour.isRunning && (!neighbour.config->enabled || !m_config.enabled))
+        for (const OtherChannel &otherChannel : m_around.otherChannels) {
+            if (!otherChannel.isRunning && (!otherChannel.config->enabled || !m_config.enabled))
                 continue;
-            for (const ConnectorUse &theirs : connectorUses(*neighbour.config, m_connectors)) {
-                for (const ConnectorUse &use : own) {
-                    if (theirs.use.kind == OutsideUse::Kind::Listens && isSameAddress(use.use, theirs.use))
-                        clash(use, neighbour);
+            for (const ConnectorResource &theirs : connectorResources(*otherChannel.config, m_connectors)) {
+                for (const ConnectorResource &use : own) {
+                    if (theirs.use.kind == ExternalResource::Kind::Listens && isSameAddress(use.use, theirs.use))
+                        clash(use, otherChannel);
                 }
             }
         }
@@ -73,10 +73,10 @@ public:
 
 private:
     // Only a certain conflict is an error, since two channels may use a port at different times.
-    void clash(const ConnectorUse &use, const NeighbourChannel &neighbour)
+    void clash(const ConnectorResource &use, const OtherChannel &otherChannel)
     {
-        const QString &name = neighbour.config->name;
-        if (neighbour.isRunning && m_config.initialState == InitialState::Started) {
+        const QString &name = otherChannel.config->name;
+        if (otherChannel.isRunning && m_config.initialState == InitialState::Started) {
             m_report.error(ProblemKind::PortClash, use.place(), use.where(),
                            QStringLiteral("the channel \"%1\" is running and listens on port %2. Choose another port, or stop that channel.").arg(name).arg(use.use.port));
         } else {
@@ -88,13 +88,13 @@ private:
 
     const ChannelConfig &m_config;
     const ConnectorRegistry &m_connectors;
-    const ChannelSurroundings &m_around;
+    const ValidationContext &m_around;
     ProblemReport &m_report;
 };
 
-bool isThere(const ChannelSurroundings &around, const ChannelConfig &config, const ChannelId &id)
+bool isThere(const ValidationContext &validation, const ChannelConfig &config, const ChannelId &id)
 {
-    return id == config.id || std::any_of(around.neighbours.begin(), around.neighbours.end(), [&](const NeighbourChannel &neighbour) { return neighbour.config->id == id; });
+    return id == config.id || std::any_of(validation.otherChannels.begin(), validation.otherChannels.end(), [&](const OtherChannel &otherChannel) { return otherChannel.config->id == id; });
 }
 
 // A missing folder is acceptable if it can be created.
@@ -121,27 +121,27 @@ std::optional<QString> whyNotReadable(const QString &folder)
 }
 
 // These are warnings, because the resource may exist by the time a message arrives.
-void checkOutside(const ChannelConfig &config, const ConnectorRegistry &connectors, const ChannelSurroundings &around, ProblemReport &report)
+void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry &connectors, const ValidationContext &validation, ProblemReport &report)
 {
     for (const ChannelId &id : config.dependencyIds) {
-        if (!isThere(around, config, id)) {
+        if (!isThere(validation, config, id)) {
             report.warning(ProblemKind::Dependency, {{}, ProblemPart::Dependencies}, {},
                            QStringLiteral("The channel depends on one that is not in this workspace (%1). Import that one, or remove the dependency.").arg(id));
         }
     }
-    for (const ConnectorUse &use : connectorUses(config, connectors)) {
+    for (const ConnectorResource &use : connectorResources(config, connectors)) {
         const QString &target = use.use.target;
         if (target.isEmpty())
             continue;
         std::optional<QString> wrong;
-        if (use.use.kind == OutsideUse::Kind::SendsTo) {
-            if (!isThere(around, config, target)) {
+        if (use.use.kind == ExternalResource::Kind::SendsTo) {
+            if (!isThere(validation, config, target)) {
                 report.warning(ProblemKind::TargetChannel, use.place(), use.where(),
                                QStringLiteral("there is no channel with the id %1 in this workspace. Import it, or choose another.").arg(target));
             }
-        } else if (use.use.kind == OutsideUse::Kind::WritesFolder) {
+        } else if (use.use.kind == ExternalResource::Kind::WritesFolder) {
             wrong = whyNotWritable(target);
-        } else if (use.use.kind == OutsideUse::Kind::ReadsFolder) {
+        } else if (use.use.kind == ExternalResource::Kind::ReadsFolder) {
             wrong = whyNotReadable(target);
         }
         if (wrong)
@@ -151,14 +151,14 @@ void checkOutside(const ChannelConfig &config, const ConnectorRegistry &connecto
 
 } // namespace
 
-ProblemPlace ConnectorUse::place() const
+ProblemLocation ConnectorResource::place() const
 {
     return {connector->metaDataId, ProblemPart::Properties, QString::fromUtf8(use.key)};
 }
 
-QString ConnectorUse::where() const
+QString ConnectorResource::where() const
 {
-    QString text = QStringLiteral("%1 (%2)").arg(connectorPlace(*connector), connector->transportName);
+    QString text = QStringLiteral("%1 (%2)").arg(describeConnector(*connector), connector->transportName);
     for (const PropertySpec &spec : type->properties) {
         if (spec.key == use.key)
             text += QLatin1String(", ") + spec.label;
@@ -166,14 +166,14 @@ QString ConnectorUse::where() const
     return text;
 }
 
-std::vector<ConnectorUse> connectorUses(const ChannelConfig &config, const ConnectorRegistry &connectors)
+std::vector<ConnectorResource> connectorResources(const ChannelConfig &config, const ConnectorRegistry &connectors)
 {
-    std::vector<ConnectorUse> uses;
+    std::vector<ConnectorResource> uses;
     for (const ConnectorConfig *connector : runningConnectors(config)) {
         const ConnectorType *type = connectors.find(connector->transportName, connector->mode);
-        if (!type || !type->outsideUses)
+        if (!type || !type->externalResources)
             continue;
-        for (const OutsideUse &use : type->outsideUses(connector->properties))
+        for (const ExternalResource &use : type->externalResources(connector->properties))
             uses.push_back({use, connector, type});
     }
     return uses;
@@ -189,23 +189,23 @@ std::vector<const ConnectorConfig *> runningConnectors(const ChannelConfig &conf
     return connectors;
 }
 
-std::vector<ChannelProblem> checkAmongChannels(const ChannelConfig &config, const ConnectorRegistry &connectors, const ChannelSurroundings &around)
+std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config, const ConnectorRegistry &connectors, const ValidationContext &validation)
 {
     ProblemReport report;
-    ClashFinder finder(config, connectors, around, report);
+    ClashFinder finder(config, connectors, validation, report);
     finder.names();
     finder.dependencies();
     finder.ports();
     return report.take();
 }
 
-std::vector<ChannelProblem> checkChannel(const ChannelConfig &config, const ChannelServices &services, const ChannelSurroundings &around)
+std::vector<ChannelProblem> checkChannel(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation)
 {
     SharedMap map;
     std::vector<ChannelProblem> problems = buildChannel(config, services, map).problems;
     ProblemReport outside;
-    checkOutside(config, services.connectors, around, outside);
-    for (std::vector<ChannelProblem> more : {checkAmongChannels(config, services.connectors, around), outside.take(), checkUsedNames(config, services, around)})
+    checkExternalResources(config, services.connectors, validation, outside);
+    for (std::vector<ChannelProblem> more : {checkChannelConflicts(config, services.connectors, validation), outside.take(), checkUsedNames(config, services, validation)})
         std::move(more.begin(), more.end(), std::back_inserter(problems));
     return problems;
 }

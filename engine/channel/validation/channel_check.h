@@ -13,47 +13,47 @@
 namespace millrace {
 
 /// Another channel in the same workspace.
-struct NeighbourChannel
+struct OtherChannel
 {
     std::shared_ptr<const ChannelConfig> config; ///< As deployed if running, else as saved.
     bool isRunning = false; ///< Whether its source accepts messages.
 };
 
 /// The workspace against which a channel is validated.
-struct ChannelSurroundings
+struct ValidationContext
 {
-    std::vector<NeighbourChannel> neighbours;
+    std::vector<OtherChannel> otherChannels;
 };
 
 /// Returns all problems of a channel: build problems, conflicts with other channels and likely
 /// mistakes. Those that deployment would report come first.
-std::vector<ChannelProblem> checkChannel(const ChannelConfig &config, const ChannelServices &services, const ChannelSurroundings &around);
+std::vector<ChannelProblem> checkChannel(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation);
 
 /// Returns conflicts with other channels over names, dependencies and ports. An error here prevents
 /// deployment.
-std::vector<ChannelProblem> checkAmongChannels(const ChannelConfig &config, const ConnectorRegistry &connectors, const ChannelSurroundings &around);
+std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config, const ConnectorRegistry &connectors, const ValidationContext &validation);
 
 /// Returns warnings about map variables, functions and destinations that are used but never
 /// defined.
-std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config, const ChannelServices &services, const ChannelSurroundings &around);
+std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation);
 
 /// Returns pointers to the source and the enabled destinations in `config`.
 std::vector<const ConnectorConfig *> runningConnectors(const ChannelConfig &config);
 
 /// An external resource and the connector that uses it. Points into the arguments of
 /// connectorResources().
-struct ConnectorUse
+struct ConnectorResource
 {
-    OutsideUse use;
+    ExternalResource use;
     const ConnectorConfig *connector = nullptr;
     const ConnectorType *type = nullptr;
 
     /// Returns the location of the setting that names the resource.
-    ProblemPlace place() const;
+    ProblemLocation place() const;
     /// Describes that setting, for example `Destination 1 "Lab" (TCP Sender), Remote Address`.
     QString where() const;
 };
 /// Returns the external resources of the source and the enabled destinations.
-std::vector<ConnectorUse> connectorUses(const ChannelConfig &config, const ConnectorRegistry &connectors);
+std::vector<ConnectorResource> connectorResources(const ChannelConfig &config, const ConnectorRegistry &connectors);
 
 } // namespace millrace

@@ -17,7 +17,7 @@ using In = NameUse::In;
 // A script or template and its location.
 struct Piece
 {
-    ProblemPlace place;
+    ProblemLocation place;
     QString where;
     std::vector<NameUse> uses;
     bool hasLines = true; // False for generated code.
@@ -38,13 +38,13 @@ const std::set<QString> &engineKeys()
 // A form field that holds a JavaScript expression.
 struct FormValue
 {
-    ProblemPlace place;
+    ProblemLocation place;
     QString where;
     QByteArray text;
 };
 
 // Returns the expression fields of a rule or step.
-std::vector<FormValue> formValues(const ScriptElement &element, const ProblemPlace &place, const QString &where)
+std::vector<FormValue> formValues(const ScriptElement &element, const ProblemLocation &place, const QString &where)
 {
     const PropertyTree &settings = element.properties;
     const QByteArray kind = elementKind(element);
@@ -100,8 +100,8 @@ bool mentions(const PropertyTree &tree, const QByteArray &name)
 class NameChecker
 {
 public:
-    NameChecker(const ChannelConfig &config, const ChannelServices &services, const ChannelSurroundings &around)
-        : m_config(config), m_services(services), m_around(around), m_known(engineKeys())
+    NameChecker(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation)
+        : m_config(config), m_services(services), m_around(validation), m_known(engineKeys())
     {
         for (const ConnectorConfig &destination : config.destinations) {
             m_destinations.insert(destination.name);
@@ -141,7 +141,7 @@ private:
             m_importsWords |= text.contains(importer); // Imports define unknown names.
     }
 
-    void script(ProblemPlace place, const QString &where, const QByteArray &text, bool hasLines = true)
+    void script(ProblemLocation place, const QString &where, const QByteArray &text, bool hasLines = true)
     {
         if (text.trimmed().isEmpty())
             return;
@@ -176,7 +176,7 @@ private:
 
     void collectOf(const ConnectorConfig &connector)
     {
-        const QString where = connectorPlace(connector);
+        const QString where = describeConnector(connector);
         elements(connector, ProblemPart::Filter, where, connector.filter.rules, ElementList::Rules);
         elements(connector, ProblemPart::Transformer, where, connector.transformer.steps, ElementList::Steps);
         if (connector.responseTransformer)
@@ -208,7 +208,7 @@ private:
     }
 
     // Collects expression fields and identifiers, including those inside Iterators.
-    void valuesAndWords(const ScriptElement &element, const ProblemPlace &place, const QString &where)
+    void valuesAndWords(const ScriptElement &element, const ProblemLocation &place, const QString &where)
     {
         for (FormValue &value : formValues(element, place, where))
             m_values.push_back(std::move(value));
@@ -233,7 +233,7 @@ private:
                 if (!property)
                     continue;
                 Piece piece{{connector->metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
-                            QStringLiteral("%1 (%2), %3").arg(connectorPlace(*connector), connector->transportName, spec.label),
+                            QStringLiteral("%1 (%2), %3").arg(describeConnector(*connector), connector->transportName, spec.label),
                             {}, spec.kind == PropertyKind::MultiLine};
                 collectTexts(*property, piece.uses);
                 m_pieces.push_back(std::move(piece));
@@ -277,13 +277,13 @@ private:
         if (m_services.configurationMap.current()->contains(name))
             return true;
         const QByteArray text = name.toUtf8();
-        return std::any_of(m_around.neighbours.begin(), m_around.neighbours.end(),
-                           [&](const NeighbourChannel &neighbour) { return mentions(neighbour.config->document, text); });
+        return std::any_of(m_around.otherChannels.begin(), m_around.otherChannels.end(),
+                           [&](const OtherChannel &neighbour) { return mentions(neighbour.config->document, text); });
     }
 
     void report(const Piece &piece, const NameUse &use)
     {
-        ProblemPlace place = piece.place;
+        ProblemLocation place = piece.place;
         place.line = piece.hasLines ? use.line : 0;
         const QString where = piece.hasLines ? QStringLiteral("%1, line %2").arg(piece.where).arg(use.line) : piece.where;
         if (use.in == In::Functions) {
@@ -320,7 +320,7 @@ private:
         if (isFixed || !settings.respondAfterProcessing || m_destinations.contains(wanted) || m_names.mayPutAnything || m_names.put.contains(wanted))
             return;
         m_report.warning(ProblemKind::Response, {sourceMetaDataId, ProblemPart::Properties, QStringLiteral("sourceConnectorProperties/responseVariable")},
-                         connectorPlace(m_config.source),
+                         describeConnector(m_config.source),
                          QStringLiteral("the response is set to \"%1\", but there is no such destination and no script puts it into the response map. Choose another response.").arg(wanted));
     }
 
@@ -335,7 +335,7 @@ private:
                 if (m_config.connector(number) && number != sourceMetaDataId)
                     continue;
                 m_report.warning(ProblemKind::Destination, {sourceMetaDataId, ProblemPart::Transformer, steps[i].sequenceNumber},
-                                 connectorPlace(m_config.source) + QLatin1String(", ") + elementName(ElementList::Steps, i, steps[i]),
+                                 describeConnector(m_config.source) + QLatin1String(", ") + elementName(ElementList::Steps, i, steps[i]),
                                  QStringLiteral("there is no destination %1. Choose an existing one.").arg(number));
             }
         }
@@ -343,7 +343,7 @@ private:
 
     const ChannelConfig &m_config;
     const ChannelServices &m_services;
-    const ChannelSurroundings &m_around;
+    const ValidationContext &m_around;
     std::set<QString> m_known; // Predefined map keys.
     std::set<QString> m_destinations;
     bool m_sourceBringsAnything = false;
@@ -357,9 +357,9 @@ private:
 
 } // namespace
 
-std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config, const ChannelServices &services, const ChannelSurroundings &around)
+std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation)
 {
-    return NameChecker(config, services, around).check();
+    return NameChecker(config, services, validation).check();
 }
 
 } // namespace millrace

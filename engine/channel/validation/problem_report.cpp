@@ -30,7 +30,7 @@ bool isShown(const ConnectorType &type, const PropertySpec &spec, const Property
     if (spec.shownWhenKey.isEmpty())
         return true;
     const PropertySpec *const switchSpec = specOf(type, spec.shownWhenKey);
-    const QByteArray value = properties.value(spec.shownWhenKey, switchSpec ? switchSpec->fallback : QByteArray()).trimmed();
+    const QByteArray value = properties.value(spec.shownWhenKey, switchSpec ? switchSpec->defaultValue : QByteArray()).trimmed();
     const bool isOn = std::find(spec.shownWhenValues.begin(), spec.shownWhenValues.end(), value) != spec.shownWhenValues.end();
     return isOn && (!switchSpec || isShown(type, *switchSpec, properties));
 }
@@ -64,12 +64,12 @@ QString beginningSmall(QString text)
 
 } // namespace
 
-void ProblemReport::add(ProblemSeverity severity, ProblemKind kind, Place place, const QString &where, const QString &text)
+void ProblemReport::add(ProblemSeverity severity, ProblemKind kind, NavigationTarget place, const QString &where, const QString &text)
 {
     m_problems.push_back({severity, kind, std::move(place), where, text});
 }
 
-void ProblemReport::script(Place place, const QString &where, const QString &script, const Error &failure)
+void ProblemReport::script(NavigationTarget place, const QString &where, const QString &script, const Error &failure)
 {
     if (const std::optional<ScriptProblem> problem = checkScript(script)) {
         place.line = problem->line;
@@ -79,10 +79,10 @@ void ProblemReport::script(Place place, const QString &where, const QString &scr
     }
 }
 
-bool ProblemReport::elements(const Place &place, const QString &where, const std::vector<ElementProblem> &problems)
+bool ProblemReport::elements(const NavigationTarget &place, const QString &where, const std::vector<ElementProblem> &problems)
 {
     for (const ElementProblem &problem : problems) {
-        Place here = place;
+        NavigationTarget here = place;
         here.item = problem.sequenceNumber;
         here.line = problem.line;
         error(kindOf(problem.kind), std::move(here), where + QLatin1String(", ") + problem.where, problem.text);
@@ -90,7 +90,7 @@ bool ProblemReport::elements(const Place &place, const QString &where, const std
     return !problems.empty();
 }
 
-void ProblemReport::sentence(ProblemKind kind, Place place, const Error &failure)
+void ProblemReport::sentence(ProblemKind kind, NavigationTarget place, const Error &failure)
 {
     if (const qsizetype codeTemplate = failure.message.indexOf(QLatin1String("code template '")); codeTemplate >= 0) {
         if (!m_faultyTemplates.insert(failure.message.mid(codeTemplate)).second)
@@ -128,12 +128,12 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
         const PropertyTree *setting = config.properties.find(spec.key);
         const QString key = QString::fromUtf8(spec.key);
         const QString field = QStringLiteral("%1, %2").arg(where, spec.label);
-        const ProblemPlace place{config.metaDataId, ProblemPart::Properties, key};
+        const ProblemLocation place{config.metaDataId, ProblemPart::Properties, key};
         if (const QString problem = setting && spec.use == PropertyUse::Template ? templateProblem(*setting) : QString(); !problem.isEmpty()) {
             warning(ProblemKind::Property, place, field,
                     QStringLiteral("the template is invalid and is used as literal text: %1.").arg(problem));
         }
-        const QByteArray value = setting ? setting->text : spec.fallback;
+        const QByteArray value = setting ? setting->text : spec.defaultValue;
         const bool isEmpty = value.trimmed().isEmpty();
         if (isEmpty && spec.key == messageKey) // OIE allows this.
             warning(ProblemKind::Property, place, field, QStringLiteral("this setting is empty, so the destination will send empty content."));

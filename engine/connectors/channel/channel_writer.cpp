@@ -37,32 +37,32 @@ std::vector<PropertySpec> ChannelWriter::propertySpecs()
     const std::vector<PropertySpec> own = {
         {.key = "channelId",
          .kind = PropertyKind::Channel,
-         .fallback = "none",
+         .defaultValue = "none",
          .label = QStringLiteral("Channel"),
          .help = QStringLiteral("The ID of the target channel. If none is selected, the message is discarded."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "channelTemplate",
          .kind = PropertyKind::MultiLine,
-         .fallback = "${message.encodedData}",
+         .defaultValue = "${message.encodedData}",
          .label = QStringLiteral("Template"),
          .help = QStringLiteral("The content to send to the target channel."),
          .use = PropertyUse::Template},
         {.key = "mapVariables",
          .kind = PropertyKind::TextList,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Message metadata"),
          .help = QStringLiteral("Map variables to copy into the source map of the target channel.")},
     };
     return joinSpecs({destinationConnectorSpecs(), own});
 }
 
-std::vector<OutsideUse> ChannelWriter::outsideUses(const PropertyTree &properties)
+std::vector<ExternalResource> ChannelWriter::externalResources(const PropertyTree &properties)
 {
     const QString target = fixedText(properties, "channelId", QStringLiteral("none"));
     if (target == QLatin1String("none"))
         return {};
-    return {{.kind = OutsideUse::Kind::SendsTo, .key = "channelId", .target = target}};
+    return {{.kind = ExternalResource::Kind::SendsTo, .key = "channelId", .target = target}};
 }
 
 Result<std::unique_ptr<DestinationConnector>> ChannelWriter::create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host)

@@ -107,7 +107,7 @@ bool NameFilter::matches(const QByteArray &name) const
 
 bool ReadyCheck::passes(const FileState &state, Timestamp now) const
 {
-    return state.size >= leastSize && state.size <= mostSize && (leastAge == 0 || now - state.modifiedMillis() >= leastAge);
+    return state.size >= minSize && state.size <= maxSize && (minAge == 0 || now - state.modifiedMillis() >= minAge);
 }
 
 Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFilter &filter, const ListingOptions &options, Timestamp now,

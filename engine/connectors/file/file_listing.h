@@ -41,9 +41,9 @@ private:
 /// The size (in bytes) and age that a file must have to be read.
 struct ReadyCheck
 {
-    qint64 leastSize = 0;
-    qint64 mostSize = std::numeric_limits<qint64>::max();
-    qint64 leastAge = 0; ///< Milliseconds since the last modification.
+    qint64 minSize = 0;
+    qint64 maxSize = std::numeric_limits<qint64>::max();
+    qint64 minAge = 0; ///< Milliseconds since the last modification.
 
     bool passes(const FileState &state, Timestamp now) const;
 };

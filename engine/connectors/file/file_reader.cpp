@@ -63,20 +63,20 @@ Result<ReadyCheck> readReadyCheck(const PropertyTree &properties)
     const Result<qint64> least = readNumber(properties, "fileSizeMinimum", 0, 0, most);
     if (!least)
         return least.error();
-    ready.leastSize = *least;
+    ready.minSize = *least;
     if (!properties.flag("ignoreFileSizeMaximum", true)) {
         if (properties.trimmed("fileSizeMaximum").isEmpty())
             return Error{ErrorCode::Invalid, QStringLiteral("fileSizeMaximum is empty, but it is required (ignoreFileSizeMaximum is false)")};
         const Result<qint64> largest = readNumber(properties, "fileSizeMaximum", 0, 0, most);
         if (!largest)
             return largest.error();
-        ready.mostSize = *largest;
+        ready.maxSize = *largest;
     }
     if (properties.flag("checkFileAge", true)) {
         const Result<qint64> age = readNumber(properties, "fileAge", 1000, 0, std::numeric_limits<qint32>::max());
         if (!age)
             return age.error();
-        ready.leastAge = *age;
+        ready.minAge = *age;
     }
     return ready;
 }
@@ -94,7 +94,7 @@ QByteArray withoutSlash(QByteArray folder)
 }
 
 // The channel cannot take messages at the moment; nothing is wrong with this one.
-bool isPassing(ErrorCode code)
+bool isTransient(ErrorCode code)
 {
     return code == ErrorCode::Stopped || code == ErrorCode::Io || code == ErrorCode::Busy || code == ErrorCode::Timeout;
 }
@@ -179,7 +179,7 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
     s.afterProcessing = {after->value_or(FileAction::None), templateAt(properties, "moveToDirectory"), templateAt(properties, "moveToFileName")};
     s.errorReading = {unread->value_or(FileAction::None), errorFolder, errorName};
     if (*refused && properties.find("errorResponseAction"))
-        s.errorResponse = PutAway{**refused, errorFolder, errorName};
+        s.errorResponse = AfterProcessingAction{**refused, errorFolder, errorName};
     return s;
 }
 
@@ -191,29 +191,29 @@ std::vector<PropertySpec> FileReader::propertySpecs()
         schemeSpec(QStringLiteral("Method")),
         {.key = "host",
          .kind = PropertyKind::Folder,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Directory"),
          .help = QStringLiteral("The directory to read files from."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "fileFilter",
-         .fallback = "*",
+         .defaultValue = "*",
          .label = QStringLiteral("Filename filter pattern"),
          .help = QStringLiteral("The files to read: comma-separated patterns with * and ?, or a regular expression that matches the whole name."),
          .use = PropertyUse::Template},
         {.key = "regex",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Regular expression"),
          .help = QStringLiteral("Treats the filename filter pattern as a regular expression.")},
         {.key = "directoryRecursion",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Include all subdirectories"),
          .help = QStringLiteral("Also reads files in subdirectories, recursively.")},
         {.key = "ignoreDot",
          .kind = PropertyKind::Flag,
-         .fallback = "true",
+         .defaultValue = "true",
          .label = QStringLiteral("Ignore . files"),
          .help = QStringLiteral("Files whose name begins with a dot are not read."),
          .rank = PropertyRank::Rare},
@@ -221,20 +221,20 @@ std::vector<PropertySpec> FileReader::propertySpecs()
     const std::vector<PropertySpec> own = {
         {.key = "afterProcessingAction",
          .kind = PropertyKind::Choice,
-         .fallback = "NONE",
+         .defaultValue = "NONE",
          .label = QStringLiteral("After processing"),
          .help = QStringLiteral("The action for a processed file. A file that is left in place is read again at the next poll."),
          .choices = actions},
         {.key = "moveToDirectory",
          .kind = PropertyKind::Folder,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Move-to directory"),
          .help = QStringLiteral("Missing directories are created. Leave empty to use the file's current directory."),
          .use = PropertyUse::Template,
          .shownWhenKey = "afterProcessingAction",
          .shownWhenValues = {move}},
         {.key = "moveToFileName",
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Move-to file name"),
          .help = QStringLiteral("An existing file with this name is replaced. Leave empty to keep the original name."),
          .use = PropertyUse::Template,
@@ -242,35 +242,35 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .shownWhenValues = {move}},
         {.key = "errorReadingAction",
          .kind = PropertyKind::Choice,
-         .fallback = "NONE",
+         .defaultValue = "NONE",
          .label = QStringLiteral("Error reading action"),
          .help = QStringLiteral("The action for a file that cannot be read or converted to a message."),
          .choices = actions},
         {.key = "errorResponseAction",
          .kind = PropertyKind::Choice,
-         .fallback = "AFTER_PROCESSING",
+         .defaultValue = "AFTER_PROCESSING",
          .label = QStringLiteral("Error in response action"),
          .help = QStringLiteral("The action for a file whose message gets an error response."),
          .choices = {{"AFTER_PROCESSING", QStringLiteral("After processing action")}, {move, QStringLiteral("Move")}, {"DELETE", QStringLiteral("Delete")}}},
         {.key = "errorMoveToDirectory",
          .kind = PropertyKind::Folder,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Error move-to directory"),
          .help = QStringLiteral("Missing directories are created. Leave empty to use the file's current directory."),
          .use = PropertyUse::Template},
         {.key = "errorMoveToFileName",
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Error move-to file name"),
          .help = QStringLiteral("An existing file with this name is replaced. Leave empty to keep the original name."),
          .use = PropertyUse::Template},
         {.key = "checkFileAge",
          .kind = PropertyKind::Flag,
-         .fallback = "true",
+         .defaultValue = "true",
          .label = QStringLiteral("Check file age"),
          .help = QStringLiteral("Skips recently modified files, which may still be incomplete, until a later poll.")},
         {.key = "fileAge",
          .kind = PropertyKind::Duration,
-         .fallback = "1000",
+         .defaultValue = "1000",
          .label = QStringLiteral("File age"),
          .help = QStringLiteral("The minimum time since the file was last modified, in milliseconds."),
          .shownWhenKey = "checkFileAge",
@@ -278,14 +278,14 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "fileSizeMinimum",
          .kind = PropertyKind::Number,
-         .fallback = "0",
+         .defaultValue = "0",
          .label = QStringLiteral("Minimum file size"),
          .help = QStringLiteral("Minimum size in bytes. Smaller files are skipped."),
          .validate = numberBetween(0, std::numeric_limits<qint64>::max()),
          .rank = PropertyRank::Rare},
         {.key = "fileSizeMaximum",
          .kind = PropertyKind::Number,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Maximum file size"),
          .help = QStringLiteral("Maximum size in bytes. Larger files are skipped."),
          .shownWhenKey = "ignoreFileSizeMaximum",
@@ -294,19 +294,19 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .rank = PropertyRank::Rare},
         {.key = "ignoreFileSizeMaximum",
          .kind = PropertyKind::Flag,
-         .fallback = "true",
+         .defaultValue = "true",
          .label = QStringLiteral("Ignore maximum size"),
          .help = QStringLiteral("If off, files above the maximum size are skipped."),
          .rank = PropertyRank::Rare},
         {.key = "sortBy",
          .kind = PropertyKind::Choice,
-         .fallback = "date",
+         .defaultValue = "date",
          .label = QStringLiteral("Sort files by"),
          .help = QStringLiteral("The order in which files are processed, ascending."),
          .choices = {{"date", QStringLiteral("Date")}, {"name", QStringLiteral("Name")}, {"size", QStringLiteral("Size")}}},
         {.key = "binary",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Binary data"),
          .help = QStringLiteral("Reads files as binary data and stores them as Base64."),
          .rank = PropertyRank::Rare},
@@ -315,9 +315,9 @@ std::vector<PropertySpec> FileReader::propertySpecs()
     return joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(), where, accountSpecs(), protocolSpecs(), own});
 }
 
-std::vector<OutsideUse> FileReader::outsideUses(const PropertyTree &properties)
+std::vector<ExternalResource> FileReader::externalResources(const PropertyTree &properties)
 {
-    return {{.kind = OutsideUse::Kind::ReadsFolder, .key = "host", .target = fixedText(properties, "host")}};
+    return {{.kind = ExternalResource::Kind::ReadsFolder, .key = "host", .target = fixedText(properties, "host")}};
 }
 
 QStringList FileReader::sourceMapKeys()
@@ -385,7 +385,7 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
         const Leftover leftover = std::move(found->second);
         m_leftovers.erase(found);
         if (leftover.state == file.state) {
-            putAway(file, *leftover.how, leftover.sourceMap);
+            applyAction(file, *leftover.how, leftover.sourceMap);
             return {};
         }
     }
@@ -393,11 +393,11 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
     if (!how)
         return how.error();
     if (*how)
-        putAway(file, **how, sourceMap);
+        applyAction(file, **how, sourceMap);
     return {};
 }
 
-Result<const PutAway *> FileReader::takeWhole(const FoundFile &file, const ValueMap &sourceMap)
+Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &file, const ValueMap &sourceMap)
 {
     Result<QByteArray> content = read(file);
     if (!content)
@@ -416,7 +416,7 @@ Result<const PutAway *> FileReader::takeWhole(const FoundFile &file, const Value
     return result->response->status == MessageStatus::Error && m_settings.errorResponse ? &*m_settings.errorResponse : &m_settings.afterProcessing;
 }
 
-Result<const PutAway *> FileReader::takeBatch(const FoundFile &file, const ValueMap &sourceMap)
+Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &file, const ValueMap &sourceMap)
 {
     Result<File> opened = File::openForReading(file.path());
     if (!opened)
@@ -435,7 +435,7 @@ Result<const PutAway *> FileReader::takeBatch(const FoundFile &file, const Value
     return &m_settings.afterProcessing;
 }
 
-const PutAway *FileReader::unreadable(const FoundFile &file, const Error &error)
+const AfterProcessingAction *FileReader::unreadable(const FoundFile &file, const Error &error)
 {
     if (error.code == ErrorCode::NotFound || error.code == ErrorCode::Busy) {
         Log::info(logger, QStringLiteral("A file is left for the next poll: ") + error.message, {{"channel", channelName()}});
@@ -445,9 +445,9 @@ const PutAway *FileReader::unreadable(const FoundFile &file, const Error &error)
     return &m_settings.errorReading;
 }
 
-Result<const PutAway *> FileReader::refused(const FoundFile &file, const Error &error)
+Result<const AfterProcessingAction *> FileReader::refused(const FoundFile &file, const Error &error)
 {
-    if (isPassing(error.code))
+    if (isTransient(error.code))
         return error;
     failed(file, error.message);
     return &m_settings.errorReading;
@@ -478,7 +478,7 @@ Result<QByteArray> FileReader::read(const FoundFile &file) const
     return content;
 }
 
-void FileReader::putAway(const FoundFile &file, const PutAway &how, const ValueMap &sourceMap)
+void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction &how, const ValueMap &sourceMap)
 {
     if (how.action == FileAction::None)
         return;
@@ -495,7 +495,7 @@ void FileReader::putAway(const FoundFile &file, const PutAway &how, const ValueM
     m_leftovers[path] = {file.state, &how, sourceMap};
 }
 
-Result<void> FileReader::move(const FoundFile &file, const PutAway &how, const ValueMap &sourceMap) const
+Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction &how, const ValueMap &sourceMap) const
 {
     FoundFile target = file;
     if (const QByteArray folder = render(how.folder, sourceMap).trimmed(); !folder.isEmpty())

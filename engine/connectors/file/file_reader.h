@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/spi/outside_use.h"
+#include "engine/channel/spi/external_resource.h"
 #include "engine/channel/spi/polling_source.h"
 #include "engine/text/charset.h"
 #include "engine/connectors/file/file_listing.h"
@@ -15,7 +15,7 @@ namespace millrace {
 enum class FileAction { None, Move, Delete };
 
 /// An action and its target. An empty template keeps the file's folder or name.
-struct PutAway
+struct AfterProcessingAction
 {
     FileAction action = FileAction::None;
     TemplateText folder;
@@ -29,9 +29,9 @@ struct FileReaderSettings
     TemplateText filter;
     bool filterIsExpression = false;
     ListingOptions listing;
-    PutAway afterProcessing;
-    PutAway errorReading;
-    std::optional<PutAway> errorResponse; ///< Unset means `afterProcessing`.
+    AfterProcessingAction afterProcessing;
+    AfterProcessingAction errorReading;
+    std::optional<AfterProcessingAction> errorResponse; ///< Unset means `afterProcessing`.
     ContentForm form = ContentForm::Text;
 
     /// Parses `properties`. Fails with Invalid, naming the property.
@@ -48,7 +48,7 @@ class FileReader : public PollingSource
 {
 public:
     static std::vector<PropertySpec> propertySpecs();
-    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties);
+    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
     static QStringList sourceMapKeys();
     static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel, ConnectorHost &host);
 
@@ -65,19 +65,19 @@ private:
     struct Leftover
     {
         FileState state;
-        const PutAway *how = nullptr;
+        const AfterProcessingAction *how = nullptr;
         ValueMap sourceMap;
     };
 
     Result<void> process(const FoundFile &file, const ValueMap &sourceMap);
     // These dispatch a file and return the action to apply, or null to leave it for the next poll.
-    Result<const PutAway *> takeWhole(const FoundFile &file, const ValueMap &sourceMap);
-    Result<const PutAway *> takeBatch(const FoundFile &file, const ValueMap &sourceMap);
-    const PutAway *unreadable(const FoundFile &file, const Error &error);
-    Result<const PutAway *> refused(const FoundFile &file, const Error &error);
+    Result<const AfterProcessingAction *> takeWhole(const FoundFile &file, const ValueMap &sourceMap);
+    Result<const AfterProcessingAction *> takeBatch(const FoundFile &file, const ValueMap &sourceMap);
+    const AfterProcessingAction *unreadable(const FoundFile &file, const Error &error);
+    Result<const AfterProcessingAction *> refused(const FoundFile &file, const Error &error);
     Result<QByteArray> read(const FoundFile &file) const;
-    void putAway(const FoundFile &file, const PutAway &how, const ValueMap &sourceMap);
-    Result<void> move(const FoundFile &file, const PutAway &how, const ValueMap &sourceMap) const;
+    void applyAction(const FoundFile &file, const AfterProcessingAction &how, const ValueMap &sourceMap);
+    Result<void> move(const FoundFile &file, const AfterProcessingAction &how, const ValueMap &sourceMap) const;
     void forgetLeftoversBut(const std::vector<FoundFile> &files);
     void failed(const FoundFile &file, const QString &why);
 

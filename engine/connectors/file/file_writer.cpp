@@ -75,13 +75,13 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
         schemeSpec(QStringLiteral("Method")),
         {.key = "host",
          .kind = PropertyKind::Folder,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Directory"),
          .help = QStringLiteral("Missing directories are created."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "outputPattern",
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("File name"),
          .help = QStringLiteral("Usually contains a variable, such as ${message.messageId}.hl7."),
          .use = PropertyUse::Template,
@@ -90,14 +90,14 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
     const std::vector<PropertySpec> connection = {
         {.key = "keepConnectionOpen",
          .kind = PropertyKind::Flag,
-         .fallback = "true",
+         .defaultValue = "true",
          .label = QStringLiteral("Keep connection open"),
          .help = QStringLiteral("If off, a new connection is opened for each file."),
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
         {.key = "maxIdleTime",
          .kind = PropertyKind::Duration,
-         .fallback = "0",
+         .defaultValue = "0",
          .label = QStringLiteral("Max idle time"),
          .help = QStringLiteral("Closes an idle connection after this many milliseconds. 0 keeps it open."),
          .shownWhenKey = "scheme",
@@ -108,29 +108,29 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
     const std::vector<PropertySpec> own = {
         {.key = "outputAppend",
          .kind = PropertyKind::Flag,
-         .fallback = "true",
+         .defaultValue = "true",
          .label = QStringLiteral("Append"),
          .help = QStringLiteral("Appends to an existing file. If off, the file is overwritten.")},
         {.key = "errorOnExists",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Error if file exists"),
          .help = QStringLiteral("Sending fails if the file already exists.")},
         {.key = "temporary",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Create temp file"),
          .help = QStringLiteral("Writes to a temporary file and renames it when complete. Always overwrites; never appends.")},
         {.key = "binary",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Binary data"),
          .help = QStringLiteral("Decodes the template from Base64 before writing it."),
          .rank = PropertyRank::Rare},
         charsetSpec(),
         {.key = "template",
          .kind = PropertyKind::MultiLine,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Template"),
          .help = QStringLiteral("The content to write."),
          .use = PropertyUse::Template},
@@ -138,9 +138,9 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
     return joinSpecs({destinationConnectorSpecs(), where, accountSpecs(), connection, protocolSpecs(), own});
 }
 
-std::vector<OutsideUse> FileWriter::outsideUses(const PropertyTree &properties)
+std::vector<ExternalResource> FileWriter::externalResources(const PropertyTree &properties)
 {
-    return {{.kind = OutsideUse::Kind::WritesFolder, .key = "host", .target = fixedText(properties, "host")}};
+    return {{.kind = ExternalResource::Kind::WritesFolder, .key = "host", .target = fixedText(properties, "host")}};
 }
 
 Result<std::unique_ptr<DestinationConnector>> FileWriter::create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host)

@@ -36,20 +36,20 @@ std::vector<PropertySpec> requestSpecs()
     return {
         {.key = "host",
          .kind = PropertyKind::Text,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("URL"),
          .help = QStringLiteral("The request URL, starting with http:// or https://."),
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "useProxyServer",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Use proxy server"),
          .help = QStringLiteral("Sends the request through a proxy server."),
          .rank = PropertyRank::Rare},
         {.key = "proxyAddress",
          .kind = PropertyKind::HostName,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Proxy address"),
          .help = QStringLiteral("The host name or address of the proxy server."),
          .use = PropertyUse::Template,
@@ -58,7 +58,7 @@ std::vector<PropertySpec> requestSpecs()
          .rank = PropertyRank::Rare},
         {.key = "proxyPort",
          .kind = PropertyKind::Port,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Proxy port"),
          .help = QStringLiteral("The port on that host."),
          .use = PropertyUse::Template,
@@ -68,13 +68,13 @@ std::vector<PropertySpec> requestSpecs()
          .rank = PropertyRank::Rare},
         {.key = "method",
          .kind = PropertyKind::Choice,
-         .fallback = "post",
+         .defaultValue = "post",
          .label = QStringLiteral("Method"),
          .help = QStringLiteral("GET and DELETE send no content."),
          .choices = methods()},
         {.key = "headers",
          .kind = PropertyKind::NameValues,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Headers"),
          .help = QStringLiteral("Sent with the request. Content-Encoding: gzip compresses the content."),
          .use = PropertyUse::Template,
@@ -82,7 +82,7 @@ std::vector<PropertySpec> requestSpecs()
          .shownWhenValues = {"false"}},
         {.key = "parameters",
          .kind = PropertyKind::NameValues,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Query parameters"),
          .help = QStringLiteral("Appended to the URL, or sent as the body if the content type is application/x-www-form-urlencoded."),
          .use = PropertyUse::Template,
@@ -90,13 +90,13 @@ std::vector<PropertySpec> requestSpecs()
          .shownWhenValues = {"false"}},
         {.key = "useHeadersVariable",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Use map for headers"),
          .help = QStringLiteral("Reads the headers from a map variable that maps each name to a value or a list of values."),
          .rank = PropertyRank::Rare},
         {.key = "headersVariable",
          .kind = PropertyKind::Text,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Headers variable"),
          .help = QStringLiteral("The name of the map variable."),
          .use = PropertyUse::Template,
@@ -105,13 +105,13 @@ std::vector<PropertySpec> requestSpecs()
          .rank = PropertyRank::Rare},
         {.key = "useParametersVariable",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Use map for query parameters"),
          .help = QStringLiteral("Reads the parameters from a map variable that maps each name to a value or a list of values."),
          .rank = PropertyRank::Rare},
         {.key = "parametersVariable",
          .kind = PropertyKind::Text,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Parameters variable"),
          .help = QStringLiteral("The name of the map variable."),
          .use = PropertyUse::Template,
@@ -126,12 +126,12 @@ std::vector<PropertySpec> responseSpecs()
     return {
         {.key = "responseXmlBody",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Response as XML"),
          .help = QStringLiteral("The response is wrapped in an <HttpResponse> element.")},
         {.key = "responseParseMultipart",
          .kind = PropertyKind::Flag,
-         .fallback = "true",
+         .defaultValue = "true",
          .label = QStringLiteral("Parse multipart"),
          .help = QStringLiteral("Creates a separate element for each part."),
          .shownWhenKey = "responseXmlBody",
@@ -139,7 +139,7 @@ std::vector<PropertySpec> responseSpecs()
          .rank = PropertyRank::Rare},
         {.key = "responseIncludeMetadata",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Include metadata"),
          .help = QStringLiteral("Includes the status line and headers of the response in the XML."),
          .shownWhenKey = "responseXmlBody",
@@ -147,14 +147,14 @@ std::vector<PropertySpec> responseSpecs()
          .rank = PropertyRank::Rare},
         {.key = "responseBinaryMimeTypes",
          .kind = PropertyKind::Text,
-         .fallback = defaultBinaryMimeTypes,
+         .defaultValue = defaultBinaryMimeTypes,
          .label = QStringLiteral("Binary MIME types"),
          .help = QStringLiteral("Responses of these types are encoded as Base64."),
          .use = PropertyUse::Template,
          .rank = PropertyRank::Rare},
         {.key = "responseBinaryMimeTypesRegex",
          .kind = PropertyKind::Flag,
-         .fallback = "true",
+         .defaultValue = "true",
          .label = QStringLiteral("Regular expression"),
          .help = QStringLiteral("If off, the MIME types are a comma-separated list of prefixes."),
          .rank = PropertyRank::Rare},
@@ -166,7 +166,7 @@ std::vector<PropertySpec> contentSpecs()
     return {
         {.key = "multipart",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Multipart"),
          .help = QStringLiteral("The content is sent as a file in a multipart/form-data body."),
          .shownWhenKey = "method",
@@ -174,12 +174,12 @@ std::vector<PropertySpec> contentSpecs()
          .rank = PropertyRank::Rare},
         {.key = "useAuthentication",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Use authentication"),
          .help = QStringLiteral("Sends credentials when the server requests them.")},
         {.key = "authenticationType",
          .kind = PropertyKind::Choice,
-         .fallback = "Basic",
+         .defaultValue = "Basic",
          .label = QStringLiteral("Authentication type"),
          .help = QStringLiteral("Basic sends the password unencrypted. Digest sends only a hash."),
          .choices = {{"Basic", QStringLiteral("Basic")}, {"Digest", QStringLiteral("Digest")}},
@@ -187,7 +187,7 @@ std::vector<PropertySpec> contentSpecs()
          .shownWhenValues = {"true"}},
         {.key = "usePreemptiveAuthentication",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Preemptive"),
          .help = QStringLiteral("Sends Basic credentials with the first request. Digest always waits for a challenge."),
          .shownWhenKey = "authenticationType",
@@ -195,7 +195,7 @@ std::vector<PropertySpec> contentSpecs()
          .rank = PropertyRank::Rare},
         {.key = "username",
          .kind = PropertyKind::Text,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Username"),
          .help = QStringLiteral("The username for authentication."),
          .use = PropertyUse::Template,
@@ -203,7 +203,7 @@ std::vector<PropertySpec> contentSpecs()
          .shownWhenValues = {"true"}},
         {.key = "password",
          .kind = PropertyKind::Password,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Password"),
          .help = QStringLiteral("The password for authentication."),
          .use = PropertyUse::Template,
@@ -211,7 +211,7 @@ std::vector<PropertySpec> contentSpecs()
          .shownWhenValues = {"true"}},
         {.key = "content",
          .kind = PropertyKind::MultiLine,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Content"),
          .help = QStringLiteral("The request body."),
          .use = PropertyUse::Template,
@@ -219,7 +219,7 @@ std::vector<PropertySpec> contentSpecs()
          .shownWhenValues = {"post", "put", "patch"}},
         {.key = "contentType",
          .kind = PropertyKind::Text,
-         .fallback = "text/plain",
+         .defaultValue = "text/plain",
          .label = QStringLiteral("Content type"),
          .help = QStringLiteral("The character set is appended unless one is specified."),
          .use = PropertyUse::Template,
@@ -227,18 +227,18 @@ std::vector<PropertySpec> contentSpecs()
          .shownWhenValues = {"post", "put", "patch"}},
         {.key = "dataTypeBinary",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Binary data"),
          .help = QStringLiteral("Decodes the content from Base64 before sending it."),
          .rank = PropertyRank::Rare},
         {.key = "charset",
          .kind = PropertyKind::Encoding,
-         .fallback = "UTF-8",
+         .defaultValue = "UTF-8",
          .label = QStringLiteral("Encoding"),
          .help = QStringLiteral("The character set of the request, and of a response that declares none. NONE omits it from the content type.")},
         {.key = "socketTimeout",
          .kind = PropertyKind::Duration,
-         .fallback = "30000",
+         .defaultValue = "30000",
          .label = QStringLiteral("Timeout"),
          .help = QStringLiteral("The connect and read timeout in milliseconds. 0 means no timeout."),
          .use = PropertyUse::Template},
@@ -252,15 +252,15 @@ std::vector<PropertySpec> HttpSender::propertySpecs()
     return joinSpecs({destinationConnectorSpecs(), requestSpecs(), responseSpecs(), contentSpecs()});
 }
 
-std::vector<OutsideUse> HttpSender::outsideUses(const PropertyTree &properties)
+std::vector<ExternalResource> HttpSender::externalResources(const PropertyTree &properties)
 {
     if (properties.flag("useProxyServer", false)) // the proxy reaches the server, if anyone does
-        return {{OutsideUse::Kind::Connects, "proxyAddress", fixedText(properties, "proxyAddress"), fixedPort(properties, "proxyPort")}};
+        return {{ExternalResource::Kind::Connects, "proxyAddress", fixedText(properties, "proxyAddress"), fixedPort(properties, "proxyPort")}};
     const QUrl url(properties.trimmed("host"));
     if (url.host().contains(QLatin1Char('$')) || url.authority().contains(QLatin1Char('$')))
         return {};
     const int port = url.port(url.scheme() == QLatin1String("https") ? 443 : 80);
-    return {{OutsideUse::Kind::Connects, "host", url.host(), quint16(port)}};
+    return {{ExternalResource::Kind::Connects, "host", url.host(), quint16(port)}};
 }
 
 Result<std::unique_ptr<DestinationConnector>> HttpSender::create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
@@ -379,18 +379,18 @@ Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessag
     map.insert(QStringLiteral("responseHeaders"), std::move(headers));
 
     const Result<std::optional<Charset>> configured = httpCharset(properties);
-    const Charset fallback = configured && *configured ? **configured : Charset::named({}).value();
+    const Charset defaultValue = configured && *configured ? **configured : Charset::named({}).value();
     const Result<BinaryMimeTypes> binary = binaryMimeTypes(properties);
     const HttpContentType type = HttpContentType::parse(headerValue(answer.headers, "Content-Type"));
     Response response;
     if (properties.flag("responseXmlBody", false)) {
-        response.message = responseXml(answer, fallback, binary ? *binary : BinaryMimeTypes(),
+        response.message = responseXml(answer, defaultValue, binary ? *binary : BinaryMimeTypes(),
                                        {.parseMultipart = properties.flag("responseParseMultipart", true),
                                         .includeMetadata = properties.flag("responseIncludeMetadata", false)});
     } else if (binary && binary->contains(type.mimeType)) {
         response.message = answer.body.toBase64();
     } else {
-        response.message = type.charset(fallback).toUtf8(answer.body);
+        response.message = type.charset(defaultValue).toUtf8(answer.body);
     }
     if (properties.flag("destinationConnectorProperties/validateResponse", false))
         response.check = ResponseCheck::Validate;

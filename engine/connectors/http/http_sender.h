@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/destination_connector.h"
-#include "engine/channel/spi/outside_use.h"
+#include "engine/channel/spi/external_resource.h"
 #include "engine/net/http_authentication.h"
 #include "engine/net/http_client.h"
 #include "engine/net/http_content.h"
@@ -22,7 +22,7 @@ class HttpSender : public DestinationConnector
 {
 public:
     static std::vector<PropertySpec> propertySpecs();
-    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties);
+    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
     static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
                                                                 qint64 maxResponseBytes);
 

@@ -10,7 +10,7 @@ std::vector<PropertySpec> JavaScriptReader::propertySpecs()
     const std::vector<PropertySpec> own = {
         {.key = "script",
          .kind = PropertyKind::Script,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Script"),
          .help = QStringLiteral("Returns a string, a RawMessage, or a list of them. Return nothing if there are no messages.")},
     };

@@ -10,7 +10,7 @@ std::vector<PropertySpec> JavaScriptWriter::propertySpecs()
     const std::vector<PropertySpec> own = {
         {.key = "script",
          .kind = PropertyKind::Script,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Script"),
          .help = QStringLiteral("Its return value is the response: a Response, a Status, or text.")},
     };

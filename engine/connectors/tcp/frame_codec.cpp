@@ -86,7 +86,7 @@ FrameReader::Part FrameReader::takePart()
     return part;
 }
 
-std::optional<QByteArray> FrameReader::takeUnended()
+std::optional<QByteArray> FrameReader::takeUnterminated()
 {
     if (!m_format.end.isEmpty() || m_tooLong || !isInFrame())
         return std::nullopt;

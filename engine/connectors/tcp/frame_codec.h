@@ -39,7 +39,7 @@ public:
     Part takePart();
     /// Returns the pending content if the format has no end bytes. Call at the end of the stream or
     /// on a timeout.
-    std::optional<QByteArray> takeUnended();
+    std::optional<QByteArray> takeUnterminated();
 
     /// Returns whether the format has no end bytes.
     bool endsWithConnection() const { return m_format.end.isEmpty(); }

@@ -25,7 +25,7 @@ std::optional<Error> FrameSource::fill()
         return std::nullopt;
     const SocketOutcome outcome = m_receive();
     if ((outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut) && m_reader.endsWithConnection()) {
-        (void)m_reader.takeUnended();
+        (void)m_reader.takeUnterminated();
         m_ended = true;
         return std::nullopt;
     }

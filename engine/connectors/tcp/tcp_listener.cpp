@@ -86,12 +86,12 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
     const std::vector<PropertySpec> address = {
         {.key = "listenerConnectorProperties/host",
          .kind = PropertyKind::HostName,
-         .fallback = "0.0.0.0",
+         .defaultValue = "0.0.0.0",
          .label = QStringLiteral("Local address"),
          .help = QStringLiteral("The address to listen on. 0.0.0.0 accepts connections on all interfaces, 127.0.0.1 only from this computer.")},
         {.key = "listenerConnectorProperties/port",
          .kind = PropertyKind::Port,
-         .fallback = "6661",
+         .defaultValue = "6661",
          .label = QStringLiteral("Local port"),
          .help = QStringLiteral("The port senders connect to."),
          .validate = numberBetween(1, 65535)},
@@ -99,20 +99,20 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
     const std::vector<PropertySpec> own = {
         {.key = "serverMode",
          .kind = PropertyKind::Choice,
-         .fallback = "true",
+         .defaultValue = "true",
          .label = QStringLiteral("Mode"),
          .help = QStringLiteral("A server listens for connections. A client connects to a remote host and reads from it."),
          .choices = {{"true", QStringLiteral("Server")}, {"false", QStringLiteral("Client")}}},
         {.key = "remoteAddress",
          .kind = PropertyKind::HostName,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Remote address"),
          .help = QStringLiteral("The host to connect to and read from."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"}},
         {.key = "remotePort",
          .kind = PropertyKind::Port,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Remote port"),
          .help = QStringLiteral("The port to connect to."),
          .shownWhenKey = "serverMode",
@@ -120,7 +120,7 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .validate = numberBetween(1, 65535)},
         {.key = "overrideLocalBinding",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Override local binding"),
          .help = QStringLiteral("If off, the operating system chooses the local address and port."),
          .shownWhenKey = "serverMode",
@@ -128,7 +128,7 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .rank = PropertyRank::Rare},
         {.key = "reconnectInterval",
          .kind = PropertyKind::Duration,
-         .fallback = "5000",
+         .defaultValue = "5000",
          .label = QStringLiteral("Reconnect interval"),
          .help = QStringLiteral("Milliseconds to wait before reconnecting."),
          .shownWhenKey = "serverMode",
@@ -136,20 +136,20 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "receiveTimeout",
          .kind = PropertyKind::Duration,
-         .fallback = "0",
+         .defaultValue = "0",
          .label = QStringLiteral("Receive timeout"),
          .help = QStringLiteral("Closes a connection that receives no data for this many milliseconds. 0 means no timeout."),
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "bufferSize",
          .kind = PropertyKind::Number,
-         .fallback = "65536",
+         .defaultValue = "65536",
          .label = QStringLiteral("Buffer size"),
          .help = QStringLiteral("The maximum number of bytes read from a connection at a time."),
          .validate = numberBetween(1, 16 << 20),
          .rank = PropertyRank::Rare},
         {.key = "maxConnections",
          .kind = PropertyKind::Number,
-         .fallback = "10",
+         .defaultValue = "10",
          .label = QStringLiteral("Max connections"),
          .help = QStringLiteral("Connections beyond this limit are closed immediately."),
          .shownWhenKey = "serverMode",
@@ -158,19 +158,19 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .rank = PropertyRank::Rare},
         {.key = "keepConnectionOpen",
          .kind = PropertyKind::Flag,
-         .fallback = "true",
+         .defaultValue = "true",
          .label = QStringLiteral("Keep connection open"),
          .help = QStringLiteral("If off, the connection is closed after one message.")},
         {.key = "dataTypeBinary",
          .kind = PropertyKind::Flag,
-         .fallback = "false",
+         .defaultValue = "false",
          .label = QStringLiteral("Binary data"),
          .help = QStringLiteral("Receives messages as binary data and stores them as Base64."),
          .rank = PropertyRank::Rare},
         charsetSpec(),
         {.key = "respondOnNewConnection",
          .kind = PropertyKind::Choice,
-         .fallback = "0",
+         .defaultValue = "0",
          .label = QStringLiteral("Respond on"),
          .help = QStringLiteral("Where the response is sent."),
          .choices = {{"0", QStringLiteral("Same connection")},
@@ -179,7 +179,7 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .rank = PropertyRank::Rare},
         {.key = "responseAddress",
          .kind = PropertyKind::HostName,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Response address"),
          .help = QStringLiteral("The host to send responses to."),
          .shownWhenKey = "respondOnNewConnection",
@@ -187,7 +187,7 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .rank = PropertyRank::Rare},
         {.key = "responsePort",
          .kind = PropertyKind::Port,
-         .fallback = "",
+         .defaultValue = "",
          .label = QStringLiteral("Response port"),
          .help = QStringLiteral("The port responses are sent to."),
          .shownWhenKey = "respondOnNewConnection",
@@ -200,12 +200,12 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
                       frameSpecs(), own});
 }
 
-std::vector<OutsideUse> TcpListener::outsideUses(const PropertyTree &properties)
+std::vector<ExternalResource> TcpListener::externalResources(const PropertyTree &properties)
 {
     if (!properties.flag("serverMode", true)) {
-        return {{OutsideUse::Kind::Connects, "remoteAddress", fixedText(properties, "remoteAddress"), fixedPort(properties, "remotePort")}};
+        return {{ExternalResource::Kind::Connects, "remoteAddress", fixedText(properties, "remoteAddress"), fixedPort(properties, "remotePort")}};
     }
-    return {{OutsideUse::Kind::Listens, "listenerConnectorProperties/port",
+    return {{ExternalResource::Kind::Listens, "listenerConnectorProperties/port",
              fixedText(properties, "listenerConnectorProperties/host", QStringLiteral("0.0.0.0")),
              fixedPort(properties, "listenerConnectorProperties/port")}};
 }
@@ -271,7 +271,7 @@ Result<void> TcpListener::start()
 {
     const std::lock_guard lock(m_lifecycle);
     m_stop.reset();
-    m_cut.reset();
+    m_abort.reset();
     if (m_settings.mode == TcpListenerSettings::Mode::Client) {
         m_acceptor = std::thread([this] { keepConnected(); });
     } else {
@@ -300,7 +300,7 @@ void TcpListener::stop()
 
 void TcpListener::halt()
 {
-    m_cut.raise();
+    m_abort.raise();
     stop();
 }
 
@@ -382,7 +382,7 @@ SocketOutcome TcpListener::readFrames(Connection &connection)
         if (outcome == SocketOutcome::Done)
             continue;
         if (outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut) {
-            std::optional<QByteArray> content = reader.takeUnended();
+            std::optional<QByteArray> content = reader.takeUnterminated();
             if (content && handleFrame(connection, *std::move(content)) == Next::Read && outcome == SocketOutcome::TimedOut)
                 continue;
         }
@@ -422,7 +422,7 @@ SocketOutcome TcpListener::receiveInBatch(Connection &connection)
     if (outcome != SocketOutcome::Stopped)
         return outcome;
     QByteArrayView received;
-    outcome = connection.socket.receive(connection.buffer, received, batchStall, m_cut);
+    outcome = connection.socket.receive(connection.buffer, received, batchStall, m_abort);
     connection.reader.feed(received);
     return outcome;
 }
@@ -494,8 +494,8 @@ TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchRes
 QString TcpListener::reply(Connection &connection, const QByteArray &message)
 {
     if (m_settings.replyOn == TcpListenerSettings::ReplyOn::NewConnection)
-        return replyOnNewConnection(message, m_cut);
-    return send(connection.socket, message, m_cut);
+        return replyOnNewConnection(message, m_abort);
+    return send(connection.socket, message, m_abort);
 }
 
 Delivery TcpListener::respondToRecovered(const Response &response, const ConnectorMessage &, std::stop_token halted)
@@ -504,33 +504,33 @@ Delivery TcpListener::respondToRecovered(const Response &response, const Connect
         return {false, QStringLiteral("The reply could not be sent: the message was recovered when the channel started, and its sender's connection is "
                                       "gone. \"Respond on\" a new connection would send it.")};
     }
-    StopSignal cut; // m_abort is valid only while the listener runs.
-    const std::stop_callback whenHalted(halted, [&cut] { cut.raise(); });
-    const QString error = replyOnNewConnection(response.message, cut);
+    StopSignal abortSignal; // m_abort is valid only while the listener runs.
+    const std::stop_callback whenHalted(halted, [&abortSignal] { abortSignal.raise(); });
+    const QString error = replyOnNewConnection(response.message, abortSignal);
     if (!error.isEmpty())
         failed(SocketAddress{m_settings.replyHost, m_settings.replyPort}.text(), error);
     return {true, error};
 }
 
-QString TcpListener::replyOnNewConnection(const QByteArray &message, const StopSignal &cut)
+QString TcpListener::replyOnNewConnection(const QByteArray &message, const StopSignal &abortSignal)
 {
-    Result<Socket> socket = Socket::connectTo(m_settings.replyHost, m_settings.replyPort, {}, 0, replyStall, cut);
+    Result<Socket> socket = Socket::connectTo(m_settings.replyHost, m_settings.replyPort, {}, 0, replyStall, abortSignal);
     if (!socket) {
         return QStringLiteral("the reply could not be sent to %1: %2")
             .arg(SocketAddress{m_settings.replyHost, m_settings.replyPort}.text(), socket.error().message);
     }
-    const QString error = send(*socket, message, cut);
+    const QString error = send(*socket, message, abortSignal);
     socket->finishSending();
     return error;
 }
 
-QString TcpListener::send(Socket &socket, const QByteArray &message, const StopSignal &cut)
+QString TcpListener::send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal)
 {
     const bool isBinary = m_settings.contentForm == ContentForm::Binary;
     const std::optional<QByteArray> content = isBinary ? bytesFromBase64(message) : m_charset.fromUtf8(message);
     if (!content)
         return QStringLiteral("the reply is not base64, as binary data has to be");
-    switch (socket.send(m_settings.frame.frame(*content), replyStall, cut)) {
+    switch (socket.send(m_settings.frame.frame(*content), replyStall, abortSignal)) {
     case SocketOutcome::Done:
         return {};
     case SocketOutcome::Stopped:

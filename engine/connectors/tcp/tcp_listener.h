@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/worker_pool.h"
-#include "engine/channel/spi/outside_use.h"
+#include "engine/channel/spi/external_resource.h"
 #include "engine/channel/spi/source_connector.h"
 #include "engine/text/charset.h"
 #include "engine/connectors/tcp/frame_codec.h"
@@ -56,7 +56,7 @@ class TcpListener : public SourceConnector
 {
 public:
     static std::vector<PropertySpec> propertySpecs();
-    static std::vector<OutsideUse> outsideUses(const PropertyTree &properties);
+    static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
     static QStringList sourceMapKeys();
     static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel, ConnectorHost &host, qint64 maxFrameBytes);
 
@@ -87,8 +87,8 @@ private:
     Next deliver(Connection &connection, const DispatchResult &result);
     RawMessage envelope(const Connection &connection) const;
     QString reply(Connection &connection, const QByteArray &message);
-    QString replyOnNewConnection(const QByteArray &message, const StopSignal &cut);
-    QString send(Socket &socket, const QByteArray &message, const StopSignal &cut);
+    QString replyOnNewConnection(const QByteArray &message, const StopSignal &abortSignal);
+    QString send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal);
     void closed(Connection &connection, SocketOutcome outcome);
     void failed(const QString &peer, const QString &why);
     QString threadName(const char *word) const;
@@ -104,7 +104,7 @@ private:
     std::unique_ptr<WorkerPool> m_pool; ///< The receiving threads.
 
     StopSignal m_stop; ///< Stops reading new messages.
-    StopSignal m_cut; ///< Also aborts replies and batches in progress.
+    StopSignal m_abort; ///< Also aborts replies and batches in progress.
     std::atomic<int> m_connections = 0;
 };
 

@@ -25,9 +25,9 @@ std::optional<QString> checkHex(const QByteArray &text)
     return QStringLiteral("This %1.").arg(QLatin1String(hexSentence));
 }
 
-Result<QByteArray> readHex(const PropertyTree &properties, const QByteArray &key, const QByteArray &fallback)
+Result<QByteArray> readHex(const PropertyTree &properties, const QByteArray &key, const QByteArray &defaultValue)
 {
-    const QByteArray text = properties.value(key, fallback);
+    const QByteArray text = properties.value(key, defaultValue);
     if (const std::optional<QByteArray> bytes = bytesFromHex(text))
         return *bytes;
     return Error{ErrorCode::Invalid, QStringLiteral("%1 is \"%2\", but it %3")
@@ -41,18 +41,18 @@ std::vector<PropertySpec> frameSpecs()
     return {
         {.key = "transmissionModeProperties/pluginPointName",
          .kind = PropertyKind::Choice,
-         .fallback = "MLLP",
+         .defaultValue = "MLLP",
          .label = QStringLiteral("Transmission mode"),
          .help = QStringLiteral("How messages are delimited in the byte stream."),
          .choices = {{"MLLP", QStringLiteral("MLLP")}, {"Basic", QStringLiteral("Basic TCP")}}},
         {.key = "transmissionModeProperties/startOfMessageBytes",
-         .fallback = "0B",
+         .defaultValue = "0B",
          .label = QStringLiteral("Start bytes"),
          .help = QStringLiteral("Bytes before each message, in hexadecimal. May be empty."),
          .validate = checkHex,
          .rank = PropertyRank::Rare},
         {.key = "transmissionModeProperties/endOfMessageBytes",
-         .fallback = "1C0D",
+         .defaultValue = "1C0D",
          .label = QStringLiteral("End bytes"),
          .help = QStringLiteral("Bytes after each message, in hexadecimal. If empty, a message ends when the connection closes or the receive timeout expires."),
          .validate = checkHex,

@@ -21,8 +21,8 @@ public:
 
     QString name() const override { return QStringLiteral("DELIMITED"); }
     SerializationKind serializationKind() const override { return SerializationKind::Xml; }
-    bool needsSerialization() const override { return m_properties.readsByOwnRules; }
-    bool needsDeserialization() const override { return m_properties.writesByOwnRules; }
+    bool needsSerialization() const override { return m_properties.hasCustomReadOptions; }
+    bool needsDeserialization() const override { return m_properties.hasCustomWriteOptions; }
     Result<QByteArray> serialize(const QByteArray &content) const override;
     Result<QByteArray> deserialize(const QByteArray &serialized) const override;
     MessageMetaData describe(const QByteArray &content) const override;

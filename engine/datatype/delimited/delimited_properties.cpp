@@ -9,7 +9,7 @@ namespace millrace {
 namespace {
 
 // Prevents a typo from filling the memory with padding.
-constexpr int largestWidth = 1'000'000;
+constexpr int maxColumnWidth = 1'000'000;
 
 // Reads a group of properties and tracks whether any differs from its default.
 class GroupReader
@@ -17,20 +17,20 @@ class GroupReader
 public:
     GroupReader(const PropertyTree &tree, const char *group) : m_group(tree.child(group)), m_name(group) {}
 
-    QByteArray token(const char *key, const QByteArray &fallback, const char *oldKey = nullptr)
+    QByteArray token(const char *key, const QByteArray &defaultValue, const char *oldKey = nullptr)
     {
         if (!m_group)
-            return unescapeDelimiter(fallback);
-        const QByteArray text = m_group->value(key, oldKey ? m_group->value(oldKey, fallback) : fallback);
-        m_differs |= text != fallback;
+            return unescapeDelimiter(defaultValue);
+        const QByteArray text = m_group->value(key, oldKey ? m_group->value(oldKey, defaultValue) : defaultValue);
+        m_differs |= text != defaultValue;
         const QByteArray token = unescapeDelimiter(text);
-        return token.isEmpty() ? unescapeDelimiter(fallback) : token;
+        return token.isEmpty() ? unescapeDelimiter(defaultValue) : token;
     }
 
-    bool flag(const char *key, bool fallback)
+    bool flag(const char *key, bool defaultValue)
     {
-        const bool value = m_group ? m_group->flag(key, fallback) : fallback;
-        m_differs |= value != fallback;
+        const bool value = m_group ? m_group->flag(key, defaultValue) : defaultValue;
+        m_differs |= value != defaultValue;
         return value;
     }
 
@@ -55,9 +55,9 @@ public:
         for (const QByteArray &text : list("columnWidths")) {
             bool ok = false;
             const int width = text.trimmed().toInt(&ok);
-            if (!ok || width < 1 || width > largestWidth) {
+            if (!ok || width < 1 || width > maxColumnWidth) {
                 return Error{ErrorCode::Invalid, QStringLiteral("Delimited property %1/columnWidths: \"%2\" is not a width from 1 to %3")
-                                                     .arg(QLatin1String(m_name), QString::fromUtf8(text)).arg(largestWidth)};
+                                                     .arg(QLatin1String(m_name), QString::fromUtf8(text)).arg(maxColumnWidth)};
             }
             format.columnWidths.push_back(width);
         }
@@ -79,7 +79,7 @@ std::vector<PropertySpec> formatSpecs(const QByteArray &group)
                  QStringLiteral("The characters that separate columns. Escapes such as \\t and 0x1F are supported.")),
         textSpec(group + "recordDelimiter", "\\n", QStringLiteral("Record delimiter"),
                  QStringLiteral("The characters that end a record. Escapes such as \\n and 0x1E are supported.")),
-        {.key = group + "columnWidths", .kind = PropertyKind::NumberList, .fallback = "", .label = QStringLiteral("Column widths"),
+        {.key = group + "columnWidths", .kind = PropertyKind::NumberList, .defaultValue = "", .label = QStringLiteral("Column widths"),
          .help = QStringLiteral("The width of each column in characters, for fixed-width records. Leave empty for delimited columns.")},
         textSpec(group + "quoteToken", "\"", QStringLiteral("Quote token"),
                  QStringLiteral("The characters that enclose a value containing a delimiter.")),
@@ -92,13 +92,13 @@ std::vector<PropertySpec> formatSpecs(const QByteArray &group)
 
 std::vector<PropertySpec> batchSpecs()
 {
-    PropertySpec split{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .fallback = "Record", .label = QStringLiteral("Split batch by"),
+    PropertySpec split{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .defaultValue = "Record", .label = QStringLiteral("Split batch by"),
                        .help = QStringLiteral("How a batch is split into messages.")};
     split.choices = {{"Record", QStringLiteral("Record")}, {"Delimiter", QStringLiteral("Delimiter")},
                      {"Grouping_Column", QStringLiteral("Grouping column")}, {"JavaScript", QStringLiteral("JavaScript")}};
     return {
         split,
-        {.key = "batchProperties/batchSkipRecords", .kind = PropertyKind::Number, .fallback = "0", .label = QStringLiteral("Header records"),
+        {.key = "batchProperties/batchSkipRecords", .kind = PropertyKind::Number, .defaultValue = "0", .label = QStringLiteral("Header records"),
          .help = QStringLiteral("The number of records to skip at the beginning of a batch.")},
         shownForSplitType(textSpec("batchProperties/batchMessageDelimiter", "", QStringLiteral("Batch delimiter"),
                                    QStringLiteral("A message ends where this text begins a record.")),
@@ -126,21 +126,21 @@ Result<DelimitedProperties> DelimitedProperties::from(const PropertyTree &tree)
     p.reading.columnNames = reading.list("columnNames");
     p.reading.numbersRows = reading.flag("numberedRows", false);
     p.reading.ignoresCr = reading.flag("ignoreCR", true);
-    p.readsByOwnRules = reading.differs();
+    p.hasCustomReadOptions = reading.differs();
 
     GroupReader writing(tree, "deserializationProperties");
     auto written = writing.format();
     if (!written)
         return written.error();
     p.writing = std::move(*written);
-    p.writesByOwnRules = writing.differs();
+    p.hasCustomWriteOptions = writing.differs();
     return p;
 }
 
 std::vector<PropertySpec> DelimitedProperties::specs()
 {
     std::vector<PropertySpec> specs = formatSpecs("serializationProperties/");
-    specs.push_back({.key = "serializationProperties/columnNames", .kind = PropertyKind::TextList, .fallback = "", .label = QStringLiteral("Column names"),
+    specs.push_back({.key = "serializationProperties/columnNames", .kind = PropertyKind::TextList, .defaultValue = "", .label = QStringLiteral("Column names"),
                      .help = QStringLiteral("Element names for the columns, in order. Unnamed columns are column1, column2 and so on.")});
     specs.push_back(flagSpec("serializationProperties/numberedRows", "false", QStringLiteral("Numbered rows"),
                              QStringLiteral("Names the record elements row1, row2 and so on.")));

@@ -35,8 +35,8 @@ struct DelimitedProperties
     DelimitedReadOptions reading; ///< From `<serializationProperties>`.
     DelimitedFormat writing; ///< From `<deserializationProperties>`.
     /// Whether any setting of the group differs from its default, as spelled in the file.
-    bool readsByOwnRules = false;
-    bool writesByOwnRules = false;
+    bool hasCustomReadOptions = false;
+    bool hasCustomWriteOptions = false;
 
     /// Reads the settings, using defaults for missing elements. Fails with Invalid if a column
     /// width is not a number from 1 to 1,000,000.

@@ -12,10 +12,10 @@
 namespace millrace {
 
 /// The default output limit in bytes, which protects against decompression bombs.
-inline constexpr qsizetype largestInflatedDicom = 512 * 1024 * 1024;
+inline constexpr qsizetype maxInflatedDicomSize = 512 * 1024 * 1024;
 
 /// Decompresses a data set. Fails with Invalid if the stream is corrupt or exceeds the limit.
-Result<QByteArray> inflateDicom(QByteArrayView deflated, qsizetype largest = largestInflatedDicom);
+Result<QByteArray> inflateDicom(QByteArrayView deflated, qsizetype largest = maxInflatedDicomSize);
 /// Compresses a data set.
 QByteArray deflateDicom(const QByteArray &data);
 

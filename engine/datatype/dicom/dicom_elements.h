@@ -91,7 +91,7 @@ inline constexpr quint32 sequenceEnd = 0xfffee0dd;
 } // namespace DicomTag
 
 /// The maximum nesting of sequences that is accepted in files and in XML.
-inline constexpr int deepestDicomSequence = 64;
+inline constexpr int maxDicomSequenceDepth = 64;
 
 constexpr quint16 dicomGroup(quint32 tag) { return quint16(tag >> 16); }
 constexpr bool isPrivateCreator(quint32 tag) { return (tag & 0x10000) && (tag & 0xffff) >= 0x10 && (tag & 0xffff) <= 0xff; }

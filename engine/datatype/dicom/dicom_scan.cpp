@@ -13,7 +13,7 @@ namespace {
 constexpr qint64 undefinedElementLength = 0xffffffff;
 // An element of 8 bytes needs about 500 bytes for parsing and XML, so this allows about 250 MB.
 // Real files with thousands of frames stay below half of the limit.
-constexpr qint64 mostElements = 500000;
+constexpr qint64 maxElements = 500000;
 constexpr qsizetype preambleSize = 128;
 
 // The header of an element or item.
@@ -67,7 +67,7 @@ private:
     bool checkOrder(std::vector<quint32> &tags);
     bool count(const Head &head)
     {
-        return ++m_count <= mostElements || fail(head.tag, head.start, QStringLiteral("exceeds the limit of %1 elements").arg(mostElements));
+        return ++m_count <= maxElements || fail(head.tag, head.start, QStringLiteral("exceeds the limit of %1 elements").arg(maxElements));
     }
 
     const QByteArrayView m_bytes;
@@ -168,8 +168,8 @@ bool Scanner::value(const Head &head, qsizetype end, DicomEncoding encoding, int
 
 bool Scanner::sequence(const Head &of, qsizetype end, DicomEncoding encoding, int depth)
 {
-    if (depth > deepestDicomSequence)
-        return fail(of.tag, of.start, QStringLiteral("is nested too deep: more than %1 levels are not read").arg(deepestDicomSequence));
+    if (depth > maxDicomSequenceDepth)
+        return fail(of.tag, of.start, QStringLiteral("is nested too deep: more than %1 levels are not read").arg(maxDicomSequenceDepth));
     const qsizetype ownEnd = of.isUndefined() ? end : of.valueStart + qsizetype(of.length);
     while (of.isUndefined() || m_at < ownEnd) {
         Head item;

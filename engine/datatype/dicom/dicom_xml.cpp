@@ -148,7 +148,7 @@ private:
     // Reads from after the container's start tag through its end tag.
     bool elements(std::vector<DicomElement> &into, int depth)
     {
-        if (depth > deepestDicomSequence)
+        if (depth > maxDicomSequenceDepth)
             return fail(QStringLiteral("sequences are nested too deep"));
         for (;;) {
             switch (m_reader.next()) {

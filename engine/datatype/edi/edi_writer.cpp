@@ -46,7 +46,7 @@ Result<QByteArray> EdiWriter::write()
         case Token::Start:
             if (!startElement(m_xml.name())) {
                 return m_xml.errorHere(QStringLiteral("The XML is not an EDI message"), QStringLiteral("the number of <%1> is larger than %2")
-                                           .arg(QString::fromUtf8(m_xml.name())).arg(PartName::largestNumber));
+                                           .arg(QString::fromUtf8(m_xml.name())).arg(PartName::maxNumber));
             }
             break;
         case Token::End:

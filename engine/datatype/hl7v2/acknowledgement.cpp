@@ -32,9 +32,9 @@ bool namesEvent(QByteArrayView version)
     return !majorOk || !minorOk || (major == 2 && minor > 3);
 }
 
-QByteArrayView orElse(QByteArrayView text, QByteArrayView fallback)
+QByteArrayView orElse(QByteArrayView text, QByteArrayView defaultValue)
 {
-    return text.isEmpty() ? fallback : text;
+    return text.isEmpty() ? defaultValue : text;
 }
 
 // The values shared by the ER7 and XML forms of an acknowledgment.

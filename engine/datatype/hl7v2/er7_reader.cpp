@@ -81,10 +81,10 @@ void Er7Reader::writeHeaderFields()
         m_xml.text(m_delimiters.field);
         m_xml.close(m_path);
     }
-    const Er7Delimiters said = Er7Delimiters::of(m_message); // also with repetitions off
+    const Er7Delimiters declared = Er7Delimiters::of(m_message); // also with repetitions off
     const ElementPath::Child child(m_path, 2);
     m_xml.open(m_path);
-    for (const QByteArrayView delimiter : {said.component, said.repetition, said.escape, said.subcomponent})
+    for (const QByteArrayView delimiter : {declared.component, declared.repetition, declared.escape, declared.subcomponent})
         m_xml.text(delimiter);
     m_xml.close(m_path);
 }

@@ -83,7 +83,7 @@ Result<QByteArray> Er7Writer::write()
         case Token::Start:
             if (!startElement(m_xml.name())) {
                 return m_xml.errorHere(QStringLiteral("The XML is not an HL7 message"), QStringLiteral("<%1> has no number from 0 to %2 after its last dot")
-                                           .arg(QString::fromUtf8(m_xml.name())).arg(PartName::largestNumber));
+                                           .arg(QString::fromUtf8(m_xml.name())).arg(PartName::maxNumber));
             }
             break;
         case Token::End: endElement(m_xml.name()); break;

@@ -87,7 +87,7 @@ std::vector<PropertySpec> writingSpecs()
 
 std::vector<PropertySpec> batchSpecs()
 {
-    PropertySpec splitType{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .fallback = "MSH_Segment",
+    PropertySpec splitType{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .defaultValue = "MSH_Segment",
                            .label = QStringLiteral("Split batch by"),
                            .help = QStringLiteral("How a batch is split: at each MSH segment, or by a script.")};
     splitType.choices = {{"MSH_Segment", QStringLiteral("MSH segment")}, {"JavaScript", QStringLiteral("JavaScript")}};
@@ -126,7 +126,7 @@ std::vector<PropertySpec> validationSpecs()
 {
     constexpr auto asTemplate = PropertyUse::Template;
     PropertySpec origin{.key = "responseValidationProperties/originalMessageControlId", .kind = PropertyKind::Choice,
-                        .fallback = "Destination_Encoded", .label = QStringLiteral("Original control ID"),
+                        .defaultValue = "Destination_Encoded", .label = QStringLiteral("Original control ID"),
                         .help = QStringLiteral("The source of the control ID that the response must match.")};
     origin.choices = {{"Destination_Encoded", QStringLiteral("MSH-10 of the encoded message")}, {"Map_Variable", QStringLiteral("A map variable")}};
     PropertySpec variable = textSpec("responseValidationProperties/originalIdMapVariable", "", QStringLiteral("Map variable"),

@@ -11,11 +11,11 @@ namespace {
 
 std::vector<PropertySpec> specs()
 {
-    PropertySpec split{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .fallback = "Element_Name",
+    PropertySpec split{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .defaultValue = "Element_Name",
                        .label = QStringLiteral("Split batch by"), .help = QStringLiteral("How a batch is split into messages.")};
     split.choices = {{"Element_Name", QStringLiteral("Element name")}, {"Level", QStringLiteral("Level")},
                      {"XPath_Query", QStringLiteral("XPath query")}, {"JavaScript", QStringLiteral("JavaScript")}};
-    PropertySpec level{.key = "batchProperties/level", .kind = PropertyKind::Number, .fallback = "1", .label = QStringLiteral("Level"),
+    PropertySpec level{.key = "batchProperties/level", .kind = PropertyKind::Number, .defaultValue = "1", .label = QStringLiteral("Level"),
                        .help = QStringLiteral("Each element at this depth becomes a message; the root element is level 0.")};
     return {
         stripNamespacesSpec(),

@@ -220,7 +220,7 @@ bool isReferenceError(JSContext *ctx, JSValueConst error)
 
 // Evaluates the predicate for the scope's item. A name that neither the item nor the script defines
 // must be an empty list, so the predicate is retried after a ReferenceError.
-JSValue askPredicate(JSContext *ctx, JSValueConst predicate, JSValue scope)
+JSValue evaluatePredicate(JSContext *ctx, JSValueConst predicate, JSValue scope)
 {
     for (;;) {
         const JSValue result = JS_Call(ctx, predicate, JS_UNDEFINED, 1, &scope);
@@ -246,7 +246,7 @@ JSValue filter(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
     const JSValue scope = newScope(ctx);
     for (qsizetype i = 0; i < items->size(); ++i) {
         setScopeItem(scope, *items->at(i));
-        const JSValue answer = askPredicate(ctx, argv[1], scope);
+        const JSValue answer = evaluatePredicate(ctx, argv[1], scope);
         if (JS_IsException(answer)) {
             JS_FreeValue(ctx, scope);
             return answer;

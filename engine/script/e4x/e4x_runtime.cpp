@@ -101,8 +101,8 @@ XmlRef nodeFrom(E4xState &state, const XmlScriptObject::Item &item)
     }
     if (item.kind == XmlKind::Text || item.kind == XmlKind::CData)
         return pool.newNode(item.kind, {}, std::string(item.text));
-    const XmlSettings keepEverything{XmlLayoutRules::Reference, false, false, false, false, 0};
-    const XmlParsed parsed = parseXml(pool, item.text, XmlSource::Document, keepEverything, pool.empty());
+    const XmlSettings keepEverything{XmlLayoutRules::Oie, false, false, false, false, 0};
+    const XmlParseResult parsed = parseXml(pool, item.text, XmlSource::Document, keepEverything, pool.empty());
     return parsed.nodes.empty() ? XmlRef(pool.newNode(XmlKind::Text)) : parsed.nodes.front();
 }
 

@@ -62,7 +62,7 @@ void ScriptParser::statement()
         return block();
     if (take(";"))
         return;
-    if (atName() && wordStatement())
+    if (atName() && keywordStatement())
         return;
     expression();
     semicolon();
@@ -70,7 +70,7 @@ void ScriptParser::statement()
 
 // Parses a statement that starts with a keyword or a label. Returns false for an expression
 // statement.
-bool ScriptParser::wordStatement()
+bool ScriptParser::keywordStatement()
 {
     const Token word = m_token;
     const Token after = peek();
@@ -347,11 +347,11 @@ void ScriptParser::functionDefinition(qsizetype start)
     if (atName())
         advance();
     functionRest();
-    noteFunction(start, firstEdit);
+    recordFunctionSource(start, firstEdit);
 }
 
 // Saves the original source of the function that ends here, for its toString().
-void ScriptParser::noteFunction(qsizetype start, size_t firstEdit)
+void ScriptParser::recordFunctionSource(qsizetype start, size_t firstEdit)
 {
     if (m_edits.count() == firstEdit || m_functionBytes > maxFunctionBytes)
         return;

@@ -82,7 +82,7 @@ private:
 
     // Statements
     void statement();
-    bool wordStatement();
+    bool keywordStatement();
     void block();
     enum class Values { Optional, Wanted }; ///< Whether each variable needs an initializer.
     void variables(In in, Values values = Values::Optional);
@@ -96,7 +96,7 @@ private:
     void functionDefinition(qsizetype start); ///< `start` includes a leading `async`.
     void functionRest(); ///< Parses the parameters and the body.
     void functionBody();
-    void noteFunction(qsizetype start, size_t firstEdit);
+    void recordFunctionSource(qsizetype start, size_t firstEdit);
     void classDefinition();
     void classMember();
     bool defaultNamespace();

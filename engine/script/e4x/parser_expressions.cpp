@@ -97,7 +97,7 @@ ScriptParser::Expression ScriptParser::assignment(In in)
     Expression left = conditional(in);
     if (at("=>") && !m_token.newlineBefore) {
         left = arrowBody(left.start);
-        noteFunction(left.start, firstEdit);
+        recordFunctionSource(left.start, firstEdit);
         return left;
     }
     if (!isAssignmentOperator(m_token)) {

@@ -17,7 +17,7 @@ JSValue newText(JSContext *ctx, std::string text)
 std::optional<std::vector<XmlRef>> parse(JSContext *ctx, std::string_view text, XmlSource source)
 {
     E4xState &state = E4xState::of(ctx);
-    XmlParsed parsed = parseXml(state.pool(), text, source, state.settings, state.defaultNamespace);
+    XmlParseResult parsed = parseXml(state.pool(), text, source, state.settings, state.defaultNamespace);
     if (state.pool().state() != XmlPool::State::Ok) {
         throwLimit(ctx, state.pool());
         return std::nullopt;

@@ -162,7 +162,7 @@ XmlListRef::~XmlListRef()
         delete m_list;
 }
 
-XmlListRef XmlList::findLater(XmlPool &pool, XmlTarget target, XmlKey key)
+XmlListRef XmlList::findLazily(XmlPool &pool, XmlTarget target, XmlKey key)
 {
     XmlListRef result = create(pool);
     const XmlListRef *outer = std::get_if<XmlListRef>(&target);
@@ -175,7 +175,7 @@ XmlListRef XmlList::findLater(XmlPool &pool, XmlTarget target, XmlKey key)
 
 XmlListRef XmlList::find(XmlPool &pool, XmlTarget target, XmlKey key)
 {
-    XmlListRef result = findLater(pool, std::move(target), std::move(key));
+    XmlListRef result = findLazily(pool, std::move(target), std::move(key));
     result->resolve();
     return result;
 }

@@ -90,7 +90,7 @@ public:
     static XmlListRef find(XmlPool &pool, XmlTarget target, XmlKey key);
     /// Like find(), but searches on first use. This suits method names, which are usually called
     /// and not read.
-    static XmlListRef findLater(XmlPool &pool, XmlTarget target, XmlKey key);
+    static XmlListRef findLazily(XmlPool &pool, XmlTarget target, XmlKey key);
 
     qsizetype size() { return items().size(); }
     /// Returns an item. `index` must be less than size().

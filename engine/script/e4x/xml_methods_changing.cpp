@@ -23,11 +23,11 @@ JSValue selfIf(const XmlMethodCall &call, const Result<void> &done)
 
 JSValue insertBefore(const XmlMethodCall &call, XmlNode *before, JSValueConst value)
 {
-    const XmlRef place(before);
+    const XmlRef position(before);
     const std::optional<XmlValue> content = toXmlValue(call.ctx, value);
     if (!content)
         return JS_EXCEPTION;
-    if (place && place->parent() != call.node) // the value's toString took it out
+    if (position && position->parent() != call.node) // the value's toString took it out
         return self(call);
     return selfIf(call, insertXml(*call.node, before, *content));
 }
@@ -75,10 +75,10 @@ JSValue replace(XmlMethodCall &call)
     const std::optional<XmlValue> content = toXmlValue(call.ctx, call.arg(1));
     if (!content)
         return JS_EXCEPTION;
-    const JSValueConst place = call.arg(0);
-    if (JS_IsNumber(place)) {
+    const JSValueConst position = call.arg(0);
+    if (JS_IsNumber(position)) {
         int32_t index = -1;
-        JS_ToInt32(call.ctx, &index, place);
+        JS_ToInt32(call.ctx, &index, position);
         const XmlRef old(call.node->childAt(index));
         if (!old)
             return self(call);
@@ -86,7 +86,7 @@ JSValue replace(XmlMethodCall &call)
         old->remove();
         return selfIf(call, done);
     }
-    const std::optional<XmlKey> key = toKey(call.ctx, place);
+    const std::optional<XmlKey> key = toKey(call.ctx, position);
     if (!key)
         return JS_EXCEPTION;
     const XmlListRef found = XmlList::find(call.state.pool(), XmlRef(call.node), *key);

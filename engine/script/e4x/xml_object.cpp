@@ -67,7 +67,7 @@ JSValue getProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueCon
     case Kind::Name:
         break;
     }
-    const auto find = property.isMethod ? XmlList::findLater : XmlList::find;
+    const auto find = property.isMethod ? XmlList::findLazily : XmlList::find;
     return wrapList(ctx, find(state.pool(), targetOf(object), property.key));
 }
 

@@ -94,7 +94,7 @@ public:
         : m_pool(pool), m_settings(settings), m_text(text), m_scope{{pool.empty(), defaultUri}}, m_defaultUri(defaultUri)
     {}
 
-    XmlParsed parse(XmlSource source);
+    XmlParseResult parse(XmlSource source);
 
 private:
     struct Open // an element whose end tag is yet to come
@@ -158,7 +158,7 @@ private:
     std::vector<RawAttribute> m_attributes; // of the tag being read; kept for its memory
     size_t m_attributeCount = 0;
     std::string m_chunk;
-    XmlParsed m_result;
+    XmlParseResult m_result;
 };
 
 bool Parser::failAt(size_t offset, std::string message)
@@ -172,7 +172,7 @@ bool Parser::failAt(size_t offset, std::string message)
     return false;
 }
 
-XmlParsed Parser::parse(XmlSource source)
+XmlParseResult Parser::parse(XmlSource source)
 {
     if (at("\xef\xbb\xbf"))
         m_at += 3;
@@ -313,7 +313,7 @@ bool Parser::parseComment()
     const size_t end = m_text.find("-->", start);
     if (end == std::string_view::npos)
         return fail("comment is not closed");
-    if (m_settings.rules == XmlLayoutRules::Reference || !m_settings.ignoreComments)
+    if (m_settings.rules == XmlLayoutRules::Oie || !m_settings.ignoreComments)
         add(m_pool.newNode(XmlKind::Comment, {}, std::string(m_text.substr(start, end - start))));
     m_at = end + 3;
     return true;
@@ -562,7 +562,7 @@ bool Parser::failEndTag(size_t start)
 
 } // namespace
 
-XmlParsed parseXml(XmlPool &pool, std::string_view text, XmlSource source, const XmlSettings &settings, const XmlSymbolRef &defaultUri)
+XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source, const XmlSettings &settings, const XmlSymbolRef &defaultUri)
 {
     return Parser(pool, text, settings, defaultUri).parse(source);
 }

@@ -12,7 +12,7 @@
 namespace millrace {
 
 /// The result of parseXml().
-struct XmlParsed
+struct XmlParseResult
 {
     std::vector<XmlRef> nodes; ///< The top-level nodes, in order. Incomplete after an error.
     /// For example, "line 3, column 7: <b> is closed by </a>".
@@ -34,7 +34,7 @@ enum class XmlSource {
 ///
 /// With the default settings, white space between elements and processing instructions are dropped,
 /// while comments and the white space in a leaf element are kept.
-XmlParsed parseXml(XmlPool &pool, std::string_view text, XmlSource source, const XmlSettings &settings, const XmlSymbolRef &defaultUri);
+XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source, const XmlSettings &settings, const XmlSymbolRef &defaultUri);
 
 bool isXmlName(std::string_view name);
 

@@ -5,13 +5,13 @@ namespace millrace {
 
 /// Selects how white space is parsed and written. Channels use OIE's rules. Those of ECMA-357,
 /// which trim text and indent children, are for conformance suites.
-enum class XmlLayoutRules { Reference, Standard };
+enum class XmlLayoutRules { Oie, Standard };
 
 /// The settings that scripts access as XML.ignoreWhitespace and so on, with their values at the
 /// start of a run. A plain value.
 struct XmlSettings
 {
-    XmlLayoutRules rules = XmlLayoutRules::Reference;
+    XmlLayoutRules rules = XmlLayoutRules::Oie;
     bool ignoreComments = true; ///< Has no effect under OIE's rules, which keep comments.
     bool ignoreInstructions = true;
     bool ignoreWhitespace = true;

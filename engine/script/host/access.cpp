@@ -6,7 +6,7 @@
 
 namespace millrace {
 
-bool mayAccess(JSContext *context, AccessKind kind, const QString &what)
+bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
 {
     if (Host::of(context).environment().access.allows(kind))
         return true;

@@ -11,6 +11,6 @@ namespace millrace {
 ///
 /// If access is denied, returns false with a pending java.lang.SecurityException that names `what`
 /// (the path, URL or command).
-bool mayAccess(JSContext *context, AccessKind kind, const QString &what);
+bool checkAccess(JSContext *context, AccessKind kind, const QString &what);
 
 } // namespace millrace

@@ -62,7 +62,7 @@ JSValue rtfText(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     QByteArray text;
     if (argc < 1 || !js::toUtf8(context, argv[0], text))
         return JS_EXCEPTION;
-    return js::newString(context, plainTextOfRtf(text));
+    return js::newString(context, rtfToPlainText(text));
 }
 
 } // namespace

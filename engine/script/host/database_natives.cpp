@@ -128,7 +128,7 @@ JSValue setAutoCommit(JSContext *context, JSValueConst self, int argc, JSValueCo
     ScriptDatabase *database = databaseOf(context, self);
     if (!database || argc < 1)
         return JS_EXCEPTION;
-    return done(context, database->setCommit(JS_ToBool(context, argv[0]) ? ScriptDatabase::Commit::Each : ScriptDatabase::Commit::ByHand));
+    return done(context, database->setCommit(JS_ToBool(context, argv[0]) ? ScriptDatabase::Commit::Each : ScriptDatabase::Commit::Manual));
 }
 
 JSValue commit(JSContext *context, JSValueConst self, int, JSValueConst *)
@@ -165,7 +165,7 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
         || !js::toQString(context, argv[2], address.user) || !js::toQString(context, argv[3], address.password))
         return JS_EXCEPTION;
     const bool isFile = address.url.startsWith(QLatin1String("jdbc:sqlite:"));
-    if (!mayAccess(context, isFile ? AccessKind::Files : AccessKind::Network, address.url))
+    if (!checkAccess(context, isFile ? AccessKind::Files : AccessKind::Network, address.url))
         return JS_EXCEPTION;
     address.properties = std::move(*properties);
     Result<std::unique_ptr<ScriptDatabase>> database = databases->connect(address);

@@ -238,7 +238,7 @@ JSValueConst Host::status(MessageStatus status) const
 bool Host::end()
 {
     storeLiveValues(*this, LiveValues::Release);
-    m_resources->closeAll(m_resources->hasPrograms() && shouldStop() ? RunResources::Programs::Kill : RunResources::Programs::GoOn);
+    m_resources->closeAll(m_resources->hasPrograms() && shouldStop() ? RunResources::Programs::Kill : RunResources::Programs::LeaveRunning);
     const bool swept = sweep();
     m_run = nullptr;
     return swept;

@@ -47,7 +47,7 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int argc, JSValueCons
     server.user = settings->at(3);
     server.password = settings->at(4);
     server.timeoutMillis = settings->at(5).toInt();
-    if (!mayAccess(context, AccessKind::Network, server.host))
+    if (!checkAccess(context, AccessKind::Network, server.host))
         return JS_EXCEPTION;
     Host &host = Host::of(context);
     const Result<void> sent = sendMail(server, mail, [&host] { return host.shouldStop(); });

@@ -145,7 +145,7 @@ private:
 
 } // namespace
 
-QString plainTextOfRtf(const QByteArray &rtf)
+QString rtfToPlainText(const QByteArray &rtf)
 {
     return RtfReader(rtf).read();
 }

@@ -151,13 +151,13 @@ Result<Owned<xsltStylesheet>> parseStylesheet(const QByteArray &text, XsltFiles 
     return stylesheet;
 }
 
-QByteArray property(const XsltRequest &request, QByteArrayView name, const QByteArray &fallback)
+QByteArray property(const XsltRequest &request, QByteArrayView name, const QByteArray &defaultValue)
 {
     for (const auto &[key, value] : request.outputProperties) {
         if (key == name)
             return value;
     }
-    return fallback;
+    return defaultValue;
 }
 
 XmlLayout layoutFor(const XsltRequest &request, const xsltStylesheet *stylesheet)

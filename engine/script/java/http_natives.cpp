@@ -196,7 +196,7 @@ std::optional<Request> requestFrom(JSContext *context, JSValueConst object)
 JSValue httpRequest(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const std::optional<Request> request = requestFrom(context, NativeArguments(context, argc, argv).value(0));
-    if (!request || !mayAccess(context, AccessKind::Network, QString::fromUtf8(request->url)))
+    if (!request || !checkAccess(context, AccessKind::Network, QString::fromUtf8(request->url)))
         return JS_EXCEPTION;
     static std::once_flag once; // libcurl's own state, of the process
     std::call_once(once, [] { curl_global_init(CURL_GLOBAL_DEFAULT); });

@@ -49,7 +49,7 @@ public:
     std::optional<QByteArray> path(int index) const
     {
         const std::optional<QByteArray> result = utf8(index);
-        if (!result || !mayAccess(m_context, AccessKind::Files, QString::fromUtf8(*result)))
+        if (!result || !checkAccess(m_context, AccessKind::Files, QString::fromUtf8(*result)))
             return std::nullopt;
         return result;
     }

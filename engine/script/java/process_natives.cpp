@@ -132,7 +132,7 @@ JSValue startProcess(JSContext *context, JSValueConst, int argc, JSValueConst *a
         return JS_EXCEPTION;
     if (command->empty() || command->front().isEmpty())
         return throwJava(context, "java.lang.IllegalArgumentException", QStringLiteral("Empty command"));
-    if (!mayAccess(context, AccessKind::Processes, QString::fromUtf8(command->front())))
+    if (!checkAccess(context, AccessKind::Processes, QString::fromUtf8(command->front())))
         return JS_EXCEPTION;
     auto input = Pipe::make(), output = Pipe::make(), error = Pipe::make(), status = Pipe::make(), failure = Pipe::make();
     if (!input || !output || !error || !status || !failure)

@@ -65,7 +65,7 @@ public:
     bool hasPrograms() const { return !m_processes.empty(); }
 
     /// What happens to running processes. As in Java, they outlive a run that ends normally.
-    enum class Programs { GoOn, Kill };
+    enum class Programs { LeaveRunning, Kill };
     /// Closes all handles. Called at the end of each run.
     void closeAll(Programs programs);
 

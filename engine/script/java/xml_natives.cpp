@@ -321,7 +321,7 @@ Owned<xmlSchema> schemaFrom(JSContext *context, const NativeArguments &arguments
         throwParseError(context, problems);
         return nullptr;
     }
-    if (reads(xmlDocGetRootElement(document.get())) && !mayAccess(context, AccessKind::Files, QStringLiteral("a schema that includes others")))
+    if (reads(xmlDocGetRootElement(document.get())) && !checkAccess(context, AccessKind::Files, QStringLiteral("a schema that includes others")))
         return nullptr;
     const ErrorScope errors(problems);
     const Owned<xmlSchemaParserCtxt> parser(xmlSchemaNewDocParserCtxt(document.get()));

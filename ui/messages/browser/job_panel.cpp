@@ -31,12 +31,12 @@ namespace {
 constexpr int destinationColumns = 4;
 constexpr int destinationRows = 3; // more are scrolled
 constexpr double widestName = 200;
-constexpr size_t mostNames = 6; // in a sentence
+constexpr size_t maxNames = 6; // in a sentence
 
 // Button IDs of the radio groups.
 enum Which { Selected, Matching };
 enum How { NewMessages, Overwrite }; // Reprocessing.
-enum What { WholeMessages, OneContent }; // Export.
+enum What { WholeMessages, SingleContent }; // Export.
 
 QString asFileName(QString name)
 {
@@ -233,7 +233,7 @@ void JobPanel::addPath(const QString &label)
     m_path->setAccessibleName(label);
     auto *browse = new QPushButton(tr("Browse…"));
     browse->setObjectName(QStringLiteral("jobBrowse"));
-    connect(browse, &QPushButton::clicked, this, [this] { Q_EMIT browseWanted(m_job, m_how && m_how->checkedId() == OneContent); });
+    connect(browse, &QPushButton::clicked, this, [this] { Q_EMIT browseRequested(m_job, m_how && m_how->checkedId() == SingleContent); });
     connect(m_path, &QLineEdit::textChanged, this, &JobPanel::describe);
     connect(m_path, &QLineEdit::returnPressed, this, &JobPanel::start);
     addRow(label, inRow(m_path, browse));
@@ -271,9 +271,9 @@ void JobPanel::addExport()
     addPath(tr("To"));
     m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + QStringLiteral(".messages")));
     connect(m_how, &QButtonGroup::idToggled, this, [this, one](int id, bool isChecked) {
-        one->setVisible(m_how->checkedId() == OneContent);
+        one->setVisible(m_how->checkedId() == SingleContent);
         if (isChecked) // Files and folders need different default names.
-            m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + (id == OneContent ? QString() : QStringLiteral(".messages"))));
+            m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + (id == SingleContent ? QString() : QStringLiteral(".messages"))));
     });
 }
 
@@ -336,7 +336,7 @@ std::vector<MetaDataId> JobPanel::chosenDestinations() const
 QString JobPanel::destinationsText() const
 {
     const std::vector<MetaDataId> chosen = chosenDestinations();
-    if (chosen.size() > mostNames)
+    if (chosen.size() > maxNames)
         return chosen.size() == m_destinations.size() ? tr("all destinations") : tr("%n destinations", nullptr, int(chosen.size()));
     QStringList names;
     for (const MetaDataId id : chosen)
@@ -391,7 +391,7 @@ QString JobPanel::describeExport()
     m_start->setText(tr("Export %1").arg(messagesText()));
     const QString path = m_path->text().trimmed();
     const QFileInfo target(path);
-    const bool isOneContent = m_how->checkedId() == OneContent;
+    const bool isOneContent = m_how->checkedId() == SingleContent;
     const bool isWrong = isOneContent ? target.isFile() || m_fileName->text().trimmed().isEmpty() : target.isDir();
     m_start->setEnabled(!path.isEmpty() && !isWrong);
     if (path.isEmpty())
@@ -441,7 +441,7 @@ void JobPanel::start()
         if (!toAll)
             request.destinations = chosenDestinations();
         dismiss();
-        Q_EMIT reprocessWanted(request);
+        Q_EMIT reprocessRequested(request);
         return;
     }
     case Job::Delete: {
@@ -449,25 +449,25 @@ void JobPanel::start()
         const bool clears = m_clearCounters->isChecked();
         dismiss();
         if (isAll)
-            Q_EMIT deleteAllWanted({m_channel.id, DeleteAllRequest::WhenRunning::StopAndRestart, clears});
+            Q_EMIT deleteAllRequested({m_channel.id, DeleteAllRequest::WhenRunning::StopAndRestart, clears});
         else
-            Q_EMIT deleteWanted({messages});
+            Q_EMIT deleteRequested({messages});
         return;
     }
     case Job::Export: {
         ExportRequest request{messages, path};
-        if (m_how->checkedId() == OneContent) {
+        if (m_how->checkedId() == SingleContent) {
             const auto [connector, type] = m_content->currentData().value<QPair<int, int>>();
-            request.content = ExportRequest::OneContent{ContentType(type), connector, m_fileName->text().trimmed()};
+            request.content = ExportRequest::SingleContent{ContentType(type), connector, m_fileName->text().trimmed()};
         }
         dismiss();
-        Q_EMIT exportWanted(request);
+        Q_EMIT exportRequested(request);
         return;
     }
     case Job::Import: {
         const QStringList files = path == m_files.join(QLatin1String("; ")) ? m_files : QStringList(path);
         dismiss();
-        Q_EMIT importWanted(files);
+        Q_EMIT importRequested(files);
         return;
     }
     }
@@ -498,3 +498,5 @@ void JobPanel::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_job_panel.cpp"

@@ -52,13 +52,13 @@ public:
     void dismiss();
 
 Q_SIGNALS:
-    void reprocessWanted(const millrace::ReprocessRequest &request);
-    void deleteWanted(const millrace::DeleteRequest &request);
-    void deleteAllWanted(const millrace::DeleteAllRequest &request);
-    void exportWanted(const millrace::ExportRequest &request);
-    void importWanted(const QStringList &files);
+    void reprocessRequested(const millrace::ReprocessRequest &request);
+    void deleteRequested(const millrace::DeleteRequest &request);
+    void deleteAllRequested(const millrace::DeleteAllRequest &request);
+    void exportRequested(const millrace::ExportRequest &request);
+    void importRequested(const QStringList &files);
     /// The user wants a file dialog. Reply with setPath() or setFiles().
-    void browseWanted(millrace::ui::JobPanel::Job job, bool isFolder);
+    void browseRequested(millrace::ui::JobPanel::Job job, bool isFolder);
     void dismissed();
 
 protected:

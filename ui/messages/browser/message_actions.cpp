@@ -40,12 +40,12 @@ MessageActions::MessageActions(Engine &engine, const ChannelId &channel, std::fu
               tr("Import exported messages"));
     addAction(Command::Delete, tr("De&lete…"), QStringLiteral("trash"), QKeySequence(Qt::CTRL | Qt::Key_Delete),
               tr("Delete messages permanently"));
-    connect(m_panel, &JobPanel::reprocessWanted, this, &MessageActions::reprocess);
-    connect(m_panel, &JobPanel::deleteWanted, this, &MessageActions::deleteMessages);
-    connect(m_panel, &JobPanel::deleteAllWanted, this, &MessageActions::deleteAll);
-    connect(m_panel, &JobPanel::exportWanted, this, &MessageActions::exportMessages);
-    connect(m_panel, &JobPanel::importWanted, this, &MessageActions::importMessages);
-    connect(m_panel, &JobPanel::browseWanted, this, &MessageActions::browse);
+    connect(m_panel, &JobPanel::reprocessRequested, this, &MessageActions::reprocess);
+    connect(m_panel, &JobPanel::deleteRequested, this, &MessageActions::deleteMessages);
+    connect(m_panel, &JobPanel::deleteAllRequested, this, &MessageActions::deleteAll);
+    connect(m_panel, &JobPanel::exportRequested, this, &MessageActions::exportMessages);
+    connect(m_panel, &JobPanel::importRequested, this, &MessageActions::importMessages);
+    connect(m_panel, &JobPanel::browseRequested, this, &MessageActions::browse);
 }
 
 void MessageActions::addAction(Command command, const QString &text, const QString &iconName, const QKeySequence &key, const QString &what)
@@ -77,7 +77,7 @@ void MessageActions::trigger(Command command)
     case Command::Export: m_panel->open(JobPanel::Job::Export, m_scope(), m_channel); break;
     case Command::Import: m_panel->open(JobPanel::Job::Import, m_scope(), m_channel); break;
     case Command::Delete: m_panel->open(JobPanel::Job::Delete, m_scope(), m_channel); break;
-    case Command::Resend: Q_EMIT resendWanted(); break;
+    case Command::Resend: Q_EMIT resendRequested(); break;
     }
 }
 
@@ -140,7 +140,7 @@ void MessageActions::showFailure(const Error &error)
 
 void MessageActions::showOutcome(const QString &doneText, const JobOutcome &outcome)
 {
-    if (outcome.failed == 0 && outcome.endedBecause.isEmpty()) {
+    if (outcome.failed == 0 && outcome.abortReason.isEmpty()) {
         m_bar->show(MessageBar::Kind::Good, doneText, {}, {{tr("Close"), [this] { m_bar->dismiss(); }}});
         return;
     }
@@ -151,8 +151,8 @@ void MessageActions::showOutcome(const QString &doneText, const JobOutcome &outc
         reasons += tr("Message %1: %2").arg(grouped(outcome.failures[i].messageId), outcome.failures[i].reason);
     if (outcome.failed > qint64(shown))
         reasons += tr("and %1 more; see the log.").arg(grouped(outcome.failed - qint64(shown)));
-    if (!outcome.endedBecause.isEmpty())
-        reasons.prepend(tr("Stopped early: %1").arg(outcome.endedBecause));
+    if (!outcome.abortReason.isEmpty())
+        reasons.prepend(tr("Stopped early: %1").arg(outcome.abortReason));
     m_bar->show(MessageBar::Kind::Error, tr("%1 %2 failed.").arg(doneText, counted(outcome.failed)), reasons.join(QLatin1Char('\n')));
 }
 
@@ -180,10 +180,10 @@ void MessageActions::runAgain(const ReprocessRequest &request, const QString &ne
 {
     run<JobOutcome>(tr("Reprocessing…"), m_engine.reprocess(request), [this, newOnes](const JobOutcome &outcome) {
         const QString done = tr("%1 reprocessed.").arg(counted(outcome.done));
-        if (newOnes.isEmpty() || outcome.failed > 0 || outcome.done == 0 || !outcome.endedBecause.isEmpty())
+        if (newOnes.isEmpty() || outcome.failed > 0 || outcome.done == 0 || !outcome.abortReason.isEmpty())
             showOutcome(done, outcome);
         else
-            m_bar->show(MessageBar::Kind::Good, done, {}, {{tr("Show new messages"), [this, newOnes] { Q_EMIT filterWanted(newOnes); }}});
+            m_bar->show(MessageBar::Kind::Good, done, {}, {{tr("Show new messages"), [this, newOnes] { Q_EMIT filterRequested(newOnes); }}});
     });
 }
 
@@ -223,3 +223,5 @@ void MessageActions::importMessages(const QStringList &files)
 }
 
 } // namespace millrace::ui
+
+#include "moc_message_actions.cpp"

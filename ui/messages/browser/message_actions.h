@@ -47,11 +47,11 @@ public:
 
 Q_SIGNALS:
     /// The user wants to edit the displayed message and send it as a new one.
-    void resendWanted();
+    void resendRequested();
     /// A job may have changed messages, so the browser should reload.
     void done();
     /// The user wants to see the messages that a job created; `terms` select them.
-    void filterWanted(const QString &terms);
+    void filterRequested(const QString &terms);
 
 private:
     void addAction(Command command, const QString &text, const QString &iconName, const QKeySequence &key, const QString &what);

@@ -117,7 +117,7 @@ void MessageBrowser::connectSearchBar()
     m_slowSearch->setSingleShot(true);
     m_slowSearch->setInterval(slowSearchMillis);
     connect(m_slowSearch, &QTimer::timeout, this, [this] {
-        m_tellsProgress = true;
+        m_showsProgress = true;
         updateSearchState();
     });
     connect(m_searchBar, &SearchBar::cancelled, this, [this] { m_model->cancel(); });
@@ -160,7 +160,7 @@ void MessageBrowser::connectActions()
     for (QAction *action : m_panes->tools()->hitActions())
         addAction(action); // Makes the shortcuts work in the table and filter too.
 
-    connect(m_actions, &MessageActions::resendWanted, this, [this] {
+    connect(m_actions, &MessageActions::resendRequested, this, [this] {
         const ConnectorMessage *source = m_panes->message() ? findConnector(*m_panes->message(), sourceMetaDataId) : nullptr;
         if (!source || !source->raw)
             return;
@@ -168,17 +168,17 @@ void MessageBrowser::connectActions()
         sourceMap.remove(MapKey::destinationSet); // The new message chooses its own destinations.
         Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap);
     });
-    connect(m_panes, &MessagePanes::placeRequested, this, [this](const ErrorPlace &place) { Q_EMIT scriptPlaceRequested(m_channelId, place); });
+    connect(m_panes, &MessagePanes::navigationRequested, this, [this](const ErrorPlace &place) { Q_EMIT scriptPlaceRequested(m_channelId, place); });
     connect(m_panes, &MessagePanes::maskChanged, m_model, [this](bool isOn) {
         m_model->setTexts(isOn ? MessageTableModel::Texts::Masked : MessageTableModel::Texts::Shown);
     });
     connect(m_panes, &MessagePanes::storageRequested, this, [this] { Q_EMIT storageRequested(m_channelId); });
-    connect(m_panes, &MessagePanes::attachmentWanted, this, [this](MessageId message, const QString &id) {
+    connect(m_panes, &MessagePanes::attachmentRequested, this, [this](MessageId message, const QString &id) {
         whenReady(this, m_engine.attachment(m_channelId, message, id), [this, message, id](const Result<Attachment> &attachment) {
             m_panes->details()->attachments()->showContent(message, id, attachment);
         });
     });
-    connect(m_actions, &MessageActions::filterWanted, m_filterLine, [this](const QString &terms) {
+    connect(m_actions, &MessageActions::filterRequested, m_filterLine, [this](const QString &terms) {
         m_filterLine->setText(terms);
         runFilter();
     });
@@ -256,7 +256,7 @@ QWidget *MessageBrowser::buildTable()
     legend->setCheckable(true);
     legend->setChecked(true);
     connect(legend, &QAction::toggled, m_legend, &QWidget::setVisible);
-    connect(m_legend, &StatusLegend::hideWanted, legend, [legend] { legend->setChecked(false); });
+    connect(m_legend, &StatusLegend::hideRequested, legend, [legend] { legend->setChecked(false); });
     m_table->header()->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->header()->addAction(legend);
     return box;
@@ -292,8 +292,8 @@ void MessageBrowser::connectTable()
     connect(m_table, &MessageTableView::currentMessageChanged, this, &MessageBrowser::loadMessage);
     connect(m_table, &MessageTableView::connectorChosen, this,
             [this](MessageId, MetaDataId connector) { m_panes->setDestination(connector); });
-    connect(m_table, &MessageTableView::filterWanted, m_filterLine, &FilterLine::addTerms);
-    connect(m_panes, &MessagePanes::filterWanted, m_filterLine, &FilterLine::addTerms);
+    connect(m_table, &MessageTableView::filterRequested, m_filterLine, &FilterLine::addTerms);
+    connect(m_panes, &MessagePanes::filterRequested, m_filterLine, &FilterLine::addTerms);
 }
 
 void MessageBrowser::loadChannel()
@@ -380,7 +380,7 @@ void MessageBrowser::updateSearchState()
 {
     const QString found = grouped(m_model->rowCount());
     if (m_model->isLoading()) {
-        if (!m_tellsProgress) {
+        if (!m_showsProgress) {
             if (!m_slowSearch->isActive())
                 m_slowSearch->start();
             return;
@@ -391,7 +391,7 @@ void MessageBrowser::updateSearchState()
         return;
     }
     m_slowSearch->stop();
-    m_tellsProgress = false;
+    m_showsProgress = false;
     if (m_filterLine->text().trimmed().isEmpty())
         m_searchBar->showResult({});
     else if (m_model->searchedPercent() < 100 && !m_model->hasOlder())
@@ -530,3 +530,5 @@ void MessageBrowser::saveLayout() const
 }
 
 } // namespace millrace::ui
+
+#include "moc_message_browser.cpp"

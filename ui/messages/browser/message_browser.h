@@ -109,7 +109,7 @@ private:
     bool m_shownFailed = false; ///< The panes show a load error.
     bool m_refreshWaits = false;
 
-    bool m_tellsProgress = false;
+    bool m_showsProgress = false;
     QString m_ranLine; ///< The filter that the table shows.
 
     SearchBar *m_searchBar;

@@ -44,7 +44,7 @@ QVariant MessageTableModel::data(const QModelIndex &index, int role) const
         if (kind == Column::Received && !child)
             return utcTime(message->receivedDate);
         return kind == Column::Id ? QVariant() : data(index, Qt::DisplayRole);
-    case InkRole: {
+    case TextColorTokenRole: {
         if (kind == Column::Note && data(index, IsErrorRole).toBool())
             return int(Token::Error);
         const bool isQuiet = kind == Column::Received || kind == Column::Size
@@ -72,7 +72,7 @@ QVariant MessageTableModel::messageText(const MessageSummary &message, int colum
     case Column::Source:
         return message.connectors.empty() || message.connectors.front().metaDataId != sourceMetaDataId
             ? QString()
-            : statusWord(message.connectors.front().status);
+            : messageStatusLabel(message.connectors.front().status);
     case Column::Destinations: return destinationsText(message);
     case Column::Time: {
         const qint64 duration = messageDuration(message);
@@ -91,9 +91,9 @@ QVariant MessageTableModel::connectorText(const MessageSummary &message, const C
     switch (kindOf(column)) {
     case Column::Id: return isSource ? tr("Source") : QStringLiteral("D%1").arg(connector.metaDataId);
     case Column::Received: return connector.sendDate ? shortTime(connector.sendDate) : QString();
-    case Column::Source: return isSource ? statusWord(connector.status) : QString();
+    case Column::Source: return isSource ? messageStatusLabel(connector.status) : QString();
     case Column::Destinations:
-        return isSource ? QString() : connector.connectorName + QStringLiteral(": ") + statusWord(connector.status);
+        return isSource ? QString() : connector.connectorName + QStringLiteral(": ") + messageStatusLabel(connector.status);
     case Column::Time: {
         const Timestamp end = connector.responseDate ? connector.responseDate : connector.sendDate;
         const Timestamp begin = connector.sendDate ? connector.sendDate : message.receivedDate;

@@ -12,17 +12,17 @@ namespace millrace::ui {
 namespace {
 
 constexpr int pageSize = 200;
-constexpr int mostRefreshPages = 10; // With more new pages, reload from the newest.
-constexpr int mostSummaries = 10000; // Beyond this, summaries far from the viewport are evicted.
+constexpr int maxRefreshPages = 10; // With more new pages, reload from the newest.
+constexpr int maxSummaries = 10000; // Beyond this, summaries far from the viewport are evicted.
 constexpr int nearRows = 2500;         // on either side
-constexpr size_t mostLiveRows = 3000; // QTreeView lays out all rows on each insertion.
+constexpr size_t maxLiveRows = 3000; // QTreeView lays out all rows on each insertion.
 constexpr size_t rowsAfterDrop = 2750; // Enough to keep the rows in use across a refresh.
-constexpr int mostWantedRow = 500;
+constexpr int maxWantedRow = 500;
 constexpr MessageId firstSlice = 1000; // The initial number of IDs per search slice.
-constexpr MessageId leastSlice = 50;
+constexpr MessageId minSlice = 50;
 constexpr int sliceMillis = 200;
 // The newest messages may still change and start to match.
-constexpr MessageId stillUnderWay = 1000;
+constexpr MessageId recheckedIds = 1000;
 
 } // namespace
 
@@ -179,7 +179,7 @@ void MessageTableModel::takeSlice(const Result<MessagePage> &page, MessageId low
     if (m_sliceTime.elapsed() < sliceMillis / 2)
         m_slice *= 2;
     else if (m_sliceTime.elapsed() > sliceMillis * 2)
-        m_slice = std::max(m_slice / 2, leastSlice);
+        m_slice = std::max(m_slice / 2, minSlice);
     m_searchAt = page->more ? page->messages.back().messageId : low;
     m_foundInLoad += int(page->messages.size());
     appendOlder(page->messages);
@@ -236,7 +236,7 @@ void MessageTableModel::insertMessageRows(size_t at, std::vector<Row> rows)
 
 void MessageTableModel::dropFarSummaries(int row)
 {
-    if (m_loadedCount <= mostSummaries)
+    if (m_loadedCount <= maxSummaries)
         return;
     m_loadedCount = 0;
     for (size_t i = 0; i < m_rows.size(); ++i) {
@@ -297,13 +297,13 @@ void MessageTableModel::showWaiting()
 
 bool MessageTableModel::isFull() const
 {
-    return m_rows.size() >= mostLiveRows;
+    return m_rows.size() >= maxLiveRows;
 }
 
 // Search results are never dropped, because their IDs would not be scanned again.
 void MessageTableModel::dropOldest()
 {
-    if (m_live == Live::Off || !isFull() || m_lastWantedRow > mostWantedRow || m_query.isSearch())
+    if (m_live == Live::Off || !isFull() || m_lastWantedRow > maxWantedRow || m_query.isSearch())
         return;
     beginRemoveRows({}, int(rowsAfterDrop), int(m_rows.size()) - 1);
     m_rows.resize(rowsAfterDrop);
@@ -316,7 +316,7 @@ void MessageTableModel::refresh(int visibleRow, int lastWantedRow)
 {
     m_visibleRow = visibleRow;
     m_lastWantedRow = lastWantedRow;
-    const bool mustWait = isFull() && (m_query.isSearch() || lastWantedRow > mostWantedRow);
+    const bool mustWait = isFull() && (m_query.isSearch() || lastWantedRow > maxWantedRow);
     beginHead(m_live == Live::On && !mustWait ? Head::TakeIn : Head::Count);
     // The first page is reloaded anyway, except in a search.
     const int firstToRead = m_query.isSearch() ? 0 : pageSize;
@@ -346,7 +346,7 @@ void MessageTableModel::loadHead(std::optional<MessageId> before)
     // Searching and counting read only new messages. Otherwise the newest page is reloaded, because
     // its statuses may have changed.
     if (m_purpose == Head::Count || m_query.isSearch())
-        query.since = std::max({m_headKnown + 1, m_searchTop, m_lowest, m_newestSeen - stillUnderWay});
+        query.since = std::max({m_headKnown + 1, m_searchTop, m_lowest, m_newestSeen - recheckedIds});
     else if (m_lowest > 1)
         query.since = m_lowest;
     m_headLoading = true;
@@ -364,7 +364,7 @@ void MessageTableModel::takeHead(const Result<MessagePage> &page)
     m_head.insert(m_head.end(), page->messages.begin(), page->messages.end());
     const MessageId oldest = m_head.empty() ? 0 : m_head.back().messageId;
     const bool hasGap = page->more && oldest > m_headKnown + 1 && !m_rows.empty();
-    const bool isBurst = int(m_head.size()) >= mostRefreshPages * pageSize;
+    const bool isBurst = int(m_head.size()) >= maxRefreshPages * pageSize;
     if (hasGap && !isBurst) {
         loadHead(oldest);
         return;
@@ -578,3 +578,5 @@ void MessageTableModel::fetchMore(const QModelIndex &parent)
 }
 
 } // namespace millrace::ui
+
+#include "moc_message_table_model.cpp"

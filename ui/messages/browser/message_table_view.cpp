@@ -6,7 +6,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/cell_delegates.h"
-#include "ui/widgets/strong_selection.h"
+#include "ui/widgets/selection_highlight.h"
 #include "ui/widgets/text.h"
 
 #include <QApplication>
@@ -167,7 +167,7 @@ MessageTableView::MessageTableView(QWidget *parent)
     header()->setMinimumSectionSize(24);
     header()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     viewport()->setMouseTracking(true);
-    keepSelectionStrong(this); // it drives the panes below
+    keepSelectionHighlighted(this); // it drives the panes below
 }
 
 void MessageTableView::setModel(QAbstractItemModel *model)
@@ -320,7 +320,7 @@ bool MessageTableView::viewportEvent(QEvent *event)
         if (const ConnectorSummary *connector = chipAt(help->pos())) {
             const QString note = connectorNote(*connector);
             QString text = connectorLabel(connector->metaDataId, connector->connectorName) + QStringLiteral(": ")
-                + statusWord(connector->status);
+                + messageStatusLabel(connector->status);
             if (connector->status != MessageStatus::Filtered && !note.isEmpty())
                 text += QStringLiteral(" · ") + note;
             QToolTip::showText(help->globalPos(), text, this);
@@ -380,7 +380,7 @@ std::vector<MessageId> MessageTableView::selectedMessages() const
 void MessageTableView::addFilterAction(QMenu *menu, const QString &text, const QString &terms)
 {
     QAction *action = menu->addAction(QString(text).replace(QLatin1Char('&'), QLatin1String("&&")), this,
-                                      [this, terms] { Q_EMIT filterWanted(terms); });
+                                      [this, terms] { Q_EMIT filterRequested(terms); });
     action->setData(terms);
 }
 
@@ -393,7 +393,7 @@ void MessageTableView::addFilterActions(QMenu *menu, const QModelIndex &index, c
         return;
     if (connector) {
         const QString status = QLatin1String("status:") + QLatin1Char(char(connector->status));
-        const QString word = statusWord(connector->status);
+        const QString word = messageStatusLabel(connector->status);
         addFilterAction(menu, tr("Only %1 at %2").arg(word, connectorLabel(connector->metaDataId, connector->connectorName)),
                         status + QLatin1Char(' ') + connectorTerm(connector->metaDataId, m_channel));
         addFilterAction(menu, tr("Only %1 anywhere").arg(word), status + QStringLiteral(" connector:"));
@@ -459,3 +459,5 @@ void MessageTableView::changeEvent(QEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_message_table_view.cpp"

@@ -40,7 +40,7 @@ Q_SIGNALS:
     /// The user chose a status chip or a connector row.
     void connectorChosen(millrace::MessageId id, millrace::MetaDataId connector);
     /// The user wants `terms` merged into the filter (see withFilterTerms()).
-    void filterWanted(const QString &terms);
+    void filterRequested(const QString &terms);
 
 protected:
     void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;

@@ -21,7 +21,7 @@ const QString filterSpot = QStringLiteral("filter");
 const QString messageSpot = QStringLiteral("message");
 
 // Errors identify a step by its index, but the editor uses its sequence number.
-Place stepPlace(const ChannelConfig &channel, const ErrorPlace &place)
+NavigationTarget stepPlace(const ChannelConfig &channel, const ErrorPlace &place)
 {
     const ConnectorConfig *connector = channel.connector(place.connector);
     if (!connector)
@@ -42,15 +42,15 @@ Place stepPlace(const ChannelConfig &channel, const ErrorPlace &place)
 
 // Errors in global scripts look like those in channel scripts. Assume the global script if the
 // channel has none.
-Place channelScriptPlace(const ChannelConfig &channel, const QString &name, const QString &script, int line)
+NavigationTarget channelScriptPlace(const ChannelConfig &channel, const QString &name, const QString &script, int line)
 {
-    if (countsAsNoScript(script))
+    if (isEmptyScript(script))
         return {QStringLiteral("globalScripts"), {}, {name, QString::number(line)}};
     return {QStringLiteral("channel"), channel.id, {QStringLiteral("scripts"), name, QString::number(line)}};
 }
 
 // Returns the editor target for an error, or a null target if the script no longer exists.
-Place scriptPlace(const Engine &engine, const ChannelId &id, const ErrorPlace &place)
+NavigationTarget scriptPlace(const Engine &engine, const ChannelId &id, const ErrorPlace &place)
 {
     const Result<ChannelConfig> channel = engine.channelConfig(id);
     if (!channel)
@@ -72,24 +72,24 @@ Place scriptPlace(const Engine &engine, const ChannelId &id, const ErrorPlace &p
 
 } // namespace
 
-Place messagesPlace(const ChannelId &channel)
+NavigationTarget messagesPlace(const ChannelId &channel)
 {
     return {pageName, channel, {}};
 }
 
-Place messagePlace(const ChannelId &channel, MessageId message)
+NavigationTarget messagePlace(const ChannelId &channel, MessageId message)
 {
     return {pageName, channel, {messageSpot, QString::number(message)}};
 }
 
-Place messagesPlace(const Engine &engine, const ChannelId &channel, const std::vector<MessageStatus> &statuses,
+NavigationTarget messagesPlace(const Engine &engine, const ChannelId &channel, const std::vector<MessageStatus> &statuses,
                     std::optional<MetaDataId> connector)
 {
     const Result<ChannelConfig> config = engine.channelConfig(channel);
     return {pageName, channel, {filterSpot, messageFilterLine(statuses, connector, config ? *config : ChannelConfig())}};
 }
 
-Place messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector, const QString &connectorName)
+NavigationTarget messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector, const QString &connectorName)
 {
     return {pageName, channel, {filterSpot, messageFilterLine({status}, connector, connectorName)}};
 }
@@ -106,32 +106,32 @@ MessagesPage::MessagesPage(Engine &engine, const ChannelList &channels, const Ch
         Q_EMIT moved();
     });
     connect(m_browser, &MessageBrowser::storageRequested, this,
-            [this](const QString &id) { Q_EMIT placeRequested({QStringLiteral("channel"), id, {QStringLiteral("summary")}}); });
+            [this](const QString &id) { Q_EMIT navigationRequested({QStringLiteral("channel"), id, {QStringLiteral("summary")}}); });
     connect(m_browser, &MessageBrowser::scriptPlaceRequested, this,
-            [this, &engine](const QString &id, const ErrorPlace &place) { Q_EMIT placeRequested(scriptPlace(engine, id, place)); });
+            [this, &engine](const QString &id, const ErrorPlace &place) { Q_EMIT navigationRequested(scriptPlace(engine, id, place)); });
     for (QAction *action : m_browser->messageActions()->actions() + m_browser->panes()->tools()->hitActions())
         addAction(action);
     connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
 }
 
-Place MessagesPage::place() const
+NavigationTarget MessagesPage::place() const
 {
-    Place place = messagesPlace(m_browser->channelId());
+    NavigationTarget place = messagesPlace(m_browser->channelId());
     if (const QString filter = m_browser->filterText(); !filter.isEmpty())
-        place.spot << filterSpot << filter;
+        place.subpath << filterSpot << filter;
     if (const MessageId message = m_wanted > 0 ? m_wanted : m_browser->shownMessage(); message > 0)
-        place.spot << messageSpot << QString::number(message);
+        place.subpath << messageSpot << QString::number(message);
     return place;
 }
 
-void MessagesPage::goTo(const Place &place)
+void MessagesPage::goTo(const NavigationTarget &place)
 {
     m_wanted = 0;
-    for (qsizetype at = 0; at + 1 < place.spot.size(); at += 2) {
-        const QString &value = place.spot[at + 1];
-        if (place.spot[at] == filterSpot && value != m_browser->filterText()) {
+    for (qsizetype at = 0; at + 1 < place.subpath.size(); at += 2) {
+        const QString &value = place.subpath[at + 1];
+        if (place.subpath[at] == filterSpot && value != m_browser->filterText()) {
             m_browser->setFilterText(value);
-        } else if (place.spot[at] == messageSpot && value.toLongLong() != m_browser->shownMessage()) {
+        } else if (place.subpath[at] == messageSpot && value.toLongLong() != m_browser->shownMessage()) {
             m_wanted = value.toLongLong();
             m_browser->showMessage(m_wanted);
         }
@@ -152,7 +152,7 @@ void MessagesPage::listChanged()
 {
     const QString name = m_channels.name(m_browser->channelId());
     if (name.isEmpty()) {
-        Q_EMIT subjectGone();
+        Q_EMIT subjectRemoved();
     } else if (name != m_name) {
         m_name = name;
         Q_EMIT titleChanged();
@@ -160,3 +160,5 @@ void MessagesPage::listChanged()
 }
 
 } // namespace millrace::ui
+
+#include "moc_messages_page.cpp"

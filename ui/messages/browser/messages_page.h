@@ -18,14 +18,14 @@ class ChannelList;
 class MessageBrowser;
 
 /// Returns the target that opens a channel's Message Browser in its current state.
-Place messagesPlace(const ChannelId &channel);
+NavigationTarget messagesPlace(const ChannelId &channel);
 /// Returns the target that shows one message.
-Place messagePlace(const ChannelId &channel, MessageId message);
+NavigationTarget messagePlace(const ChannelId &channel, MessageId message);
 /// Returns the target that filters by `statuses`, at `connector` if given.
-Place messagesPlace(const Engine &engine, const ChannelId &channel, const std::vector<MessageStatus> &statuses,
+NavigationTarget messagesPlace(const Engine &engine, const ChannelId &channel, const std::vector<MessageStatus> &statuses,
                     std::optional<MetaDataId> connector);
 /// Returns the target that filters by `status` at a connector whose name the caller knows.
-Place messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector, const QString &connectorName);
+NavigationTarget messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector, const QString &connectorName);
 
 /// The page that hosts a channel's MessageBrowser, which displays any errors.
 ///
@@ -40,8 +40,8 @@ public:
 
     MessageBrowser *browser() const { return m_browser; }
 
-    Place place() const override;
-    void goTo(const Place &place) override;
+    NavigationTarget place() const override;
+    void goTo(const NavigationTarget &place) override;
     QString title() const override;
     QString iconName() const override;
 

@@ -22,7 +22,7 @@ StatusLegend::StatusLegend(QWidget *parent) : QWidget(parent), m_chains(new Elid
     for (const MessageStatus status : allMessageStatuses) {
         auto *chip = new ChipLabel(this);
         chip->setStatus(status);
-        auto *word = new QLabel(statusWord(status), this);
+        auto *word = new QLabel(messageStatusLabel(status), this);
         word->setFont(secondaryFont(font()));
         word->setForegroundRole(QPalette::PlaceholderText);
         layout->addWidget(chip);
@@ -39,7 +39,7 @@ StatusLegend::StatusLegend(QWidget *parent) : QWidget(parent), m_chains(new Elid
     hide->setToolTip(tr("Hide the legend"));
     hide->setAccessibleName(hide->toolTip());
     hide->setFixedSize(scaled(22, this), scaled(22, this));
-    connect(hide, &QToolButton::clicked, this, &StatusLegend::hideWanted);
+    connect(hide, &QToolButton::clicked, this, &StatusLegend::hideRequested);
     layout->addWidget(hide);
 }
 
@@ -48,7 +48,7 @@ void StatusLegend::setChannel(const ChannelConfig &channel)
     QStringList chains;
     for (const auto &chain : destinationChains(channel)) {
         QStringList names;
-        for (const ChainPlace &place : chain) {
+        for (const ChainPosition &place : chain) {
             const ConnectorConfig *config = channel.connector(place.metaDataId);
             names += connectorLabel(place.metaDataId, config ? config->name : QString());
         }
@@ -59,3 +59,5 @@ void StatusLegend::setChannel(const ChannelConfig &channel)
 }
 
 } // namespace millrace::ui
+
+#include "moc_status_legend.cpp"

@@ -21,7 +21,7 @@ public:
 
 Q_SIGNALS:
     /// The user wants the legend hidden. The owner hides it.
-    void hideWanted();
+    void hideRequested();
 
 private:
     ElidedLabel *m_chains;

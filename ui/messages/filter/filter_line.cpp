@@ -91,12 +91,12 @@ void FilterLine::read()
     setTextMargins(0, 0, m_words.empty() ? 0 : scaled(70, this), 0);
     style()->polish(this);
     update();
-    colour();
+    highlight();
     if (m_problem != before)
         Q_EMIT problemChanged(m_problem);
 }
 
-void FilterLine::colour()
+void FilterLine::highlight()
 {
     // QLineEdit does not expose its layout, so formats are sent as input method attributes.
     const Tokens &tokens = Tokens::of(palette());
@@ -210,7 +210,9 @@ void FilterLine::changeEvent(QEvent *event)
 {
     FilterEdit::changeEvent(event);
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
-        colour();
+        highlight();
 }
 
 } // namespace millrace::ui
+
+#include "moc_filter_line.cpp"

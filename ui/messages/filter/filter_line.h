@@ -44,7 +44,7 @@ protected:
 
 private:
     void read();
-    void colour();
+    void highlight();
     /// Wanted is an explicit request, which also completes an empty prefix.
     enum class Ask { Typed, Wanted };
     void complete(Ask ask);

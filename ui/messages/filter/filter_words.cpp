@@ -120,7 +120,7 @@ const FilterKeyword *filterKeyword(const QString &name)
     return nullptr;
 }
 
-QString contentWord(ContentType type)
+QString contentKeyword(ContentType type)
 {
     for (const FilterKeyword &word : filterKeywords()) {
         if (std::find(word.types.begin(), word.types.end(), type) != word.types.end())

@@ -33,7 +33,7 @@ const std::vector<FilterKeyword> &filterKeywords();
 /// Looks up a keyword case-insensitively. Returns null if there is none.
 const FilterKeyword *filterKeyword(const QString &name);
 /// Returns the keyword that searches content of `type`, such as "raw".
-QString contentWord(ContentType type);
+QString contentKeyword(ContentType type);
 
 /// The operator between key and value. None marks free text.
 enum class FilterOperator { None, Colon, Equal, ExactlyEqual, NotEqual, Less, LessOrEqual, Greater, GreaterOrEqual, Matches, MatchesNot };

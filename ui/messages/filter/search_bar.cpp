@@ -6,7 +6,7 @@
 #include "ui/messages/filter/saved_searches.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
-#include "ui/widgets/ink_label.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
 
 #include <QHBoxLayout>
@@ -23,7 +23,7 @@ namespace millrace::ui {
 SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     : QWidget(parent), m_channel(channel), m_line(new FilterLine), m_saved(new MenuButton(tr("Saved"))), m_savedMenu(new QMenu(this)),
       m_live(new QToolButton), m_progress(new QProgressBar), m_text(new QLabel), m_cancel(new LinkButton(tr("Cancel"))),
-      m_problem(new InkLabel(Token::Error)), m_saveRow(buildSaveRow())
+      m_problem(new ColorLabel(Token::Error)), m_saveRow(buildSaveRow())
 {
     m_saved->setObjectName(QStringLiteral("savedSearches"));
     m_saved->setIcon(icon(QStringLiteral("star")));
@@ -180,3 +180,5 @@ void SearchBar::showProblem(const QString &problem)
 }
 
 } // namespace millrace::ui
+
+#include "moc_search_bar.cpp"

@@ -22,7 +22,7 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         content_tree.cpp
         display_text.cpp
         error_place.cpp
-        fact_tree.cpp
+        name_value_tree.cpp
         field_differences.cpp
         field_map.cpp
         hex_view.cpp

@@ -2,7 +2,7 @@
 #include "ui/messages/viewer/attachments_page.h"
 
 #include "ui/messages/viewer/content_text.h"
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/pdf_view.h"
 #include "ui/messages/viewer/save_content.h"
@@ -29,7 +29,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype mostText = 1 << 20; // bytes shown as text
+constexpr qsizetype maxTextSize = 1 << 20; // bytes shown as text
 
 } // namespace
 
@@ -132,7 +132,7 @@ void AttachmentsPage::choose()
         return;
     m_wanted = item->text(2);
     showNotice(tr("Reading…"));
-    Q_EMIT contentWanted(m_message, m_wanted);
+    Q_EMIT contentRequested(m_message, m_wanted);
 }
 
 void AttachmentsPage::showContent(MessageId message, const QString &id, const Result<Attachment> &attachment)
@@ -164,7 +164,7 @@ void AttachmentsPage::showChosen()
         m_view->setCurrentWidget(m_pictureArea);
         m_picture->setAccessibleDescription(tr("%1, %2 by %3 pixels").arg(m_shown->type).arg(m_pixmap.width()).arg(m_pixmap.height()));
         fitPicture();
-    } else if (isReadableText(startOfText(bytes, mostText))) {
+    } else if (isReadableText(startOfText(bytes, maxTextSize))) {
         showText();
     } else {
         showNotice(tr("%1, %2: no preview available. Save it to open it elsewhere.").arg(m_shown->type, byteSize(bytes.size())));
@@ -175,22 +175,22 @@ void AttachmentsPage::showText()
 {
     FoldedContent shown = m_unfolds ? FoldedContent{m_shown->content, {}} : foldBase64(m_shown->content);
     m_bar->dismiss();
-    if (const qsizetype all = shown.bytes.size(); all > mostText) {
-        shown.bytes = startOfText(shown.bytes, mostText).toByteArray();
+    if (const qsizetype all = shown.bytes.size(); all > maxTextSize) {
+        shown.bytes = startOfText(shown.bytes, maxTextSize).toByteArray();
         m_bar->show(MessageBar::Kind::Info, tr("First %1 of %2 shown").arg(byteSize(shown.bytes.size()), byteSize(all)));
     }
     const TextKind kind = textKindOf(shown.bytes, {});
-    if (shown.bytes.size() > doneAtOnce)
+    if (shown.bytes.size() > maxInlineBytes)
         showNotice(tr("Reading…"));
-    nowOrAside(
+    runInlineOrAsync(
         this, shown.bytes.size(),
         [shown, kind, mask = m_mask] {
             DisplayText text = displayText(shown, kind, Indent::On);
             if (mask)
                 mask->hide(text, kind);
-            return ReadyText::of(std::move(text), kind);
+            return PreparedText::of(std::move(text), kind);
         },
-        [this, generation = ++m_generation](const ReadyText &text) {
+        [this, generation = ++m_generation](const PreparedText &text) {
             if (generation != m_generation)
                 return;
             m_text->setContent(text);
@@ -245,3 +245,5 @@ void AttachmentsPage::save(const QString &fileName)
 }
 
 } // namespace millrace::ui
+
+#include "moc_attachments_page.cpp"

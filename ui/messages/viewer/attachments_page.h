@@ -50,7 +50,7 @@ public:
     QString notice() const;
 
 Q_SIGNALS:
-    void contentWanted(millrace::MessageId message, const QString &id);
+    void contentRequested(millrace::MessageId message, const QString &id);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

@@ -20,7 +20,7 @@ constexpr std::array<bool, 256> base64Letters = [] {
     return letters;
 }();
 
-QString signOf(const QByteArray &run)
+QString placeholderFor(const QByteArray &run)
 {
     const auto checksum = quint16(qHash(run, size_t(1)));
     return QStringLiteral("\u2039base64, %1, %2\u203a").arg(byteSize(run.size()), QString::number(checksum, 16).rightJustified(4, QLatin1Char('0')));
@@ -50,8 +50,8 @@ FoldedContent foldBase64(const QByteArray &content)
         while (end < content.size() && base64Letters[size_t(uchar(content[end]))])
             ++end;
         const QByteArray run = content.mid(at, end - at);
-        folded.runs.push_back({signOf(run), run});
-        folded.bytes += QByteArrayView(content).sliced(copied, at - copied).toByteArray() + folded.runs.back().sign.toUtf8();
+        folded.runs.push_back({placeholderFor(run), run});
+        folded.bytes += QByteArrayView(content).sliced(copied, at - copied).toByteArray() + folded.runs.back().placeholder.toUtf8();
         copied = at = end;
     }
     if (folded.runs.empty())

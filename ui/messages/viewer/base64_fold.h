@@ -15,7 +15,7 @@ namespace millrace::ui {
 /// A Base64 run that was replaced.
 struct FoldedRun
 {
-    QString sign; ///< Size and checksum, such as "‹base64, 3.2 MB, 9f3a›".
+    QString placeholder; ///< Size and checksum, such as "‹base64, 3.2 MB, 9f3a›".
     QByteArray hidden; ///< The original Base64 text.
 };
 

@@ -169,8 +169,10 @@ void ContentHeader::fillMenu()
         }
     }
     menu->addSeparator();
-    menu->addAction(tr("Save content as…"), this, &ContentHeader::saveWanted)->setEnabled(m_isSavable);
-    menu->addAction(tr("Close pane"), this, &ContentHeader::closeWanted)->setEnabled(m_isClosable);
+    menu->addAction(tr("Save content as…"), this, &ContentHeader::saveRequested)->setEnabled(m_isSavable);
+    menu->addAction(tr("Close pane"), this, &ContentHeader::closeRequested)->setEnabled(m_isClosable);
 }
 
 } // namespace millrace::ui
+
+#include "moc_content_header.cpp"

@@ -43,8 +43,8 @@ public:
 
 Q_SIGNALS:
     void stageChosen(millrace::ui::StageKey stage);
-    void saveWanted();
-    void closeWanted();
+    void saveRequested();
+    void closeRequested();
 
 private:
     void showTitle();

@@ -4,7 +4,7 @@
 #include "ui/messages/filter/filter_words.h"
 #include "ui/messages/filter/message_filter.h"
 #include "ui/core/message_text.h"
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/patient_mask.h"
 
 #include <QtConcurrentRun>
@@ -47,12 +47,12 @@ bool hasXmlForm(const DataTypeConfig &dataType)
 // Adds the action that copies a message as XML, or XML as a message.
 void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
 {
-    if (!content.isText || !content.dataType || !hasXmlForm(*content.dataType) || (content.kind == TextKind::Xml) != content.isScriptsForm)
+    if (!content.isText || !content.dataType || !hasXmlForm(*content.dataType) || (content.kind == TextKind::Xml) != content.isSerialized)
         return;
-    const Conversions::Convert &convert = content.isScriptsForm ? content.conversions.deserialized : content.conversions.serialized;
+    const Conversions::Convert &convert = content.isSerialized ? content.conversions.deserialized : content.conversions.serialized;
     if (!convert)
         return;
-    const QString name = content.isScriptsForm ? dataTypeLabel(content.dataType->name) : QStringLiteral("XML");
+    const QString name = content.isSerialized ? dataTypeLabel(content.dataType->name) : QStringLiteral("XML");
     QAction *copy = copies.addAction(name);
     copy->setObjectName(QStringLiteral("copyOtherForm"));
     QObject::connect(copy, &QAction::triggered, context, [context, content, convert, name] {
@@ -69,7 +69,7 @@ void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
             else
                 content.failed(ContentMenuTr::tr("The content can't be copied as %1.").arg(name), made.error().message);
         };
-        if (content.bytes.size() <= doneAtOnce)
+        if (content.bytes.size() <= maxInlineBytes)
             show(work());
         else
             whenReady(context, runAside(*content.conversions.pool, work), show);
@@ -78,13 +78,13 @@ void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
 
 } // namespace
 
-void addCopies(QMenu &menu, QObject *context, const CopiedContent &content)
+void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content)
 {
     QMenu *copies = menu.addMenu(ContentMenuTr::tr("Copy content as"));
     copies->setObjectName(QStringLiteral("copyAs"));
     const auto add = [&](const QString &text, QString (*form)(const QByteArray &)) {
         copies->addAction(text, context, [context, form, bytes = content.bytes, mask = content.mask] {
-            nowOrAside(context, bytes.size(), [bytes, mask, form] { return form(mask ? mask->hidden(bytes) : bytes); }, copyText);
+            runInlineOrAsync(context, bytes.size(), [bytes, mask, form] { return form(mask ? mask->hidden(bytes) : bytes); }, copyText);
         });
     };
     if (content.isText) {
@@ -100,10 +100,10 @@ void addCopies(QMenu &menu, QObject *context, const CopiedContent &content)
     add(ContentMenuTr::tr("Hex"), [](const QByteArray &bytes) { return QString::fromLatin1(bytes.toHex(' ')); });
 }
 
-void addTextCopies(QMenu &menu, ContentText *text)
+void addCopyActions(QMenu &menu, ContentText *text)
 {
     menu.addAction(ContentMenuTr::tr("Copy"), text, &QPlainTextEdit::copy)->setEnabled(text->textCursor().hasSelection());
-    const FieldPlace *field = text->fieldAtCaret();
+    const FieldRange *field = text->fieldAtCaret();
     if (!field)
         return;
     const QString value = text->content().text.mid(field->start, field->end - field->start);
@@ -114,7 +114,7 @@ void addTextCopies(QMenu &menu, ContentText *text)
 
 void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage, const std::function<void(const QString &)> &chosen)
 {
-    const FieldPlace *field = text.fieldAtCaret();
+    const FieldRange *field = text.fieldAtCaret();
     QString value = text.textCursor().selectedText();
     if (value.isEmpty() && field)
         value = text.content().text.mid(field->start, field->end - field->start);
@@ -123,7 +123,7 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage, const 
     value = value.section(QChar::ParagraphSeparator, 0, 0).trimmed();
     if (value.isEmpty())
         return;
-    const QString word = contentWord(storedAs(stage).type);
+    const QString word = contentKeyword(storedAs(stage).type);
     const QString shown = QString(value.size() > 30 ? value.first(30) + QStringLiteral("…") : value).replace(QLatin1Char('&'), QLatin1String("&&"));
     const auto add = [&](const char *name, const QString &sentence, Wanted wanted) {
         QAction *action = menu.addAction(sentence.arg(shown, contentLabel(stage.type)));

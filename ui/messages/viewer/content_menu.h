@@ -38,7 +38,7 @@ struct CopiedContent
     std::shared_ptr<const PatientMask> mask; ///< Applied to every copy. May be null.
     /// Needed to copy the content as XML, or XML as a message. Without it, neither is offered.
     std::optional<DataTypeConfig> dataType = {};
-    bool isScriptsForm = false; ///< Whether `bytes` is already the serialized form.
+    bool isSerialized = false; ///< Whether `bytes` is already the serialized form.
     Conversions conversions = {};
     /// Called on the UI thread if a conversion fails. Required when `conversions` is set.
     std::function<void(const QString &lead, const QString &reason)> failed = {};
@@ -46,9 +46,9 @@ struct CopiedContent
 
 /// Adds the "Copy content as" submenu. Each format is computed when it is chosen, in the background
 /// for large content. Nothing is copied if `context` is destroyed first.
-void addCopies(QMenu &menu, QObject *context, const CopiedContent &content);
+void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content);
 /// Adds actions that copy the selection, and the value and path of the field at the caret.
-void addTextCopies(QMenu &menu, ContentText *text);
+void addCopyActions(QMenu &menu, ContentText *text);
 /// Adds actions that filter for or exclude the selected text or, without a selection, the field at
 /// the caret. They call `chosen` with the filter terms. Adds nothing if there is no such text.
 void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage, const std::function<void(const QString &)> &chosen);

@@ -5,7 +5,7 @@
 #include "ui/messages/viewer/content_tree.h"
 #include "ui/messages/viewer/hex_view.h"
 #include "ui/core/message_text.h"
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/content_header.h"
 #include "ui/messages/viewer/pane_panels.h"
 #include "ui/messages/viewer/patient_mask.h"
@@ -32,7 +32,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype shownAtFirst = 1 << 20;
+constexpr qsizetype initialDisplayBytes = 1 << 20;
 
 DisplayText shownText(const FoldedContent &content, TextKind kind, Indent indent, const PatientMask *mask)
 {
@@ -109,8 +109,8 @@ void ContentPane::buildBody()
 
     connect(m_storageLink, &QAbstractButton::clicked, this, &ContentPane::storageRequested);
     connect(m_header, &ContentHeader::stageChosen, this, &ContentPane::stageChosen);
-    connect(m_header, &ContentHeader::closeWanted, this, &ContentPane::closeWanted);
-    connect(m_header, &ContentHeader::saveWanted, this, [this] { saveAs(); });
+    connect(m_header, &ContentHeader::closeRequested, this, &ContentPane::closeRequested);
+    connect(m_header, &ContentHeader::saveRequested, this, [this] { saveAs(); });
     connect(m_header->views(), &SegmentedSwitch::currentChanged, this, [this](int index) { setView(View(index)); });
     connect(m_sentPanel, &SentPanel::shownChanged, this, [this] {
         const bool isXml = m_sentPanel->shown() == SentPanel::Shown::Xml;
@@ -198,7 +198,7 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
     m_mask = std::move(mask);
     m_showAll = m_unfolds = false;
     m_messageType = stage.dataType;
-    m_isScriptsForm = stage.isScriptsForm;
+    m_isSerialized = stage.isSerialized;
     if (!stage.content) {
         setNotice(m_mask ? m_mask->hidden(stage.reason) : stage.reason); // may quote an error
         m_storageLink->setVisible(stage.isNotStored && m_hasStorageLink);
@@ -210,11 +210,11 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
         return;
     }
     const QByteArray &data = stage.content->data;
-    const bool isLater = data.size() > doneAtOnce;
+    const bool isLater = data.size() > maxInlineBytes;
     if (isLater)
         setNotice({}); // Do not show the previous message meanwhile.
     m_isReading = isLater;
-    nowOrAside(
+    runInlineOrAsync(
         this, data.size(), [data] { return std::make_shared<std::optional<SentProperties>>(readSentProperties(data)); },
         [this, stage, isLater, generation = ++m_contentGeneration](const std::shared_ptr<std::optional<SentProperties>> &sent) {
             if (generation != m_contentGeneration)
@@ -269,7 +269,7 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
     m_dataType = dataType;
     m_treeIsFilled = m_hexIsFilled = false;
     m_hex->setData({});
-    m_isText = isReadableText(startOfText(bytes, shownAtFirst));
+    m_isText = isReadableText(startOfText(bytes, initialDisplayBytes));
     m_kind = m_isText ? textKindOf(bytes, dataType) : TextKind::Plain;
     const QString shown = m_kind == TextKind::Hl7 && dataType.isEmpty() ? QStringLiteral("HL7V2") : dataType;
     m_header->setType(m_isText ? dataTypeLabel(shown) : tr("Binary"), tr("%1 bytes").arg(grouped(bytes.size())));
@@ -308,19 +308,19 @@ void ContentPane::showText()
     m_folded = m_unfolds ? FoldedContent{m_bytes, {}} : foldBase64(m_bytes);
     FoldedContent shown = m_folded;
     if (!m_showAll)
-        shown.bytes = startOfText(shown.bytes, shownAtFirst).toByteArray();
+        shown.bytes = startOfText(shown.bytes, initialDisplayBytes).toByteArray();
     m_shown = shown.bytes.size();
-    m_hitsBehind = 0;
+    m_hitsInRemainder = 0;
     ++m_hitsGeneration; // A running search refers to the previous text.
-    tellWhatIsShown();
-    const bool isLater = m_shown > doneAtOnce;
+    updateTruncationNotice();
+    const bool isLater = m_shown > maxInlineBytes;
     m_isReading = isLater;
     if (isLater && !m_showAll) // Do not show the previous message under this title.
         m_text->setEmpty();
-    nowOrAside(
+    runInlineOrAsync(
         this, m_shown,
-        [shown, kind = m_kind, indent = m_indent, mask = m_mask] { return ReadyText::of(shownText(shown, kind, indent, mask.get()), kind); },
-        [this, isLater, generation = ++m_textGeneration](const ReadyText &text) {
+        [shown, kind = m_kind, indent = m_indent, mask = m_mask] { return PreparedText::of(shownText(shown, kind, indent, mask.get()), kind); },
+        [this, isLater, generation = ++m_textGeneration](const PreparedText &text) {
             if (generation != m_textGeneration)
                 return;
             m_isReading = false;
@@ -332,7 +332,7 @@ void ContentPane::showText()
         });
 }
 
-void ContentPane::tellWhatIsShown()
+void ContentPane::updateTruncationNotice()
 {
     const qsizetype all = m_folded.bytes.size();
     m_bar->dismiss();
@@ -340,9 +340,9 @@ void ContentPane::tellWhatIsShown()
         return;
     const QString first = tr("First %1 of %2 shown").arg(byteSize(m_shown), byteSize(all));
     m_bar->setDismissable(false);
-    const QString told = m_hitsBehind == 0 ? first
-        : m_hitsBehind == 1                ? tr("%1, 1 more hit not shown").arg(first)
-                                           : tr("%1, %n more hits not shown", nullptr, int(m_hitsBehind)).arg(first);
+    const QString told = m_hitsInRemainder == 0 ? first
+        : m_hitsInRemainder == 1                ? tr("%1, 1 more hit not shown").arg(first)
+                                           : tr("%1, %n more hits not shown", nullptr, int(m_hitsInRemainder)).arg(first);
     m_bar->show(MessageBar::Kind::Info, told, {},
                 {{tr("Show all"),
                   [this] {
@@ -361,10 +361,10 @@ void ContentPane::setSearch(std::shared_ptr<const ContentSearch> search)
 void ContentPane::findHits()
 {
     const int generation = ++m_hitsGeneration;
-    if (!m_search || !m_isText || m_bytes.isEmpty() || !m_search->looksInto(m_stage)) {
+    if (!m_search || !m_isText || m_bytes.isEmpty() || !m_search->appliesTo(m_stage)) {
         m_text->setHits({});
-        if (std::exchange(m_hitsBehind, 0) > 0 && !m_bytes.isEmpty())
-            tellWhatIsShown();
+        if (std::exchange(m_hitsInRemainder, 0) > 0 && !m_bytes.isEmpty())
+            updateTruncationNotice();
         Q_EMIT hitsChanged();
         return;
     }
@@ -373,18 +373,18 @@ void ContentPane::findHits()
         std::vector<TextRange> hits;
         size_t behind = 0;
     };
-    nowOrAside(
+    runInlineOrAsync(
         this, m_folded.bytes.size(),
         [search = m_search, stage = m_stage, text = m_text->content(), bytes = m_folded.bytes, shown = m_shown, isMasked = bool(m_mask)] {
             // A hit count would reveal masked values.
-            return Found{search->hits(text, stage), isMasked ? 0 : search->hitsBehind(bytes, shown, stage)};
+            return Found{search->hits(text, stage), isMasked ? 0 : search->hitsInRemainder(bytes, shown, stage)};
         },
         [this, generation](const Found &found) {
             if (generation != m_hitsGeneration)
                 return;
             m_text->setHits(found.hits);
-            if (std::exchange(m_hitsBehind, found.behind) != found.behind)
-                tellWhatIsShown();
+            if (std::exchange(m_hitsInRemainder, found.behind) != found.behind)
+                updateTruncationNotice();
             Q_EMIT hitsChanged();
         });
 }
@@ -415,7 +415,7 @@ void ContentPane::fillHex()
         m_hex->setData(m_bytes);
         return;
     }
-    nowOrAside(
+    runInlineOrAsync(
         this, m_bytes.size(), [bytes = m_bytes, mask = m_mask] { return mask->hidden(bytes); },
         [this, generation = m_generation](const QByteArray &hidden) {
             if (generation == m_generation)
@@ -428,16 +428,16 @@ void ContentPane::fillTree()
     m_treeIsFilled = view() == View::Tree;
     if (!m_treeIsFilled)
         return;
-    nowOrAside(
+    runInlineOrAsync(
         this, m_text->content().text.size(),
         [text = m_text->content(), kind = m_kind, fields = m_text->sharedFields()] {
-            return sharedAside(contentNodes(text, kind, *fields));
+            return shareWithAsyncDelete(contentNodes(text, kind, *fields));
         },
         [this, generation = m_textGeneration](const std::shared_ptr<const ContentNodes> &nodes) {
             if (generation != m_textGeneration)
                 return;
             m_treeModel->setNodes(nodes);
-            if (const int levels = levelsToOpen(*nodes, 2); levels > 0)
+            if (const int levels = levelsToExpand(*nodes, 2); levels > 0)
                 m_tree->expandToDepth(levels - 1);
             showInTree(m_text->textCursor().position());
         });
@@ -446,7 +446,7 @@ void ContentPane::fillTree()
 void ContentPane::markField(const std::optional<FieldPath> &path, ContentText::FieldMark mark)
 {
     m_text->markField(path, mark);
-    const FieldPlace *place = path && view() == View::Tree ? m_text->fields().find(*path) : nullptr;
+    const FieldRange *place = path && view() == View::Tree ? m_text->fields().find(*path) : nullptr;
     if (place)
         showInTree(place->start);
 }
@@ -504,10 +504,10 @@ void ContentPane::focusContent()
 void ContentPane::showContextMenu(const QPoint &globalPosition)
 {
     QMenu menu(this);
-    addTextCopies(menu, m_text);
+    addCopyActions(menu, m_text);
     if (!m_mask)
-        addFilterTerms(menu, *m_text, m_stage, [this](const QString &terms) { Q_EMIT filterWanted(terms); });
-    addCopies(menu, this, {m_bytes, m_isText, m_kind, m_mask, m_messageType, m_isScriptsForm, m_conversions ? *m_conversions : Conversions(),
+        addFilterTerms(menu, *m_text, m_stage, [this](const QString &terms) { Q_EMIT filterRequested(terms); });
+    addCopyAsMenu(menu, this, {m_bytes, m_isText, m_kind, m_mask, m_messageType, m_isSerialized, m_conversions ? *m_conversions : Conversions(),
                            [this](const QString &lead, const QString &reason) {
                                m_bar->setDismissable(true);
                                m_bar->show(MessageBar::Kind::Error, lead, reason);
@@ -537,3 +537,5 @@ void ContentPane::paintEvent(QPaintEvent *)
 }
 
 } // namespace millrace::ui
+
+#include "moc_content_pane.cpp"

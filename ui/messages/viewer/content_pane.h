@@ -80,7 +80,7 @@ public:
     /// text()->hits().
     void showHit(size_t number);
     /// Returns the number of hits beyond the displayed part. It is 0 while masking is on.
-    size_t hitsBehind() const { return m_hitsBehind; }
+    size_t hitsInRemainder() const { return m_hitsInRemainder; }
     /// Returns whether content is being prepared in the background. contentArrived() follows.
     bool isReading() const { return m_isReading; }
     ContentText *text() const { return m_text; }
@@ -95,12 +95,12 @@ public:
 
 Q_SIGNALS:
     void stageChosen(millrace::ui::StageKey stage);
-    void closeWanted();
+    void closeRequested();
     void caretMoved();
     /// The user wants to open the channel's message storage settings.
     void storageRequested();
     /// The user wants `terms` added to the filter.
-    void filterWanted(const QString &terms);
+    void filterRequested(const QString &terms);
     /// Content that was prepared in the background is now shown.
     void contentArrived();
     void hitsChanged();
@@ -117,7 +117,7 @@ private:
     void showBytes(const QByteArray &bytes, const QString &dataType);
     void showEmpty();
     void showText();
-    void tellWhatIsShown();
+    void updateTruncationNotice();
     void findHits();
     void fillTree();
     void fillHex();
@@ -137,7 +137,7 @@ private:
     std::shared_ptr<const PatientMask> m_mask;
     const Conversions *m_conversions = nullptr;
     std::optional<DataTypeConfig> m_messageType;
-    bool m_isScriptsForm = false;
+    bool m_isSerialized = false;
     bool m_hasStorageLink = false;
     bool m_showAll = false;
     bool m_unfolds = false; ///< Whether embedded Base64 is expanded.
@@ -153,7 +153,7 @@ private:
     FoldedContent m_folded; ///< The whole content.
     qsizetype m_shown = 0; ///< The number of bytes of m_folded on display.
     std::shared_ptr<const ContentSearch> m_search;
-    size_t m_hitsBehind = 0;
+    size_t m_hitsInRemainder = 0;
 
     ContentHeader *m_header;
     SentPanel *m_sentPanel = nullptr;

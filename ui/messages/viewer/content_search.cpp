@@ -8,10 +8,10 @@ namespace millrace::ui {
 namespace {
 
 // The original characters of a DisplayText, with a mapping to display positions.
-class TrueCharacters
+class OriginalCharacters
 {
 public:
-    explicit TrueCharacters(const DisplayText &shown)
+    explicit OriginalCharacters(const DisplayText &shown)
     {
         m_text.reserve(shown.text.size());
         auto fold = shown.folds.begin();
@@ -29,7 +29,7 @@ public:
             }
             m_text += QStringView(shown.text).sliced(from, stop - from);
             from = std::min(stop + 1, shown.text.size());
-            const QLatin1String lineEnd = trueLineEnd(end);
+            const QLatin1String lineEnd = originalLineEnd(end);
             m_text += lineEnd;
             if (lineEnd.size() != 1)
                 m_pieces.push_back({m_text.size(), int(from), Piece::Text});
@@ -53,13 +53,13 @@ private:
         int shown = 0; // In the display text.
         Kind kind = Text;
     };
-    using Place = std::vector<Piece>::const_iterator;
+    using NavigationTarget = std::vector<Piece>::const_iterator;
 
-    Place pieceAt(qsizetype at) const
+    NavigationTarget pieceAt(qsizetype at) const
     {
         return std::partition_point(m_pieces.begin(), m_pieces.end() - 1, [at](const Piece &piece) { return piece.start <= at; }) - 1;
     }
-    static int placeIn(Place piece, qsizetype at) { return int(std::min<qsizetype>(piece->shown + (at - piece->start), (piece + 1)->shown)); }
+    static int placeIn(NavigationTarget piece, qsizetype at) { return int(std::min<qsizetype>(piece->shown + (at - piece->start), (piece + 1)->shown)); }
 
     QString m_text;
     std::vector<Piece> m_pieces; // Ends with a sentinel.
@@ -80,27 +80,27 @@ ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions, st
     }
 }
 
-bool ContentSearch::looksInto(const Term &term, StageKey stage)
+bool ContentSearch::appliesTo(const Term &term, StageKey stage)
 {
     const std::vector<ContentType> &types = term.condition.types;
     return types.empty() || std::find(types.begin(), types.end(), storedAs(stage).type) != types.end();
 }
 
-bool ContentSearch::looksInto(StageKey stage) const
+bool ContentSearch::appliesTo(StageKey stage) const
 {
     const bool isOneOfThem = m_connectors.empty() || std::find(m_connectors.begin(), m_connectors.end(), storedAs(stage).connector) != m_connectors.end();
-    return isOneOfThem && std::any_of(m_terms.begin(), m_terms.end(), [stage](const Term &term) { return looksInto(term, stage); });
+    return isOneOfThem && std::any_of(m_terms.begin(), m_terms.end(), [stage](const Term &term) { return appliesTo(term, stage); });
 }
 
 std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsizetype from, StageKey stage) const
 {
     std::vector<Span> spans;
-    if (!looksInto(stage))
+    if (!appliesTo(stage))
         return spans;
     for (const Term &term : m_terms) {
-        if (!looksInto(term, stage))
+        if (!appliesTo(term, stage))
             continue;
-        const size_t most = spans.size() + mostHits;
+        const size_t most = spans.size() + maxHits;
         if (term.condition.kind == ContentCondition::Kind::Text) {
             const QString &wanted = term.condition.text;
             for (qsizetype at = text.indexOf(wanted, from, Qt::CaseInsensitive); at >= 0 && spans.size() < most;
@@ -109,7 +109,7 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
             continue;
         }
         QRegularExpressionMatchIterator matches = term.pattern.globalMatch(text, from);
-        for (size_t tried = 0; tried < 10 * mostHits && spans.size() < most && matches.hasNext(); ++tried) {
+        for (size_t tried = 0; tried < 10 * maxHits && spans.size() < most && matches.hasNext(); ++tried) {
             const QRegularExpressionMatch match = matches.next();
             if (match.capturedLength() > 0)
                 spans.push_back({match.capturedStart(), match.capturedEnd()});
@@ -130,19 +130,19 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
 std::vector<TextRange> ContentSearch::hits(const DisplayText &text, StageKey stage) const
 {
     std::vector<TextRange> ranges;
-    if (!looksInto(stage))
+    if (!appliesTo(stage))
         return ranges;
-    const TrueCharacters characters(text);
+    const OriginalCharacters characters(text);
     for (const Span &span : found(characters.text(), 0, stage)) {
         const TextRange range = characters.shown(span.start, span.end);
         const bool isTheSameFold = !ranges.empty() && range.start < ranges.back().end;
-        if (range.end > range.start && !isTheSameFold && ranges.size() < mostHits)
+        if (range.end > range.start && !isTheSameFold && ranges.size() < maxHits)
             ranges.push_back(range);
     }
     return ranges;
 }
 
-size_t ContentSearch::hitsBehind(const QByteArray &utf8, qsizetype shown, StageKey stage) const
+size_t ContentSearch::hitsInRemainder(const QByteArray &utf8, qsizetype shown, StageKey stage) const
 {
     return shown < utf8.size() ? found(QString::fromUtf8(utf8), QString::fromUtf8(utf8.first(shown)).size(), stage).size() : 0;
 }

@@ -20,7 +20,7 @@ namespace millrace::ui {
 class ContentSearch
 {
 public:
-    static constexpr size_t mostHits = 10000; ///< Per content.
+    static constexpr size_t maxHits = 10000; ///< Per content.
 
     ContentSearch() = default;
     /// Searches the content of `connectors`, or of all connectors if that is empty. Negated
@@ -28,11 +28,11 @@ public:
     ContentSearch(const std::vector<ContentCondition> &conditions, std::vector<MetaDataId> connectors);
 
     /// Returns whether any term searches the content of `stage`.
-    bool looksInto(StageKey stage) const;
+    bool appliesTo(StageKey stage) const;
     /// Returns the hits as sorted, disjoint, non-empty ranges of `text`.
     std::vector<TextRange> hits(const DisplayText &text, StageKey stage) const;
     /// Counts the hits that start after the first `shown` bytes of `utf8`.
-    size_t hitsBehind(const QByteArray &utf8, qsizetype shown, StageKey stage) const;
+    size_t hitsInRemainder(const QByteArray &utf8, qsizetype shown, StageKey stage) const;
 
 private:
     struct Term
@@ -45,7 +45,7 @@ private:
         qsizetype start = 0;
         qsizetype end = 0;
     };
-    static bool looksInto(const Term &term, StageKey stage);
+    static bool appliesTo(const Term &term, StageKey stage);
     std::vector<Span> found(const QString &text, qsizetype from, StageKey stage) const;
 
     std::vector<Term> m_terms;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_text.h"
 
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/theme/fonts.h"
 
 #include <QApplication>
@@ -62,7 +62,7 @@ public:
 protected:
     QVariant retrieveData(const QString &type, QMetaType) const override
     {
-        return hasFormat(type) ? QVariant(trueText(m_content, m_start, m_end)) : QVariant();
+        return hasFormat(type) ? QVariant(originalText(m_content, m_start, m_end)) : QVariant();
     }
 
 private:
@@ -108,7 +108,7 @@ ContentText::ContentText(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new
             m_gutter->scroll(0, dy);
         else
             m_gutter->update(0, rect.y(), m_gutter->width(), rect.height());
-        colourVisible();
+        highlightVisibleLines();
     });
     connect(this, &QPlainTextEdit::cursorPositionChanged, this, [this] {
         if (m_isFilling)
@@ -118,14 +118,14 @@ ContentText::ContentText(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new
     });
 }
 
-ReadyText ReadyText::of(DisplayText text, TextKind kind)
+PreparedText PreparedText::of(DisplayText text, TextKind kind)
 {
-    auto fields = sharedAside(FieldMap(text, kind));
+    auto fields = shareWithAsyncDelete(FieldMap(text, kind));
     std::vector<LineState> states = lineStates(text, kind);
     return {std::move(text), kind, std::move(fields), std::move(states)};
 }
 
-void ContentText::setContent(ReadyText text)
+void ContentText::setContent(PreparedText text)
 {
     m_content = std::move(text.text);
     m_kind = text.kind;
@@ -133,7 +133,7 @@ void ContentText::setContent(ReadyText text)
     m_states = std::move(text.states);
     m_delimiters =
         Hl7Delimiters::of(QStringView(m_content.text).first(std::min<qsizetype>(m_content.text.size(), 65536)));
-    m_coloured.assign(m_content.ends.size(), false);
+    m_highlighted.assign(m_content.ends.size(), false);
     m_numbers.clear();
     m_numbers.reserve(m_content.ends.size());
     int number = 0;
@@ -157,7 +157,7 @@ void ContentText::setContent(ReadyText text)
     verticalScrollBar()->setValue(0);
     horizontalScrollBar()->setValue(0);
     updateSelections();
-    colourVisible();
+    highlightVisibleLines();
 }
 
 void ContentText::appendSlice()
@@ -192,16 +192,16 @@ void ContentText::setLineEnds(LineEnds lineEnds)
     viewport()->update();
 }
 
-const FieldPlace *ContentText::fieldAtCaret() const
+const FieldRange *ContentText::fieldAtCaret() const
 {
     return fields().at(textCursor().position());
 }
 
-Hl7Element ContentText::elementAt(const FieldPlace &place) const
+Hl7Element ContentText::elementAt(const FieldRange &place) const
 {
     const FieldPath &path = place.path;
     const bool isTyped = path.segment == QLatin1String("OBX") && path.field == 5; // by OBX-2
-    const FieldPlace *type = isTyped ? fields().find({path.segment, path.occurrence, 2}) : nullptr;
+    const FieldRange *type = isTyped ? fields().find({path.segment, path.occurrence, 2}) : nullptr;
     const QString valueType = type ? m_content.text.mid(type->start, type->end - type->start) : QString();
     return Hl7Names::ofMessage(m_content.text)
         .element(path.segment, path.field, place.hasComponents ? path.component : 0,
@@ -210,7 +210,7 @@ Hl7Element ContentText::elementAt(const FieldPlace &place) const
 
 void ContentText::markField(const std::optional<FieldPath> &path, FieldMark mark)
 {
-    const FieldPlace *place = path ? fields().find(*path) : nullptr;
+    const FieldRange *place = path ? fields().find(*path) : nullptr;
     m_markStart = place ? place->start : -1;
     m_markEnd = place ? place->end : -1;
     m_mark = mark;
@@ -259,7 +259,7 @@ void ContentText::updateSelections()
     setExtraSelections(selections);
 }
 
-void ContentText::colourVisible()
+void ContentText::highlightVisibleLines()
 {
     if (m_kind == TextKind::Plain || m_isFilling)
         return;
@@ -268,9 +268,9 @@ void ContentText::colourVisible()
         if (blockBoundingGeometry(block).translated(contentOffset()).top() > viewport()->height())
             return;
         const auto number = size_t(block.blockNumber());
-        if (number >= m_coloured.size() || m_coloured[number])
+        if (number >= m_highlighted.size() || m_highlighted[number])
             continue;
-        m_coloured[number] = true;
+        m_highlighted[number] = true;
         std::vector<CodeSpan> spans;
         codeSpans(block.text(), m_kind, m_states[number], m_delimiters, &spans);
         QList<QTextLayout::FormatRange> formats;
@@ -358,7 +358,7 @@ void ContentText::resizeEvent(QResizeEvent *event)
     QPlainTextEdit::resizeEvent(event);
     const QRect area = contentsRect();
     m_gutter->setGeometry(QRect(area.left(), area.top(), gutterWidth(), area.height()));
-    colourVisible();
+    highlightVisibleLines();
 }
 
 void ContentText::paintEvent(QPaintEvent *event)
@@ -529,7 +529,7 @@ bool ContentText::viewportEvent(QEvent *event)
     const auto *help = static_cast<QHelpEvent *>(event);
     const QTextCursor under = cursorForPosition(help->pos());
     const QRect character = cursorRect(under).adjusted(-fontMetrics().maxWidth(), 0, fontMetrics().maxWidth(), 0);
-    const FieldPlace *place = character.contains(help->pos()) ? fields().at(under.position()) : nullptr;
+    const FieldRange *place = character.contains(help->pos()) ? fields().at(under.position()) : nullptr;
     const QString description = place ? elementAt(*place).description() : QString();
     if (description.isEmpty())
         QToolTip::hideText();
@@ -542,10 +542,12 @@ void ContentText::changeEvent(QEvent *event)
 {
     QPlainTextEdit::changeEvent(event);
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::ApplicationPaletteChange) {
-        m_coloured.assign(m_content.ends.size(), false);
+        m_highlighted.assign(m_content.ends.size(), false);
         updateSelections();
-        colourVisible();
+        highlightVisibleLines();
     }
 }
 
 } // namespace millrace::ui
+
+#include "moc_content_text.cpp"

@@ -14,14 +14,14 @@
 namespace millrace::ui {
 
 /// Text together with the indexes that ContentText needs. May be built on any thread.
-struct ReadyText
+struct PreparedText
 {
     DisplayText text;
     TextKind kind = TextKind::Plain;
     std::shared_ptr<const FieldMap> fields = std::make_shared<const FieldMap>();
     std::vector<LineState> states;
 
-    static ReadyText of(DisplayText text, TextKind kind);
+    static PreparedText of(DisplayText text, TextKind kind);
 };
 
 /// A read-only text view for message content, with line numbers, syntax highlighting, optional line
@@ -45,8 +45,8 @@ public:
     explicit ContentText(QWidget *parent = nullptr);
 
     /// Replaces the text and clears the field highlight, differences and hits.
-    void setContent(ReadyText text);
-    void setEmpty() { setContent(ReadyText::of({{}, {LineEnd::None}}, TextKind::Plain)); }
+    void setContent(PreparedText text);
+    void setEmpty() { setContent(PreparedText::of({{}, {LineEnd::None}}, TextKind::Plain)); }
     const DisplayText &content() const { return m_content; }
     TextKind kind() const { return m_kind; }
     void setLineEnds(LineEnds lineEnds);
@@ -57,9 +57,9 @@ public:
     /// Returns fields() in a form that background work can keep.
     std::shared_ptr<const FieldMap> sharedFields() const { return m_fields; }
     /// Returns the HL7 field at the caret, or null. The pointer is valid until setContent().
-    const FieldPlace *fieldAtCaret() const;
+    const FieldRange *fieldAtCaret() const;
     /// Returns the field's definition in the message's HL7 version.
-    Hl7Element elementAt(const FieldPlace &place) const;
+    Hl7Element elementAt(const FieldRange &place) const;
     /// Highlights a field. Clears the highlight if `path` is nullopt or not in this text.
     void markField(const std::optional<FieldPath> &path, FieldMark mark);
     bool hasMark() const { return m_markEnd >= m_markStart && m_markStart >= 0; }
@@ -94,7 +94,7 @@ protected:
 
 private:
     void appendSlice();
-    void colourVisible();
+    void highlightVisibleLines();
     void updateSelections();
     void applyFont();
     double lineGap() const;
@@ -120,7 +120,7 @@ private:
     LineEnds m_lineEnds = LineEnds::Hidden;
     std::vector<LineState> m_states;
     std::vector<int> m_numbers; ///< The line number of each block; 0 for a continuation.
-    std::vector<bool> m_coloured;
+    std::vector<bool> m_highlighted;
     qsizetype m_nextSlice = 0;
     std::shared_ptr<const FieldMap> m_fields = std::make_shared<const FieldMap>();
     int m_markStart = -1;

@@ -21,7 +21,7 @@ class NodeBuilder
 {
 public:
     NodeBuilder() : m_nodes(1) {}
-    bool isFull() const { return m_nodes.size() >= mostNodes; }
+    bool isFull() const { return m_nodes.size() >= maxContentNodes; }
     int add(int parent, ContentNode node)
     {
         const int at = int(m_nodes.size());
@@ -86,7 +86,7 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
 {
     NodeBuilder nodes;
     PartNames names(Hl7Names::ofMessage(text.text));
-    const auto addPart = [&nodes](int parent, const QString &name, const PartNames::Name &part, const FieldPlace &place) {
+    const auto addPart = [&nodes](int parent, const QString &name, const PartNames::Name &part, const FieldRange &place) {
         return nodes.add(parent, {name, part.label, {}, place.outerStart, place.outerEnd, 0, 0, {}, part.description});
     };
     QString valueType; // OBX-2: the type of the segment's OBX-5
@@ -96,7 +96,7 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
     int fieldNode = 0;
     int componentNode = 0;
     FieldPath last;
-    for (const FieldPlace &place : fields.places()) {
+    for (const FieldRange &place : fields.places()) {
         if (nodes.isFull())
             break;
         const FieldPath &path = place.path;
@@ -268,7 +268,7 @@ ContentNodes contentNodes(const DisplayText &text, TextKind kind, const FieldMap
     return ContentNodes(1);
 }
 
-ContentNodes nodesWith(const ContentNodes &nodes, const QString &text)
+ContentNodes filterNodes(const ContentNodes &nodes, const QString &text)
 {
     // Parents precede their children.
     std::vector<bool> isKept(nodes.size());
@@ -295,7 +295,7 @@ ContentNodes nodesWith(const ContentNodes &nodes, const QString &text)
     return found.take();
 }
 
-int levelsToOpen(const ContentNodes &nodes, int atMost)
+int levelsToExpand(const ContentNodes &nodes, int atMost)
 {
     constexpr int mostOpened = 100; // rows
     int opened = 0;
@@ -385,3 +385,5 @@ QVariant ContentTreeModel::headerData(int section, Qt::Orientation, int role) co
 }
 
 } // namespace millrace::ui
+
+#include "moc_content_tree.cpp"

@@ -32,15 +32,15 @@ struct ContentNode
 /// A tree in which parents precede their children. The first node is the invisible root.
 using ContentNodes = std::vector<ContentNode>;
 /// The size at which a tree is cut off.
-inline constexpr size_t mostNodes = 200000;
+inline constexpr size_t maxContentNodes = 200000;
 /// Returns the tree of `text`, built from `fields` if it has any. Malformed content gives the parts
 /// that can be recognized, and plain text only the root.
 ContentNodes contentNodes(const DisplayText &text, TextKind kind, const FieldMap &fields);
 /// Returns the nodes whose name or value contains `text`, ignoring case, with their ancestors and
 /// descendants.
-ContentNodes nodesWith(const ContentNodes &nodes, const QString &text);
+ContentNodes filterNodes(const ContentNodes &nodes, const QString &text);
 /// Returns how many levels, up to `atMost`, a tree view can expand without a noticeable delay.
-int levelsToOpen(const ContentNodes &nodes, int atMost);
+int levelsToExpand(const ContentNodes &nodes, int atMost);
 
 /// A read-only model of ContentNodes with name and value columns. Out-of-range rows give invalid
 /// indexes. UI thread only.

@@ -130,16 +130,16 @@ DisplayText displayText(const FoldedContent &content, TextKind kind, Indent inde
     DisplayText out = displayText(QByteArrayView(content.bytes), kind, indent);
     qsizetype from = 0;
     for (const FoldedRun &run : content.runs) {
-        const qsizetype at = out.text.indexOf(run.sign, from);
+        const qsizetype at = out.text.indexOf(run.placeholder, from);
         if (at < 0)
             continue; // Beyond the displayed part.
-        from = at + run.sign.size();
+        from = at + run.placeholder.size();
         out.folds.push_back({int(at), int(from), run.hidden});
     }
     return out;
 }
 
-QLatin1String trueLineEnd(LineEnd end)
+QLatin1String originalLineEnd(LineEnd end)
 {
     switch (end) {
     case LineEnd::Cr: return QLatin1String("\r");
@@ -152,7 +152,7 @@ QLatin1String trueLineEnd(LineEnd end)
     return {};
 }
 
-QString trueText(const DisplayText &content, qsizetype start, qsizetype end)
+QString originalText(const DisplayText &content, qsizetype start, qsizetype end)
 {
     const QString &text = content.text;
     auto line = size_t(std::count(text.begin(), text.begin() + start, QLatin1Char('\n')));
@@ -168,7 +168,7 @@ QString trueText(const DisplayText &content, qsizetype start, qsizetype end)
         }
         out += QStringView(text).sliced(at, lineEnd - at);
         if (lineEnd < end)
-            out += trueLineEnd(content.ends[line]);
+            out += originalLineEnd(content.ends[line]);
         at = lineEnd + 1;
     }
     return out;

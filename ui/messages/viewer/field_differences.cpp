@@ -5,7 +5,7 @@ namespace millrace::ui {
 
 namespace {
 
-QString valueAt(const DisplayText &text, TextKind kind, const FieldPlace &place)
+QString valueAt(const DisplayText &text, TextKind kind, const FieldRange &place)
 {
     const QString value = text.text.mid(place.start, place.end - place.start);
     if (kind == TextKind::Xml)
@@ -58,7 +58,7 @@ FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &
 {
     FieldValues values;
     values.reserve(qsizetype(fields.places().size()));
-    for (const FieldPlace &place : fields.places()) {
+    for (const FieldRange &place : fields.places()) {
         if (place.end > place.start)
             values.insert(place.path, valueAt(text, kind, place));
     }
@@ -69,7 +69,7 @@ std::vector<TextRange> fieldDifferences(const FieldValues &reference, const Disp
                                         const FieldMap &fields)
 {
     std::vector<TextRange> ranges;
-    for (const FieldPlace &place : fields.places()) {
+    for (const FieldRange &place : fields.places()) {
         if (valueAt(text, kind, place) != reference.value(place.path))
             ranges.push_back({place.start, place.end});
     }

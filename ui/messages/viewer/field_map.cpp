@@ -48,7 +48,7 @@ std::optional<ElementName> readElementName(QStringView name)
 
 } // namespace
 
-QString FieldPlace::name() const
+QString FieldRange::name() const
 {
     const auto index = [](int number) { return number > 1 ? QStringLiteral("[%1]").arg(number) : QString(); };
     QString text = path.segment + index(path.occurrence) + QLatin1Char('-') + QString::number(path.field)
@@ -171,7 +171,7 @@ void FieldMap::readXml(const QString &text)
         std::vector<size_t> &occurrences = m_segments[segment];
         if (occurrences.empty())
             occurrences.push_back(m_places.size()); // a field by itself
-        FieldPlace place{{segment, int(occurrences.size()), name.numbers[0],
+        FieldRange place{{segment, int(occurrences.size()), name.numbers[0],
                           std::max(1, repetitions.value(name.numbers[0])), std::max(1, name.numbers[1]),
                           std::max(1, name.numbers[2])},
                          start,
@@ -220,14 +220,14 @@ void FieldMap::readXml(const QString &text)
     }
 }
 
-const FieldPlace *FieldMap::at(int position) const
+const FieldRange *FieldMap::at(int position) const
 {
     const auto after = std::partition_point(m_places.begin(), m_places.end(),
-                                            [position](const FieldPlace &place) { return place.outerEnd < position; });
+                                            [position](const FieldRange &place) { return place.outerEnd < position; });
     return after != m_places.end() && after->outerStart <= position ? &*after : nullptr;
 }
 
-const FieldPlace *FieldMap::find(const FieldPath &path) const
+const FieldRange *FieldMap::find(const FieldPath &path) const
 {
     const auto segment = m_segments.constFind(path.segment);
     if (segment == m_segments.constEnd() || path.occurrence < 1 || size_t(path.occurrence) > segment->size())

@@ -28,7 +28,7 @@ struct FieldPath
     bool operator==(const FieldPath &) const = default;
 };
 
-struct FieldPlace
+struct FieldRange
 {
     FieldPath path;
     int start = 0; // of the value, in the display text
@@ -49,17 +49,17 @@ public:
     // Empty for kinds that have no fields.
     FieldMap(const DisplayText &text, TextKind kind);
 
-    const FieldPlace *at(int position) const;
+    const FieldRange *at(int position) const;
     // The same field; null where this text has none.
-    const FieldPlace *find(const FieldPath &path) const;
-    const std::vector<FieldPlace> &places() const { return m_places; } // ascending
+    const FieldRange *find(const FieldPath &path) const;
+    const std::vector<FieldRange> &places() const { return m_places; } // ascending
 
 private:
     void readHl7(const DisplayText &text);
     void readHl7Segment(QStringView text, int start, int end, const struct Hl7Delimiters &delimiters, int occurrence);
     void readXml(const QString &text);
 
-    std::vector<FieldPlace> m_places;
+    std::vector<FieldRange> m_places;
     QHash<QString, std::vector<size_t>> m_segments; // where the places of each occurrence begin
 };
 

@@ -221,3 +221,5 @@ void HexView::changeEvent(QEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_hex_view.cpp"

@@ -2,8 +2,8 @@
 #include "ui/messages/viewer/maps_page.h"
 
 #include "ui/messages/viewer/content_text.h"
-#include "ui/messages/viewer/fact_tree.h"
-#include "ui/core/now_or_aside.h"
+#include "ui/messages/viewer/name_value_tree.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/core/value_text.h"
 #include "ui/theme/fonts.h"
@@ -19,12 +19,12 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype mostShown = 1 << 20; // characters of a value
+constexpr qsizetype maxShownCharacters = 1 << 20; // characters of a value
 
 } // namespace
 
 MapsPage::MapsPage(QWidget *parent)
-    : QWidget(parent), m_filter(new FilterEdit(QStringLiteral("search"), tr("Name or value"))), m_tree(factTree(3, tr("Maps"), this)),
+    : QWidget(parent), m_filter(new FilterEdit(QStringLiteral("search"), tr("Name or value"))), m_tree(createNameValueTree(3, tr("Maps"), this)),
       m_valueBox(new QWidget), m_cut(new QLabel), m_value(new ContentText)
 {
     setBackgroundRole(QPalette::Base);
@@ -90,11 +90,11 @@ void MapsPage::setConnector(const ConnectorMessage *connector, const PatientMask
         group->setForeground(2, tokens[Token::Text2]);
         group->setFirstColumnSpanned(!map->isEmpty());
         for (auto entry = map->cbegin(); entry != map->cend(); ++entry) {
-            auto *item = new QTreeWidgetItem(group, {entry.key(), typeWord(entry.value())});
+            auto *item = new QTreeWidgetItem(group, {entry.key(), valueTypeLabel(entry.value())});
             item->setToolTip(0, entry.key());
             item->setForeground(1, tokens[Token::Text2]);
             const QString text = valueText(entry.value());
-            setFact(item, 2, mask ? mask->hidden(text) : text);
+            setFullValue(item, 2, mask ? mask->hidden(text) : text);
         }
         group->setExpanded(true);
     }
@@ -109,7 +109,7 @@ void MapsPage::filter(const QString &text)
         for (int i = 0; i < group->childCount(); ++i) {
             QTreeWidgetItem *item = group->child(i);
             const bool matches =
-                text.isEmpty() || item->text(0).contains(text, Qt::CaseInsensitive) || factOf(item, 2).contains(text, Qt::CaseInsensitive);
+                text.isEmpty() || item->text(0).contains(text, Qt::CaseInsensitive) || fullValue(item, 2).contains(text, Qt::CaseInsensitive);
             item->setHidden(!matches);
             shown += matches ? 1 : 0;
         }
@@ -121,19 +121,21 @@ void MapsPage::filter(const QString &text)
 void MapsPage::showValue()
 {
     const QTreeWidgetItem *item = m_tree->currentItem();
-    const QString value = item && item->parent() ? factOf(item, 2) : QString();
-    const QByteArray utf8 = value.left(mostShown).toUtf8();
+    const QString value = item && item->parent() ? fullValue(item, 2) : QString();
+    const QByteArray utf8 = value.left(maxShownCharacters).toUtf8();
     const TextKind kind = textKindOf(utf8, {});
     const bool isLong = kind != TextKind::Plain || value.size() > 40 || value.contains(QLatin1Char('\n'));
-    m_cut->setVisible(value.size() > mostShown);
+    m_cut->setVisible(value.size() > maxShownCharacters);
     m_valueBox->setVisible(isLong);
     m_value->setEmpty();
-    nowOrAside(
-        this, utf8.size(), [utf8, kind] { return ReadyText::of(displayText(utf8, kind, Indent::On), kind); },
-        [this, generation = ++m_generation](const ReadyText &text) {
+    runInlineOrAsync(
+        this, utf8.size(), [utf8, kind] { return PreparedText::of(displayText(utf8, kind, Indent::On), kind); },
+        [this, generation = ++m_generation](const PreparedText &text) {
             if (generation == m_generation)
                 m_value->setContent(text);
         });
 }
 
 } // namespace millrace::ui
+
+#include "moc_maps_page.cpp"

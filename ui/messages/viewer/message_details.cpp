@@ -2,7 +2,7 @@
 #include "ui/messages/viewer/message_details.h"
 
 #include "ui/messages/viewer/attachments_page.h"
-#include "ui/messages/viewer/fact_tree.h"
+#include "ui/messages/viewer/name_value_tree.h"
 #include "ui/messages/viewer/maps_page.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/patient_mask.h"
@@ -29,7 +29,7 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype mostOfError = 20000; // characters shown
+constexpr qsizetype maxErrorCharacters = 20000; // characters shown
 
 // Errors name their step or code template, but give only a line for channel scripts.
 QString linkText(const ErrorPlace &place, const QString &named)
@@ -52,14 +52,14 @@ QString errorOfResponse(const ConnectorMessage &connector)
         if (!text.trimmed().isEmpty())
             return text.left(4000);
     }
-    return MessageDetails::tr("The status is %1.").arg(statusWord(response->status));
+    return MessageDetails::tr("The status is %1.").arg(messageStatusLabel(response->status));
 }
 
 } // namespace
 
 MessageDetails::MessageDetails(QWidget *parent)
     : QWidget(parent), m_tabs(new QTabBar(this)), m_pages(new QStackedWidget(this)), m_tree(new TreePage), m_maps(new MapsPage),
-      m_errors(new QTextBrowser), m_attachments(new AttachmentsPage), m_info(factTree(2, tr("IDs, times and attempts"), this)),
+      m_errors(new QTextBrowser), m_attachments(new AttachmentsPage), m_info(createNameValueTree(2, tr("IDs, times and attempts"), this)),
       m_errorBadge(new CountBadge(CountBadge::Kind::Error, this))
 {
     auto *layout = new QVBoxLayout(this);
@@ -88,7 +88,7 @@ MessageDetails::MessageDetails(QWidget *parent)
     connect(m_errors, &QTextBrowser::anchorClicked, this, [this](const QUrl &link) {
         const auto number = size_t(link.path().toUInt());
         if (link.scheme() == QLatin1String("place") && number < m_places.size())
-            Q_EMIT placeRequested(m_places[number]);
+            Q_EMIT navigationRequested(m_places[number]);
         else if (link.scheme() == QLatin1String("copy") && number < size_t(m_wholeErrors.size()))
             QApplication::clipboard()->setText(m_wholeErrors[qsizetype(number)]);
     });
@@ -196,8 +196,8 @@ void MessageDetails::fillErrors()
             }
             cursor.insertBlock(QTextBlockFormat());
             const QString whole = m_mask ? m_mask->hidden(*text) : *text;
-            cursor.insertText(whole.left(mostOfError).trimmed().replace(QLatin1Char('\t'), QLatin1Char(' ')), body);
-            if (whole.size() > mostOfError) { // Wrapping a very long text would take seconds.
+            cursor.insertText(whole.left(maxErrorCharacters).trimmed().replace(QLatin1Char('\t'), QLatin1Char(' ')), body);
+            if (whole.size() > maxErrorCharacters) { // Wrapping a very long text would take seconds.
                 cursor.insertBlock(gap);
                 cursor.insertText(tr("… %1 characters in total.").arg(grouped(whole.size())) + QLatin1Char(' '), heading);
                 QTextCharFormat link;
@@ -229,7 +229,7 @@ void MessageDetails::fillInfo()
         return;
     const auto add = [](auto *parent, const QString &name, const QString &value) {
         if (!value.isEmpty())
-            setFact(new QTreeWidgetItem(parent, {name}), 1, value);
+            setFullValue(new QTreeWidgetItem(parent, {name}), 1, value);
     };
     const auto time = [](Timestamp at) { return at ? shortTime(at) : QString(); };
     add(m_info, tr("Message"), grouped(m_message->messageId));
@@ -242,7 +242,7 @@ void MessageDetails::fillInfo()
     for (const ConnectorMessage &connector : m_message->connectorMessages) {
         auto *group = new QTreeWidgetItem(m_info, {connectorLabel(connector.metaDataId, connector.connectorName)});
         group->setFont(0, semibold(font()));
-        setFact(group, 1, statusWord(connector.status));
+        setFullValue(group, 1, messageStatusLabel(connector.status));
         if (!connector.isSource())
             add(group, tr("Chain, position"), tr("%1, %2").arg(connector.chainId).arg(connector.orderId));
         add(group, tr("Received"), time(connector.receivedDate));
@@ -270,3 +270,5 @@ void MessageDetails::changeEvent(QEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_message_details.cpp"

@@ -61,7 +61,7 @@ public:
 Q_SIGNALS:
     void pageChanged();
     /// The user clicked the link from an error to its script line.
-    void placeRequested(const millrace::ui::ErrorPlace &place);
+    void navigationRequested(const millrace::ui::ErrorPlace &place);
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -5,7 +5,7 @@
 #include "ui/messages/viewer/content_tree.h"
 #include "ui/widgets/menu_button.h"
 #include "ui/messages/viewer/message_details.h"
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/stage_strip.h"
 #include "ui/messages/viewer/tree_page.h"
@@ -35,7 +35,7 @@ namespace {
 // In the order of the stored state.
 constexpr std::array savedToggles{PaneTools::Toggle::Selection, PaneTools::Toggle::Differences, PaneTools::Toggle::LineEnds,
                                   PaneTools::Toggle::Indent, PaneTools::Toggle::Details, PaneTools::Toggle::Mask};
-constexpr size_t mostCompared = 50000; // Comparing more is noticeably slow.
+constexpr size_t maxComparedFields = 50000; // Comparing more is noticeably slow.
 
 // The strip scrolls sideways where it is wider than the window.
 class StripArea : public QScrollArea
@@ -101,7 +101,7 @@ MessagePanes::MessagePanes(QWidget *parent)
     });
     connect(m_strip, &StageStrip::destinationChosen, this, &MessagePanes::setDestination);
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) { focusMoved(now); });
-    for (int number = 1; number <= mostPanes; ++number) {
+    for (int number = 1; number <= maxPanes; ++number) {
         auto *shortcut = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_0 + number)), this);
         shortcut->setContext(Qt::WindowShortcut);
         connect(shortcut, &QShortcut::activated, this, [this, number] { focusPane(number); });
@@ -121,7 +121,7 @@ void MessagePanes::buildLayoutMenu()
     m_layoutButton->setIcon(icon(QStringLiteral("columns")));
     auto *menu = new QMenu(m_layoutButton);
     for (const PaneLayout kind :
-         {PaneLayout::SourceStory, PaneLayout::DestinationStory, PaneLayout::BeforeAndAfter, PaneLayout::Everything})
+         {PaneLayout::SourceStages, PaneLayout::DestinationStages, PaneLayout::BeforeAndAfter, PaneLayout::Everything})
         menu->addAction(paneLayoutName(kind), this, [this, kind] { setPaneLayout(kind); });
     m_layoutButton->setMenu(menu);
 }
@@ -129,10 +129,10 @@ void MessagePanes::buildLayoutMenu()
 void MessagePanes::connectTools()
 {
     connect(m_tools, &PaneTools::toggled, this, &MessagePanes::toolToggled);
-    connect(m_tools, &PaneTools::hitWanted, this, &MessagePanes::goToHit);
+    connect(m_tools, &PaneTools::hitRequested, this, &MessagePanes::goToHit);
     connect(m_details, &MessageDetails::pageChanged, this, &MessagePanes::updateTree);
-    connect(m_details, &MessageDetails::placeRequested, this, &MessagePanes::placeRequested);
-    connect(m_details->attachments(), &AttachmentsPage::contentWanted, this, &MessagePanes::attachmentWanted);
+    connect(m_details, &MessageDetails::navigationRequested, this, &MessagePanes::navigationRequested);
+    connect(m_details->attachments(), &AttachmentsPage::contentRequested, this, &MessagePanes::attachmentRequested);
     connect(m_details->tree(), &TreePage::positionChosen, this,
             [this](int start) { pane(m_active)->text()->showRange(start, start); });
 }
@@ -207,9 +207,9 @@ void MessagePanes::updateMask()
         return;
     }
     const qsizetype bytes = contentSize(*m_message);
-    if (bytes > doneAtOnce)
+    if (bytes > maxInlineBytes)
         showMessage();
-    nowOrAside(
+    runInlineOrAsync(
         this, bytes, [message = *m_message] { return std::make_shared<const PatientMask>(message); },
         [this, generation](const std::shared_ptr<const PatientMask> &mask) {
             if (generation != m_maskGeneration)
@@ -261,7 +261,7 @@ ContentPane *MessagePanes::addPane()
         showStage(stage, Where::FocusedPane);
     });
     connect(
-        pane, &ContentPane::closeWanted, this, [this, pane] {
+        pane, &ContentPane::closeRequested, this, [this, pane] {
             std::vector<StageKey> left;
             for (ContentPane *other : m_panes) {
                 if (other != pane)
@@ -278,7 +278,7 @@ ContentPane *MessagePanes::addPane()
             updateTree();
     });
     connect(pane, &ContentPane::storageRequested, this, &MessagePanes::storageRequested);
-    connect(pane, &ContentPane::filterWanted, this, &MessagePanes::filterWanted);
+    connect(pane, &ContentPane::filterRequested, this, &MessagePanes::filterRequested);
     connect(pane, &ContentPane::caretMoved, this, [this, pane] { caretMoved(pane); });
     pane->setSearch(m_search);
     connect(pane, &ContentPane::hitsChanged, this, &MessagePanes::updateHits);
@@ -288,7 +288,7 @@ ContentPane *MessagePanes::addPane()
 
 void MessagePanes::setStages(const std::vector<StageKey> &stages)
 {
-    const int wanted = std::clamp(int(stages.size()), 1, mostPanes);
+    const int wanted = std::clamp(int(stages.size()), 1, maxPanes);
     const int before = int(m_panes.size());
     while (int(m_panes.size()) > wanted) {
         m_panes.back()->hide();
@@ -333,7 +333,7 @@ void MessagePanes::showStage(StageKey stage, Where where)
         focusPane(int(shown - all.begin()) + 1);
         return;
     }
-    if (where == Where::NewPane && int(all.size()) < mostPanes) {
+    if (where == Where::NewPane && int(all.size()) < maxPanes) {
         all.push_back(stage);
         m_active = int(all.size());
     } else {
@@ -392,10 +392,10 @@ void MessagePanes::updateTree()
         : active->isReading()         ? tr("Reading…")
         : !active->notice().isEmpty() ? active->notice()
                                       : tr("The content of pane %1 has no fields.").arg(m_active);
-    nowOrAside(
+    runInlineOrAsync(
         this, text->content().text.size(),
         [content = text->content(), kind = text->kind(), fields = text->sharedFields()] {
-            return sharedAside(contentNodes(content, kind, *fields));
+            return shareWithAsyncDelete(contentNodes(content, kind, *fields));
         },
         [this, notice, generation](const std::shared_ptr<const ContentNodes> &nodes) {
             if (generation != m_treeGeneration)
@@ -419,7 +419,7 @@ void MessagePanes::caretMoved(ContentPane *moved)
 {
     if (pane(m_active) != moved)
         setActive(int(std::find(m_panes.begin(), m_panes.end(), moved) - m_panes.begin()) + 1);
-    const FieldPlace *place = moved->text()->fieldAtCaret();
+    const FieldRange *place = moved->text()->fieldAtCaret();
     m_field = place ? std::optional(place->path) : std::nullopt;
     updateLinks();
     updateHits();
@@ -435,7 +435,7 @@ void MessagePanes::updateLinks()
                               own ? ContentText::FieldMark::Own : ContentText::FieldMark::Linked);
     }
     const ContentText *text = pane(m_active)->text();
-    const FieldPlace *place = m_field ? text->fields().find(*m_field) : nullptr;
+    const FieldRange *place = m_field ? text->fields().find(*m_field) : nullptr;
     QString name;
     QString label;
     if (place) {
@@ -448,7 +448,7 @@ void MessagePanes::updateLinks()
                                                     .arg(value.left(60).remove(QLatin1Char('\n')))
                                                     .arg(place->end - place->start));
     } else if (m_field) {
-        name = FieldPlace{*m_field, 0, 0, 0, 0, true, m_field->subcomponent > 1}.name();
+        name = FieldRange{*m_field, 0, 0, 0, 0, true, m_field->subcomponent > 1}.name();
         label = tr("not in this pane");
     }
     const QTextCursor cursor = text->textCursor();
@@ -470,12 +470,12 @@ void MessagePanes::updateDifferences()
     qsizetype size = 0;
     for (size_t i = 0; i < m_panes.size() && m_tools->isOn(PaneTools::Toggle::Differences); ++i) {
         const ContentText *text = m_panes[i]->text();
-        if (!isTheMessage(m_panes[i]) || text->fields().places().size() > mostCompared)
+        if (!isTheMessage(m_panes[i]) || text->fields().places().size() > maxComparedFields)
             continue;
         texts[i] = {text->content(), text->kind(), text->sharedFields()};
         size += text->content().text.size();
     }
-    nowOrAside(
+    runInlineOrAsync(
         this, size, [texts] { return differencesFromFirst(texts); },
         [this, texts, generation = ++m_differencesGeneration](const std::vector<std::vector<TextRange>> &differences) {
             if (generation != m_differencesGeneration)
@@ -508,8 +508,8 @@ void MessagePanes::updateHits()
         if (each == pane(m_active) && chosen != hits.end())
             current = found + int(chosen - hits.begin()) + 1;
         found += int(hits.size());
-        isMore = isMore || hits.size() == ContentSearch::mostHits || each->hitsBehind() > 0;
-        isSearched = isSearched || m_search->looksInto(each->stage());
+        isMore = isMore || hits.size() == ContentSearch::maxHits || each->hitsInRemainder() > 0;
+        isSearched = isSearched || m_search->appliesTo(each->stage());
     }
     m_tools->showHits(m_message && isSearched ? found : -1, current, isMore);
 }
@@ -564,7 +564,7 @@ void MessagePanes::restoreState(const QByteArray &state)
     QDataStream in(state);
     int version = 0, layout = 0, destination = 0, count = 0;
     in >> version >> layout >> destination >> count;
-    if (version != 2 || layout < 0 || layout > int(PaneLayout::Custom) || count < 1 || count > mostPanes)
+    if (version != 2 || layout < 0 || layout > int(PaneLayout::Custom) || count < 1 || count > maxPanes)
         return;
     std::vector<StageKey> stages;
     for (int i = 0; i < count; ++i) {
@@ -595,3 +595,5 @@ void MessagePanes::restoreState(const QByteArray &state)
 }
 
 } // namespace millrace::ui
+
+#include "moc_message_panes.cpp"

@@ -35,7 +35,7 @@ class MessagePanes : public QWidget
     Q_OBJECT
 
 public:
-    static constexpr int mostPanes = 6;
+    static constexpr int maxPanes = 6;
     /// Where showStage() opens a stage.
     enum class Where { FocusedPane,
                        NewPane };
@@ -83,10 +83,10 @@ public:
 
 Q_SIGNALS:
     void stagesChanged();
-    void filterWanted(const QString &terms);
-    void placeRequested(const millrace::ui::ErrorPlace &place);
+    void filterRequested(const QString &terms);
+    void navigationRequested(const millrace::ui::ErrorPlace &place);
     /// An attachment is needed. Reply with details()->attachments()->showContent().
-    void attachmentWanted(millrace::MessageId message, const QString &id);
+    void attachmentRequested(millrace::MessageId message, const QString &id);
     void maskChanged(bool isOn);
     /// The user wants to open the channel's message storage settings.
     void storageRequested();

@@ -22,9 +22,9 @@ std::vector<StageKey> stagesOfLayout(PaneLayout layout, MetaDataId destination)
                 {0, ContentType::Encoded},
                 {0, ContentType::Response}};
     switch (layout) {
-    case PaneLayout::SourceStory:
+    case PaneLayout::SourceStages:
         return {{0, ContentType::Raw}, {0, ContentType::Transformed}, {0, ContentType::Encoded}};
-    case PaneLayout::DestinationStory:
+    case PaneLayout::DestinationStages:
         return {{destination, ContentType::Encoded},
                 {destination, ContentType::Sent},
                 {destination, ContentType::Response}};
@@ -43,8 +43,8 @@ std::vector<StageKey> stagesOfLayout(PaneLayout layout, MetaDataId destination)
 QString paneLayoutName(PaneLayout layout)
 {
     switch (layout) {
-    case PaneLayout::SourceStory: return PaneLayoutTr::tr("Source stages");
-    case PaneLayout::DestinationStory: return PaneLayoutTr::tr("Destination stages");
+    case PaneLayout::SourceStages: return PaneLayoutTr::tr("Source stages");
+    case PaneLayout::DestinationStages: return PaneLayoutTr::tr("Destination stages");
     case PaneLayout::BeforeAndAfter: return PaneLayoutTr::tr("Before and after");
     case PaneLayout::Everything: return PaneLayoutTr::tr("Everything");
     case PaneLayout::Custom: return PaneLayoutTr::tr("Custom");
@@ -80,3 +80,5 @@ void PaneGrid::setPanes(const std::vector<QWidget *> &panes)
 }
 
 } // namespace millrace::ui
+
+#include "moc_pane_layout.cpp"

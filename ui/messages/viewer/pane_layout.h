@@ -10,8 +10,8 @@
 namespace millrace::ui {
 
 /// The predefined sets of stages in the Message Browser. Custom is the user's own choice.
-enum class PaneLayout { SourceStory,
-                        DestinationStory,
+enum class PaneLayout { SourceStages,
+                        DestinationStages,
                         BeforeAndAfter,
                         Everything,
                         Custom };

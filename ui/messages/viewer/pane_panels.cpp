@@ -5,7 +5,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/theme/tokens.h"
-#include "ui/widgets/ink_label.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
 
 #include <QGridLayout>
@@ -45,8 +45,8 @@ ChipLabel::ChipLabel(QWidget *parent) : QWidget(parent)
 void ChipLabel::setStatus(MessageStatus status)
 {
     m_status = status;
-    setAccessibleName(statusWord(status));
-    setToolTip(statusWord(status));
+    setAccessibleName(messageStatusLabel(status));
+    setToolTip(messageStatusLabel(status));
     update();
 }
 
@@ -127,7 +127,7 @@ void SentPanel::setProperties(const SentProperties &properties)
 
 ResponsePanel::ResponsePanel(QWidget *parent)
     : QFrame(parent), m_chip(new ChipLabel(this)), m_status(selectable(new QLabel(this))), m_message(selectable(new QLabel(this))),
-      m_error(selectable(new InkLabel(Token::Error, this)))
+      m_error(selectable(new ColorLabel(Token::Error, this)))
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(scaled(12, this), scaled(6, this), scaled(12, this), scaled(6, this));
@@ -148,7 +148,7 @@ ResponsePanel::ResponsePanel(QWidget *parent)
 void ResponsePanel::setResponse(const Response &response)
 {
     m_chip->setStatus(response.status);
-    m_status->setText(statusWord(response.status));
+    m_status->setText(messageStatusLabel(response.status));
     m_message->setText(oneLine(response.statusMessage));
     m_message->setToolTip(response.statusMessage);
     m_error->setText(response.error.left(4000));
@@ -156,3 +156,5 @@ void ResponsePanel::setResponse(const Response &response)
 }
 
 } // namespace millrace::ui
+
+#include "moc_pane_panels.cpp"

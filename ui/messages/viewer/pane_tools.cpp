@@ -69,7 +69,7 @@ void PaneTools::addHits()
         action->setShortcut(key);
         action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
         action->setToolTip(withKey(what, key.toString(QKeySequence::NativeText)));
-        connect(action, &QAction::triggered, this, [this, step] { Q_EMIT hitWanted(step); });
+        connect(action, &QAction::triggered, this, [this, step] { Q_EMIT hitRequested(step); });
         auto *button = new QToolButton(m_hits);
         button->setDefaultAction(action);
         button->setToolButtonStyle(Qt::ToolButtonIconOnly);
@@ -131,3 +131,5 @@ void PaneTools::addTool(QWidget *tool)
 }
 
 } // namespace millrace::ui
+
+#include "moc_pane_tools.cpp"

@@ -47,7 +47,7 @@ public:
 Q_SIGNALS:
     void toggled(millrace::ui::PaneTools::Toggle toggle, bool isOn);
     /// The user wants the next (+1) or previous (-1) hit.
-    void hitWanted(int step);
+    void hitRequested(int step);
 
 private:
     void addToggle(Toggle toggle, const QString &text, const QString &iconName, const QString &toolTip);

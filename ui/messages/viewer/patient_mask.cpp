@@ -15,8 +15,8 @@ namespace millrace::ui {
 namespace {
 
 constexpr qsizetype shortestValue = 3; // Shorter values would match almost anywhere.
-constexpr qsizetype mostRead = 1 << 20; // Per content.
-constexpr QChar sign(u'\u2022');
+constexpr qsizetype maxScannedBytes = 1 << 20; // Per content.
+constexpr QChar maskCharacter(u'\u2022');
 
 struct Fields
 {
@@ -51,7 +51,7 @@ QString masked(const QString &text)
     QString hidden = text;
     for (QChar &c : hidden) {
         if (!c.isSpace())
-            c = sign;
+            c = maskCharacter;
     }
     return hidden;
 }
@@ -75,7 +75,7 @@ PatientMask::PatientMask(const Message &message)
 
 void PatientMask::learn(const QByteArray &content, const QString &dataType)
 {
-    const QByteArray start = startOfText(content, mostRead).toByteArray();
+    const QByteArray start = startOfText(content, maxScannedBytes).toByteArray();
     const TextKind kind = textKindOf(start, dataType);
     if (kind != TextKind::Hl7 && kind != TextKind::Xml)
         return;
@@ -83,7 +83,7 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
     QSet<QString> known(m_values.begin(), m_values.end());
     const Hl7Names names = Hl7Names::ofMessage(text.text);
     const FieldMap fields(text, kind);
-    for (const FieldPlace &place : fields.places()) {
+    for (const FieldRange &place : fields.places()) {
         if (!isPatientField(place.path.segment, place.path.field))
             continue;
         // The later components of an identifier (authority, type) are not specific to the patient.
@@ -103,12 +103,12 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
 void PatientMask::hide(DisplayText &text, TextKind kind) const
 {
     const FieldMap fields(text, kind);
-    for (const FieldPlace &place : fields.places()) {
+    for (const FieldRange &place : fields.places()) {
         if (!isPatientField(place.path.segment, place.path.field))
             continue;
         for (int at = place.start; at < place.end; ++at) {
             if (!text.text[at].isSpace())
-                text.text[at] = sign;
+                text.text[at] = maskCharacter;
         }
     }
     text.text = hidden(text.text);

@@ -13,8 +13,8 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr qsizetype startLooksAt = 1024; // PDF readers accept the header within this range.
-constexpr double mostPixels = 40e6;      // of a page
+constexpr qsizetype signatureSearchBytes = 1024; // PDF readers accept the header within this range.
+constexpr double maxPixels = 40e6;      // of a page
 constexpr qsizetype maxPdfTextLength = 20000;    // characters
 constexpr char pdfSignature[] = "%PDF-";
 constexpr char signInBase64[] = "JVBERi0";
@@ -43,7 +43,7 @@ PdfFile::~PdfFile() = default;
 
 bool PdfFile::isPdf(const QByteArray &content)
 {
-    return content.startsWith(signInBase64) || QByteArrayView(content).first(std::min(content.size(), startLooksAt)).contains(QByteArrayView(pdfSignature));
+    return content.startsWith(signInBase64) || QByteArrayView(content).first(std::min(content.size(), signatureSearchBytes)).contains(QByteArrayView(pdfSignature));
 }
 
 Result<std::shared_ptr<PdfFile>> PdfFile::open(const QByteArray &content)
@@ -75,7 +75,7 @@ Result<PdfFile::Page> PdfFile::page(int number, int width) const
     if (!page || size.width() < 1 || size.height() < 1)
         return damaged();
     double scale = width / size.width();
-    scale = std::min(scale, std::sqrt(mostPixels / (size.width() * size.height())));
+    scale = std::min(scale, std::sqrt(maxPixels / (size.width() * size.height())));
     const double dotsPerInch = scale * 72;
     Page drawn{page->renderToImage(dotsPerInch, dotsPerInch), page->text({}).left(maxPdfTextLength)};
     if (drawn.picture.isNull())

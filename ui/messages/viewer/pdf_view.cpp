@@ -219,3 +219,5 @@ bool PdfView::eventFilter(QObject *watched, QEvent *event)
 }
 
 } // namespace millrace::ui
+
+#include "moc_pdf_view.cpp"

@@ -102,7 +102,7 @@ QString notMadeReason(const Message &message, const ConnectorMessage &connector,
     return message.processed ? StageContentTr::tr("There is no such content for this message.") : StageContentTr::tr("Not available yet.");
 }
 
-bool isScriptsForm(ContentType type)
+bool isSerialized(ContentType type)
 {
     return type == ContentType::Transformed || type == ContentType::ResponseTransformed;
 }
@@ -169,7 +169,7 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
         const QString name = connectorLabel(key.connector, config ? config->name : QString());
         if (source && source->status != MessageStatus::Transformed)
             stage.reason = StageContentTr::tr("%1 did not get this message: the source's status is %2.")
-                               .arg(name, statusWord(source->status).toLower());
+                               .arg(name, messageStatusLabel(source->status).toLower());
         else if (config && !config->enabled)
             stage.reason = StageContentTr::tr("%1 did not get this message: it is disabled.").arg(name);
         else
@@ -187,7 +187,7 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
     else
         stage.content = contentOf(*connector, key.type);
     if (stage.content) {
-        stage.isScriptsForm = isScriptsForm(key.type);
+        stage.isSerialized = isSerialized(key.type);
         if (config)
             stage.dataType = dataTypeOf(*connector, *config, key.type);
         return stage;

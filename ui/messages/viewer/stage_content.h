@@ -30,7 +30,7 @@ struct StageContent
     QString reason; ///< Why `content` is missing; otherwise empty.
     bool isNotStored = false; ///< Whether another storage mode would have kept it.
     std::optional<DataTypeConfig> dataType = {}; ///< The data type configured for the stage.
-    bool isScriptsForm = false; ///< Whether this is the form that scripts see.
+    bool isSerialized = false; ///< Whether this is the form that scripts see.
 };
 
 /// Returns the content at `key`. If it is missing, the result's `reason` is inferred from the

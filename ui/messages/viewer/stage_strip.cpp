@@ -140,7 +140,7 @@ void DestinationButton::setDestination(const QString &label, std::optional<Messa
 {
     setText(label);
     m_status = status;
-    setAccessibleName(status ? tr("Destination %1, %2").arg(label, statusWord(*status))
+    setAccessibleName(status ? tr("Destination %1, %2").arg(label, messageStatusLabel(*status))
                              : tr("Destination %1").arg(label));
     updateGeometry();
     update();
@@ -301,7 +301,7 @@ void StageStrip::showDestinations()
         const ConnectorMessage *connector = m_message ? findConnector(*m_message, destination.metaDataId) : nullptr;
         QString text = connectorLabel(destination.metaDataId, destination.name);
         if (connector)
-            text += QStringLiteral("  ·  ") + statusWord(connector->status);
+            text += QStringLiteral("  ·  ") + messageStatusLabel(connector->status);
         QAction *action =
             menu->addAction(text, this, [this, id = destination.metaDataId] { Q_EMIT destinationChosen(id); });
         action->setCheckable(true);
@@ -311,3 +311,5 @@ void StageStrip::showDestinations()
 }
 
 } // namespace millrace::ui
+
+#include "moc_stage_strip.cpp"

@@ -34,3 +34,5 @@ void ToolRow::fit()
 }
 
 } // namespace millrace::ui
+
+#include "moc_tool_row.cpp"

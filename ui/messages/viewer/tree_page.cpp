@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/tree_page.h"
 
-#include "ui/core/now_or_aside.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/widgets/small_rows.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/filter_edit.h"
@@ -80,8 +80,8 @@ void TreePage::applyFilter()
         showRows(m_nodes, 1);
         return;
     }
-    nowOrAside(
-        this, qsizetype(m_nodes->size() * sizeof(ContentNode)), [nodes = m_nodes, text] { return sharedAside(nodesWith(*nodes, text)); },
+    runInlineOrAsync(
+        this, qsizetype(m_nodes->size() * sizeof(ContentNode)), [nodes = m_nodes, text] { return shareWithAsyncDelete(filterNodes(*nodes, text)); },
         [this, generation = m_generation](const std::shared_ptr<const ContentNodes> &found) {
             if (generation == m_generation)
                 showRows(found, INT_MAX);
@@ -91,7 +91,7 @@ void TreePage::applyFilter()
 void TreePage::showRows(std::shared_ptr<const ContentNodes> nodes, int levels)
 {
     m_model->setNodes(std::move(nodes));
-    if (const int opened = levelsToOpen(m_model->nodes(), levels); opened > 0)
+    if (const int opened = levelsToExpand(m_model->nodes(), levels); opened > 0)
         m_tree->expandToDepth(opened - 1);
     showPosition(m_position);
 }
@@ -107,3 +107,5 @@ void TreePage::showPosition(int position)
 }
 
 } // namespace millrace::ui
+
+#include "moc_tree_page.cpp"

@@ -38,7 +38,7 @@ public:
             m_tickets.push_back(std::move(ticket));
     }
     /// Blocks until all tracked commits have finished and returns the first error, if any.
-    Result<void> settle()
+    Result<void> waitForAll()
     {
         Result<void> outcome;
         for (const CommitTicket &ticket : m_tickets) {
@@ -60,7 +60,7 @@ private:
 };
 
 /// State that accompanies one message through its channel.
-struct Flight
+struct ProcessingContext
 {
     MessageId messageId = 0;
     /// Channels whose permit this message holds, including this one. Routing back into one of them

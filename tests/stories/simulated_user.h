@@ -16,14 +16,14 @@ namespace millrace::ui::test {
 /// Drives a MainWindow with the mouse and keyboard, finding visible widgets by object name or text.
 /// An action that is not possible logs a warning and returns false or null, so wrap it in QVERIFY.
 /// UI thread only.
-class Person
+class SimulatedUser
 {
 public:
     static constexpr int patienceMs = 60000;
 
     /// Opens a window on `engine`.
-    explicit Person(Engine &engine);
-    ~Person();
+    explicit SimulatedUser(Engine &engine);
+    ~SimulatedUser();
 
     MainWindow *window() const { return m_window.get(); }
     Page *page() const;

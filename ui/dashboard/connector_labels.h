@@ -15,7 +15,7 @@ QString connectorName(const ConnectorSnapshot &connector);
 /// Returns the name of the connector's icon.
 QString connectorIcon(const ConnectorSnapshot &connector);
 /// Returns a state such as "2 connected" or "Disabled".
-QString connectionWord(const ConnectorSnapshot &connector);
+QString connectionStateText(const ConnectorSnapshot &connector);
 /// Returns the connector's type and address.
 QString endpointText(const ConnectorSnapshot &connector);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/channel/destination_path.h"
+#include "engine/channel/destination_processor.h"
 
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -21,7 +21,7 @@ QString responseKey(MetaDataId metaDataId)
 
 // A send can end only as SENT, ERROR or, with a queue, QUEUED. Returns the reason if the status had
 // to be changed.
-QString settleStatus(Response &response, bool queueEnabled)
+QString normalizeStatus(Response &response, bool queueEnabled)
 {
     const bool allowed = response.status == MessageStatus::Sent || response.status == MessageStatus::Error
                          || response.status == MessageStatus::Queued;
@@ -37,18 +37,18 @@ QString settleStatus(Response &response, bool queueEnabled)
 
 } // namespace
 
-DestinationPath::DestinationPath(const ChannelParts &parts, Destination &destination, ConnectorMessage &message, const Flight &flight, PendingCommits &pending)
+DestinationProcessor::DestinationProcessor(const CompiledChannel &parts, Destination &destination, ConnectorMessage &message, const ProcessingContext &processing, PendingCommits &pending)
     : m_parts(parts)
     , m_destination(destination)
     , m_settings(destination.settings())
     , m_message(message)
-    , m_flight(flight)
+    , m_processing(processing)
     , m_pending(pending)
     , m_stored(message.status)
 {
 }
 
-DestinationPath::Processed DestinationPath::process()
+DestinationProcessor::Processed DestinationProcessor::process()
 {
     if (m_stored == MessageStatus::Pending)
         return finishPending();
@@ -63,7 +63,7 @@ DestinationPath::Processed DestinationPath::process()
     const PropertyTree properties = build();
     if (!m_destination.sendsDirectly())
         return queueUnsent();
-    if (const auto settled = m_pending.settle(); !settled)
+    if (const auto settled = m_pending.waitForAll(); !settled)
         return {Outcome::Lost, std::nullopt};
     Response response;
     {
@@ -77,7 +77,7 @@ DestinationPath::Processed DestinationPath::process()
     return endSent(std::move(response));
 }
 
-DestinationPath::Processed DestinationPath::retry()
+DestinationProcessor::Processed DestinationProcessor::retry()
 {
     m_stage = Stage::Queue;
     // An earlier attempt sent the message but could not store the final status.
@@ -111,16 +111,16 @@ DestinationPath::Processed DestinationPath::retry()
     return endSent(std::move(response));
 }
 
-FilterTransformer::Verdict DestinationPath::transform()
+FilterTransformer::Verdict DestinationProcessor::transform()
 {
-    ScriptContext context = scriptContext(m_parts, m_message, m_flight, m_pending);
+    ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
     const auto verdict = m_destination.filterTransformer().run(m_message, context);
     fillMetaDataColumns(m_message, m_parts.config.metaDataColumns, sharedMaps(m_parts));
     m_isTransformed = true;
     return verdict;
 }
 
-PropertyTree DestinationPath::build()
+PropertyTree DestinationProcessor::build()
 {
     PropertyTree properties = m_destination.outgoingProperties({&m_message, sharedMaps(m_parts)});
     m_message.sent = Content{m_destination.toSent(properties), {}};
@@ -128,18 +128,18 @@ PropertyTree DestinationPath::build()
     return properties;
 }
 
-OutgoingMessage DestinationPath::outgoing(const PropertyTree &properties)
+OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
 {
     OutgoingMessage outgoing;
     m_withAttachments = m_destination.withAttachments(m_parts, m_message, properties);
     outgoing.properties = m_withAttachments ? &*m_withAttachments : &properties;
     outgoing.message = &m_message;
-    outgoing.heldChannels = m_flight.heldChannels;
+    outgoing.heldChannels = m_processing.heldChannels;
     outgoing.sharedMapValue = [maps = sharedMaps(m_parts)](const QString &key) { return maps.shared(key); };
     if (!m_destination.writerScript().valid())
         return outgoing;
     outgoing.runScript = [this] {
-        ScriptContext context = scriptContext(m_parts, m_message, m_flight, m_pending);
+        ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
         auto outcome = m_parts.scripts->runWriter(m_destination.writerScript(), context);
         if (!outcome.failure)
             return outcome.value->response;
@@ -150,22 +150,22 @@ OutgoingMessage DestinationPath::outgoing(const PropertyTree &properties)
 }
 
 // Sends from a chain, retrying up to the destination's Retry Count.
-Response DestinationPath::send(const PropertyTree &properties)
+Response DestinationProcessor::send(const PropertyTree &properties)
 {
     const OutgoingMessage message = outgoing(properties);
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(message);
-        if (response.status == MessageStatus::Sent || left <= 0 || !m_destination.waitForRetry(m_flight.stop))
+        if (response.status == MessageStatus::Sent || left <= 0 || !m_destination.waitForRetry(m_processing.stop))
             return response;
     }
 }
 
-Response DestinationPath::attempt(const OutgoingMessage &outgoing)
+Response DestinationProcessor::attempt(const OutgoingMessage &outgoing)
 {
     ++m_message.sendAttempts;
     m_message.sendDate = QDateTime::currentMSecsSinceEpoch();
-    Response response = m_destination.connector().send(outgoing, m_flight.stop);
+    Response response = m_destination.connector().send(outgoing, m_processing.stop);
     if (response.status != MessageStatus::Sent && !response.error.isEmpty() && !halted())
         publishError(m_parts, m_message, ErrorEventType::DestinationConnector, response.error);
     if (response.check == ResponseCheck::Validate && response.status == MessageStatus::Sent) {
@@ -179,13 +179,13 @@ Response DestinationPath::attempt(const OutgoingMessage &outgoing)
         if (response.status != MessageStatus::Sent)
             publishError(m_parts, m_message, ErrorEventType::ResponseValidation, response.error.isEmpty() ? response.statusMessage : response.error);
     }
-    settleStatus(response, m_settings.queueEnabled);
+    normalizeStatus(response, m_settings.queueEnabled);
     m_message.responseDate = QDateTime::currentMSecsSinceEpoch();
     return response;
 }
 
 // Queues the message without attempting to send it.
-DestinationPath::Processed DestinationPath::queueUnsent()
+DestinationProcessor::Processed DestinationProcessor::queueUnsent()
 {
     m_message.status = MessageStatus::Queued;
     m_message.responseMap.insert(responseKey(m_message.metaDataId),
@@ -198,7 +198,7 @@ DestinationPath::Processed DestinationPath::queueUnsent()
     return {Outcome::Done, std::move(batch)};
 }
 
-DestinationPath::Processed DestinationPath::endWithoutSend(FilterTransformer::Verdict verdict)
+DestinationProcessor::Processed DestinationProcessor::endWithoutSend(FilterTransformer::Verdict verdict)
 {
     const bool rejected = verdict == FilterTransformer::Verdict::Rejected;
     m_message.status = rejected ? MessageStatus::Filtered : MessageStatus::Error;
@@ -216,7 +216,7 @@ DestinationPath::Processed DestinationPath::endWithoutSend(FilterTransformer::Ve
     return {rejected ? Outcome::Done : Outcome::Stop, std::move(batch)};
 }
 
-DestinationPath::Processed DestinationPath::endUnsendable(const QString &reason)
+DestinationProcessor::Processed DestinationProcessor::endUnsendable(const QString &reason)
 {
     m_message.status = MessageStatus::Error;
     m_message.processingError = reason;
@@ -229,7 +229,7 @@ DestinationPath::Processed DestinationPath::endUnsendable(const QString &reason)
 
 // Stores the Sent and Response content. If a response transformer follows, PENDING is committed
 // first, so that a crash repeats only the transformer and not the send.
-DestinationPath::Processed DestinationPath::endSent(Response response)
+DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
 {
     m_message.response = response;
     m_message.responseDataType = m_destination.responseTransformer().inbound().name();
@@ -242,14 +242,14 @@ DestinationPath::Processed DestinationPath::endSent(Response response)
         batch.storeMaps(m_message);
         batch.updateStatus(m_message, std::exchange(m_stored, MessageStatus::Pending));
         batch.setTransaction(m_stage == Stage::Queue ? Transaction::QueuedPending : Transaction::Pending);
-        m_pending.submit(std::move(batch), m_flight.durability);
+        m_pending.submit(std::move(batch), m_processing.durability);
         batch = newBatch();
     }
     return endTransformed(std::move(response), std::move(batch));
 }
 
 // Finishes a PENDING message from its stored response.
-DestinationPath::Processed DestinationPath::finishPending()
+DestinationProcessor::Processed DestinationProcessor::finishPending()
 {
     if (!m_message.response) { // sent while the channel's storage mode kept no responses
         m_message.status = MessageStatus::Error;
@@ -261,12 +261,12 @@ DestinationPath::Processed DestinationPath::finishPending()
         return {Outcome::Done, std::move(batch)};
     }
     Response response = *m_message.response;
-    settleStatus(response, m_settings.queueEnabled); // queueing may have been switched off meanwhile
+    normalizeStatus(response, m_settings.queueEnabled); // queueing may have been switched off meanwhile
     return endTransformed(std::move(response), newBatch());
 }
 
 // Runs the response transformer, if active, and stores the final status.
-DestinationPath::Processed DestinationPath::endTransformed(Response response, WriteBatch batch)
+DestinationProcessor::Processed DestinationProcessor::endTransformed(Response response, WriteBatch batch)
 {
     const FilterTransformer &transformer = m_destination.responseTransformer();
     const QString sendError = response.error;
@@ -304,7 +304,7 @@ DestinationPath::Processed DestinationPath::endTransformed(Response response, Wr
 }
 
 // Logs only the first failure of a message that keeps being retried.
-void DestinationPath::logOutcome(const Response &response) const
+void DestinationProcessor::logOutcome(const Response &response) const
 {
     QString error = m_message.responseError;
     for (const QString &text : {m_message.processingError, response.statusMessage}) {
@@ -314,32 +314,32 @@ void DestinationPath::logOutcome(const Response &response) const
     if (m_message.status == MessageStatus::Error)
         logFailure(m_parts, m_message, error);
     else if (m_message.status == MessageStatus::Queued && (m_stage == Stage::Chain || m_message.sendAttempts == 1))
-        logWaiting(m_parts, m_message, error);
+        logQueued(m_parts, m_message, error);
 }
 
-FilterTransformer::Verdict DestinationPath::transformResponse(Response &response)
+FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &response)
 {
     const ConnectorMessage before = m_message; // To restore the maps if the transformer fails.
-    ScriptContext context = scriptContext(m_parts, m_message, m_flight, m_pending);
+    ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
     if (m_destination.responseTransformer().runOnResponse(m_message, response, context) == FilterTransformer::Verdict::Failed) {
         m_message.connectorMap = before.connectorMap;
         m_message.channelMap = before.channelMap;
         m_message.responseMap = before.responseMap;
         return FilterTransformer::Verdict::Failed;
     }
-    if (const QString reason = settleStatus(response, m_settings.queueEnabled); !reason.isEmpty())
+    if (const QString reason = normalizeStatus(response, m_settings.queueEnabled); !reason.isEmpty())
         m_message.responseError = reason;
     m_message.processedResponse = response;
     m_message.processedResponseDataType = m_destination.responseTransformer().outbound().name();
     return FilterTransformer::Verdict::Accepted;
 }
 
-WriteBatch DestinationPath::newBatch() const
+WriteBatch DestinationProcessor::newBatch() const
 {
     return WriteBatch(m_parts.config.id, m_parts.storage, m_stage == Stage::Queue ? Transaction::Queued : Transaction::Destination);
 }
 
-void DestinationPath::storeBuilt(WriteBatch &batch) const
+void DestinationProcessor::storeBuilt(WriteBatch &batch) const
 {
     if (m_isTransformed) {
         batch.storeMetaData(m_message);
@@ -352,32 +352,32 @@ void DestinationPath::storeBuilt(WriteBatch &batch) const
         batch.storeContent(m_message, ContentType::Sent, m_message.sent->data);
 }
 
-void DestinationPath::enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin) const
+void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin) const
 {
     batch.whenCommitted([queue = m_destination.queue(), message = m_message, origin] { queue->add(message, origin); });
 }
 
-DestinationQueue::Outcome attemptQueued(const ChannelParts &parts, Destination &destination, ConnectorMessage &message, std::stop_token halted)
+DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination, ConnectorMessage &message, std::stop_token halted)
 {
-    Flight flight; // no permits are held here
-    flight.messageId = message.messageId;
-    flight.stop = std::move(halted);
-    flight.durability = parts.storage.durable ? Durability::Durable : Durability::Relaxed;
+    ProcessingContext processing; // no permits are held here
+    processing.messageId = message.messageId;
+    processing.stop = std::move(halted);
+    processing.durability = parts.storage.durable ? Durability::Durable : Durability::Relaxed;
     PendingCommits pending(*parts.store);
-    auto processed = DestinationPath(parts, destination, message, flight, pending).retry();
+    auto processed = DestinationProcessor(parts, destination, message, processing, pending).retry();
     if (processed.last)
-        pending.submit(std::move(*processed.last), flight.durability);
+        pending.submit(std::move(*processed.last), processing.durability);
     if (isCompleted(message.status))
-        submitRemoval(parts, flight, pending);
-    const auto settled = pending.settle();
-    if (processed.outcome == DestinationPath::Outcome::Lost)
+        submitRemoval(parts, processing, pending);
+    const auto settled = pending.waitForAll();
+    if (processed.outcome == DestinationProcessor::Outcome::Lost)
         return DestinationQueue::Outcome::Halted;
     if (settled)
         return message.status == MessageStatus::Queued ? DestinationQueue::Outcome::Queued : DestinationQueue::Outcome::Ended;
     const bool isGone = settled.error().code == ErrorCode::NotFound;
     Log::write(isGone ? LogLevel::Info : LogLevel::Error, "channel",
                isGone ? QStringLiteral("A queued message was deleted while it was being sent") : QStringLiteral("The result of a queued message could not be stored"),
-               {{"channel", parts.config.name}, {"message", QString::number(flight.messageId)},
+               {{"channel", parts.config.name}, {"message", QString::number(processing.messageId)},
                 {"connector", QString::number(message.metaDataId)}, {"reason", settled.error().message}});
     return isGone ? DestinationQueue::Outcome::Gone : DestinationQueue::Outcome::Failed;
 }

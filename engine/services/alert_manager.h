@@ -16,13 +16,13 @@ namespace millrace {
 ///
 /// One worker thread handles errors in order. A failed notification is logged and recorded in the
 /// event log, and is not retried. Methods that access the store can fail with Io. Thread-safe.
-class AlertService
+class AlertManager
 {
 public:
     /// The arguments must outlive this object.
-    AlertService(ConfigurationStore &store, ChannelDirectory &directory, EventBus &events);
+    AlertManager(ConfigurationStore &store, ChannelDirectory &directory, EventBus &events);
     /// Handles the errors that are still queued.
-    ~AlertService();
+    ~AlertManager();
 
     /// Loads the stored alerts. Unreadable ones are logged, skipped and left in the store.
     Result<void> load();
@@ -42,7 +42,7 @@ private:
     using Alerts = std::vector<Alert>;
     std::shared_ptr<const Alerts> current() const;
     Result<void> store(Alert alert); ///< Requires m_saveMutex.
-    void answer(const Alert &alert, const ErrorEvent &error);
+    void dispatch(const Alert &alert, const ErrorEvent &error);
     Result<void> send(const Alert &alert, const AlertAction &action, const QByteArray &text);
 
     ConfigurationStore &m_store;

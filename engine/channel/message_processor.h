@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/base/worker_pool.h"
-#include "engine/channel/channel_parts.h"
+#include "engine/channel/compiled_channel.h"
 #include "engine/channel/destination_chain.h"
-#include "engine/channel/flight.h"
+#include "engine/channel/processing_context.h"
 #include "engine/channel/response_selector.h"
 
 #include <functional>
@@ -28,10 +28,10 @@ namespace millrace {
 /// (Stopped) and remains as last committed.
 ///
 /// An instance handles one message on one thread. All chains but the last run on the worker pool.
-class MessagePath
+class MessageProcessor
 {
 public:
-    MessagePath(const ChannelParts &parts, WorkerPool &pool, std::stop_token stop);
+    MessageProcessor(const CompiledChannel &parts, WorkerPool &pool, std::stop_token stop);
 
     /// Processes a new message completely. After an error it must not be acknowledged. A halt
     /// leaves it unprocessed and without a response.
@@ -70,16 +70,16 @@ private:
     void runChains();
     void finish();
     void reply();
-    Result<void> settleEnd();
+    Result<void> waitForFinalCommits();
     std::vector<const ConnectorMessage *> destinationMessages() const; ///< In chain order.
     ConnectorMessage mergedMessage() const;
     Message wholeMessage() const;
     std::vector<MetaDataId> destinationSet() const;
-    bool halted() const { return m_flight.stop.stop_requested(); }
+    bool halted() const { return m_processing.stop.stop_requested(); }
 
-    const ChannelParts &m_parts;
+    const CompiledChannel &m_parts;
     WorkerPool &m_pool;
-    Flight m_flight;
+    ProcessingContext m_processing;
     PendingCommits m_pending;
     ConnectorMessage m_source;
     std::vector<Attachment> m_attachments; ///< Extracted, to be stored in T1.

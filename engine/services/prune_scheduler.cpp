@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/services/pruner_service.h"
+#include "engine/services/prune_scheduler.h"
 
 #include "engine/base/cron_schedule.h"
 #include "engine/base/log.h"
@@ -22,8 +22,8 @@ namespace millrace {
 namespace {
 
 constexpr int attempts = 4; // Includes three retries.
-constexpr int leastBlock = 50;
-constexpr int mostBlock = 10'000;
+constexpr int minBlockSize = 50;
+constexpr int maxBlockSize = 10'000;
 constexpr qint64 dayMilliseconds = 86'400'000;
 const QString prunerCategory = QStringLiteral("pruner");
 
@@ -36,8 +36,8 @@ Result<void> check(const PrunerSettings &settings)
 {
     if (const auto schedule = CronSchedule::parse(settings.schedule); !schedule)
         return Error{ErrorCode::Invalid, QStringLiteral("The pruner's schedule: ") + schedule.error().message};
-    if (settings.blockSize < leastBlock || settings.blockSize > mostBlock)
-        return Error{ErrorCode::Invalid, QStringLiteral("The pruner's block size must be from %1 to %2, not %3").arg(leastBlock).arg(mostBlock).arg(settings.blockSize)};
+    if (settings.blockSize < minBlockSize || settings.blockSize > maxBlockSize)
+        return Error{ErrorCode::Invalid, QStringLiteral("The pruner's block size must be from %1 to %2, not %3").arg(minBlockSize).arg(maxBlockSize).arg(settings.blockSize)};
     if (settings.archives && settings.archiveFolder.isEmpty())
         return Error{ErrorCode::Invalid, QStringLiteral("The pruner's archive needs a folder")};
     if (settings.eventDays.value_or(0) < 0)
@@ -72,31 +72,31 @@ Result<void> writeArchive(MessageReader &reader, const ChannelId &channelId, con
 
 } // namespace
 
-PrunerService::PrunerService(ChannelDirectory &channels, const Stores &stores, EventBus &bus)
+PruneScheduler::PruneScheduler(ChannelDirectory &channels, const Stores &stores, EventBus &bus)
     : m_channels(channels), m_stores(stores), m_bus(bus)
 {
 }
 
-PrunerService::~PrunerService()
+PruneScheduler::~PruneScheduler()
 {
     close();
     m_thread = {}; // Stops and joins the thread.
 }
 
-void PrunerService::start()
+void PruneScheduler::start()
 {
     m_thread = std::jthread([this](const std::stop_token &stop) { work(stop); });
 }
 
-Result<PrunerSettings> PrunerService::settings() const
+Result<PrunerSettings> PruneScheduler::settings() const
 {
     PrunerSettings settings;
     const auto stored = m_stores.configuration.settings(prunerCategory);
     if (!stored)
         return stored.error();
-    const auto text = [&stored](const char *name, const QString &fallback) {
+    const auto text = [&stored](const char *name, const QString &defaultValue) {
         const auto found = stored->find(QString::fromLatin1(name));
-        return found == stored->end() ? fallback : found->second;
+        return found == stored->end() ? defaultValue : found->second;
     };
     settings.enabled = text("enabled", {}) == flagText(true);
     settings.schedule = text("schedule", settings.schedule);
@@ -108,7 +108,7 @@ Result<PrunerSettings> PrunerService::settings() const
     return settings;
 }
 
-Result<void> PrunerService::setSettings(const PrunerSettings &settings)
+Result<void> PruneScheduler::setSettings(const PrunerSettings &settings)
 {
     if (const Result<void> valid = check(settings); !valid)
         return valid;
@@ -128,7 +128,7 @@ Result<void> PrunerService::setSettings(const PrunerSettings &settings)
     return {};
 }
 
-Result<std::vector<PruneReport>> PrunerService::run()
+Result<std::vector<PruneReport>> PruneScheduler::run()
 {
     const Result<PrunerSettings> settings = this->settings();
     if (!settings)
@@ -163,7 +163,7 @@ Result<std::vector<PruneReport>> PrunerService::run()
     return reports;
 }
 
-PruneReport PrunerService::pruneChannel(const ChannelConfig &channel, const PrunerSettings &settings, const QString &archiveFolder, const std::stop_token &stop)
+PruneReport PruneScheduler::pruneChannel(const ChannelConfig &channel, const PrunerSettings &settings, const QString &archiveFolder, const std::stop_token &stop)
 {
     QElapsedTimer timer;
     timer.start();
@@ -182,7 +182,7 @@ PruneReport PrunerService::pruneChannel(const ChannelConfig &channel, const Prun
     report.channelName = channel.name;
     report.messagesBefore = rules.messagesBefore;
     report.contentsBefore = rules.contentsBefore;
-    PruneFigures figures;
+    PruneStatistics figures;
     DataPruner pruner(m_stores.messages);
     for (int attempt = 1; attempt <= attempts; ++attempt) {
         // Each attempt needs its own file, because an earlier one may have archived and removed
@@ -210,7 +210,7 @@ PruneReport PrunerService::pruneChannel(const ChannelConfig &channel, const Prun
     return report;
 }
 
-void PrunerService::report(const PruneReport &report)
+void PruneScheduler::report(const PruneReport &report)
 {
     QMap<QString, QString> attributes{{QStringLiteral("channelId"), report.channelId},
                                       {QStringLiteral("channel"), report.channelName},
@@ -238,7 +238,7 @@ void PrunerService::report(const PruneReport &report)
                                                        {"contents", attributes[QStringLiteral("contents")]}});
 }
 
-void PrunerService::pruneEvents(int days)
+void PruneScheduler::pruneEvents(int days)
 {
     const Result<int> pruned = m_stores.events.pruneEvents(QDateTime::currentMSecsSinceEpoch() - days * dayMilliseconds);
     if (!pruned)
@@ -247,7 +247,7 @@ void PrunerService::pruneEvents(int days)
         m_bus.publish(auditEvent(QStringLiteral("Data Pruner"), {}, {{QStringLiteral("events"), QString::number(*pruned)}}));
 }
 
-void PrunerService::halt()
+void PruneScheduler::halt()
 {
     std::stop_source halt;
     {
@@ -257,7 +257,7 @@ void PrunerService::halt()
     halt.request_stop();
 }
 
-void PrunerService::close()
+void PruneScheduler::close()
 {
     {
         const std::lock_guard lock(m_mutex);
@@ -266,7 +266,7 @@ void PrunerService::close()
     halt();
 }
 
-void PrunerService::work(const std::stop_token &stop)
+void PruneScheduler::work(const std::stop_token &stop)
 {
     const ThreadName name(QStringLiteral("Data Pruner Thread"));
     std::unique_lock lock(m_mutex);

@@ -52,18 +52,18 @@ ExitCode send(const CommandLine &line)
         sourceMap.insert(pair.left(equals), pair.mid(equals + 1));
     }
     request.insert(QStringLiteral("sourceMap"), sourceMap);
-    return askAndPrint(line, request);
+    return requestAndPrint(line, request);
 }
 
 ExitCode status(const CommandLine &line)
 {
     const bool threads = line.has(QStringLiteral("--threads"));
-    return askAndPrint(line, {{QStringLiteral("command"), threads ? QStringLiteral("threads") : QStringLiteral("status")}});
+    return requestAndPrint(line, {{QStringLiteral("command"), threads ? QStringLiteral("threads") : QStringLiteral("status")}});
 }
 
 ExitCode redeploy(const CommandLine &line)
 {
-    return askAndPrint(line, {{QStringLiteral("command"), QStringLiteral("redeploy")}});
+    return requestAndPrint(line, {{QStringLiteral("command"), QStringLiteral("redeploy")}});
 }
 
 ExitCode lifecycle(const CommandLine &line)
@@ -75,7 +75,7 @@ ExitCode lifecycle(const CommandLine &line)
             return ExitCode::Usage;
         request.insert(QStringLiteral("destination"), numbers->last());
     }
-    return askAndPrint(line, request);
+    return requestAndPrint(line, request);
 }
 
 } // namespace millrace::commands

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/dashboard/connector_words.h"
+#include "ui/dashboard/connector_labels.h"
 
 #include "ui/theme/status_chip.h"
 
@@ -37,15 +37,15 @@ QString connectorIcon(const ConnectorSnapshot &connector)
     return QStringLiteral("channel");
 }
 
-QString connectionWord(const ConnectorSnapshot &connector)
+QString connectionStateText(const ConnectorSnapshot &connector)
 {
     if (!connector.enabled)
         return Words::tr("Disabled");
     if (connector.state != ChannelState::Started)
-        return channelStateWord(connector.state);
+        return channelStateLabel(connector.state);
     if (connector.connection == ConnectionState::Connected && connector.connectionCount > 0)
         return Words::tr("%1 connected").arg(connector.connectionCount);
-    return connectionStateWord(connector.connection);
+    return connectionStateLabel(connector.connection);
 }
 
 QString endpointText(const ConnectorSnapshot &connector)

@@ -9,7 +9,7 @@ namespace millrace {
 /// A port, folder or channel that a connector uses, as far as its settings determine it without a
 /// message. Validation uses it to find port conflicts and missing targets. A plain value; parts
 /// that depend on the message are empty or 0.
-struct OutsideUse
+struct ExternalResource
 {
     enum class Kind {
         Listens, ///< On `host` and `port`.

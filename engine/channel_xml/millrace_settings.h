@@ -11,14 +11,14 @@ namespace millrace {
 
 /// The settings in a backup that have no equivalent in OIE. They are stored as an entry of
 /// `<pluginProperties>`, where OIE accepts unknown content. The functions below are thread-safe.
-struct OwnSettings
+struct MillraceSettings
 {
     WorkspaceSettings workspace;
     PrunerSettings pruner;
 };
 /// Reads the settings from `<pluginProperties>`. Returns nullopt if it has no Millrace entry.
-std::optional<OwnSettings> readOwnSettings(const PropertyTree &pluginProperties);
+std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginProperties);
 /// Returns the element that readMillraceSettings() reads. Cannot fail.
-PropertyTree writeOwnSettings(const OwnSettings &settings);
+PropertyTree writeMillraceSettings(const MillraceSettings &settings);
 
 } // namespace millrace

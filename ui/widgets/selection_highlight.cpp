@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/strong_selection.h"
+#include "ui/widgets/selection_highlight.h"
 
 #include <QAbstractItemView>
 #include <QApplication>
@@ -43,7 +43,7 @@ private:
 
 } // namespace
 
-void keepSelectionStrong(QAbstractItemView *view)
+void keepSelectionHighlighted(QAbstractItemView *view)
 {
     new StrongSelection(view);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/change_words.h"
+#include "ui/widgets/revision_text.h"
 
 #include <QCoreApplication>
 

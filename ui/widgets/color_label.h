@@ -9,15 +9,15 @@ namespace millrace::ui {
 
 /// A label whose text color is a theme Token, for colors that have no palette role. It follows
 /// theme changes. No operation can fail. UI thread only.
-class InkLabel : public QLabel
+class ColorLabel : public QLabel
 {
     Q_OBJECT
 
 public:
-    explicit InkLabel(Token ink, QWidget *parent = nullptr);
-    InkLabel(const QString &text, Token ink, QWidget *parent = nullptr);
+    explicit ColorLabel(Token ink, QWidget *parent = nullptr);
+    ColorLabel(const QString &text, Token ink, QWidget *parent = nullptr);
 
-    void setInk(Token ink);
+    void setColorToken(Token ink);
 
 protected:
     void changeEvent(QEvent *event) override;

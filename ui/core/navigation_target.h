@@ -12,23 +12,23 @@ namespace millrace::ui {
 ///
 /// A plain value that is not validated: opening a target fails if its page or subject does not
 /// exist.
-struct Place
+struct NavigationTarget
 {
     QString page; ///< The page type; see pageTypes().
     QString subject; ///< Such as a channel ID. Empty for single-instance pages.
-    QStringList spot; ///< The position within the page, as documented by each page.
+    QStringList subpath; ///< The position within the page, as documented by each page.
 
     bool isNull() const { return page.isEmpty(); }
     /// Returns whether the targets are equal apart from their subpaths.
-    bool isSamePage(const Place &other) const { return page == other.page && subject == other.subject; }
-    bool operator==(const Place &) const = default;
+    bool isSamePage(const NavigationTarget &other) const { return page == other.page && subject == other.subject; }
+    bool operator==(const NavigationTarget &) const = default;
 
     /// Returns the percent-encoded segments joined by slashes: "channel/<id>/destinations/2".
     QString toString() const;
     /// Parses the result of toString(). Returns a null target if the first segment is empty.
-    static Place fromString(const QString &text);
+    static NavigationTarget fromString(const QString &text);
 };
 
 } // namespace millrace::ui
 
-Q_DECLARE_METATYPE(millrace::ui::Place)
+Q_DECLARE_METATYPE(millrace::ui::NavigationTarget)

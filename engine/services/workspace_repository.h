@@ -18,10 +18,10 @@ namespace millrace {
 ///
 /// Writes fail with Invalid if a check in model/workspace.h or model/code_template.h rejects the
 /// value, or with Io. Thread-safe.
-class WorkspaceService
+class WorkspaceRepository
 {
 public:
-    explicit WorkspaceService(ConfigurationStore &store) : m_store(store) {}
+    explicit WorkspaceRepository(ConfigurationStore &store) : m_store(store) {}
 
     /// Loads everything from the store. Unreadable items are logged and skipped, and later saves
     /// preserve them.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/services/alert_service.h"
+#include "engine/services/alert_manager.h"
 
 #include "engine/base/log.h"
 #include "engine/channel/spi/template_text.h"
@@ -55,20 +55,20 @@ ConnectorMessage variables(const Alert &alert, const ErrorEvent &error, const QS
     return scope;
 }
 
-QByteArray filledIn(const QString &text, const ConnectorMessage &scope)
+QByteArray renderTemplate(const QString &text, const ConnectorMessage &scope)
 {
     return TemplateText(text.toUtf8()).render({&scope, {}});
 }
 
 } // namespace
 
-AlertService::AlertService(ConfigurationStore &store, ChannelDirectory &directory, EventBus &events)
+AlertManager::AlertManager(ConfigurationStore &store, ChannelDirectory &directory, EventBus &events)
     : m_store(store), m_directory(directory), m_events(events)
 {}
 
-AlertService::~AlertService() = default;
+AlertManager::~AlertManager() = default;
 
-Result<void> AlertService::load()
+Result<void> AlertManager::load()
 {
     if (const auto id = m_store.setting(QStringLiteral("core"), QStringLiteral("server.id")); id && *id)
         m_serverId = **id;
@@ -89,7 +89,7 @@ Result<void> AlertService::load()
     return {};
 }
 
-void AlertService::start()
+void AlertManager::start()
 {
     m_listener = m_events.listen(QStringLiteral("Alert Worker Thread"), {EventKind::Error}, [this](const EventBus::Events &events) -> Result<void> {
         for (const auto &event : events) {
@@ -99,25 +99,25 @@ void AlertService::start()
             const auto alerts = current();
             for (const Alert &alert : *alerts) {
                 if (alert.enabled && alert.trigger.matches(error))
-                    answer(alert, error);
+                    dispatch(alert, error);
             }
         }
         return {};
     });
 }
 
-std::shared_ptr<const AlertService::Alerts> AlertService::current() const
+std::shared_ptr<const AlertManager::Alerts> AlertManager::current() const
 {
     const std::lock_guard lock(m_mutex);
     return m_alerts;
 }
 
-std::vector<Alert> AlertService::alerts() const
+std::vector<Alert> AlertManager::alerts() const
 {
     return *current();
 }
 
-Result<void> AlertService::store(Alert alert)
+Result<void> AlertManager::store(Alert alert)
 {
     if (auto saved = m_store.saveSetting(alertCategory, alert.id, QString::fromUtf8(writeAlert(alert))); !saved)
         return saved;
@@ -130,7 +130,7 @@ Result<void> AlertService::store(Alert alert)
     return {};
 }
 
-Result<void> AlertService::save(Alert alert)
+Result<void> AlertManager::save(Alert alert)
 {
     const std::lock_guard saving(m_saveMutex);
     for (const Alert &other : *current()) {
@@ -140,7 +140,7 @@ Result<void> AlertService::save(Alert alert)
     return store(std::move(alert));
 }
 
-Result<void> AlertService::setEnabled(const QString &id, bool enabled)
+Result<void> AlertManager::setEnabled(const QString &id, bool enabled)
 {
     const std::lock_guard saving(m_saveMutex);
     const auto alerts = current();
@@ -152,7 +152,7 @@ Result<void> AlertService::setEnabled(const QString &id, bool enabled)
     return store(std::move(alert));
 }
 
-Result<void> AlertService::remove(const QString &id)
+Result<void> AlertManager::remove(const QString &id)
 {
     const std::lock_guard saving(m_saveMutex);
     Alerts alerts = *current();
@@ -166,13 +166,13 @@ Result<void> AlertService::remove(const QString &id)
     return {};
 }
 
-void AlertService::answer(const Alert &alert, const ErrorEvent &error)
+void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
 {
     const ConnectorMessage scope = variables(alert, error, m_serverId);
     for (const AlertActionGroup &group : alert.actionGroups) {
         const QString subject = group.subject.trimmed().isEmpty() ? QStringLiteral("Millrace Alert")
-                                                                  : QString::fromUtf8(filledIn(group.subject, scope));
-        const QByteArray text = filledIn(group.bodyTemplate, scope);
+                                                                  : QString::fromUtf8(renderTemplate(group.subject, scope));
+        const QByteArray text = renderTemplate(group.bodyTemplate, scope);
         for (const AlertAction &action : group.actions) {
             const auto sent = send(alert, action, text);
             if (!sent)
@@ -186,9 +186,9 @@ void AlertService::answer(const Alert &alert, const ErrorEvent &error)
     }
 }
 
-Result<void> AlertService::send(const Alert &alert, const AlertAction &action, const QByteArray &text)
+Result<void> AlertManager::send(const Alert &alert, const AlertAction &action, const QByteArray &text)
 {
-    if (!canCarryOut(action))
+    if (!isActionSupported(action))
         return Error{ErrorCode::Invalid, QStringLiteral("%1 was not sent: email alerts are not supported yet").arg(action.protocol)};
     const ChannelId named = m_directory.channelIdByName(action.recipient);
     RawMessage message;

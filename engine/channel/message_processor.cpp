@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/channel/message_path.h"
+#include "engine/channel/message_processor.h"
 
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -36,18 +36,18 @@ void merge(ValueMap &into, const ValueMap &from)
 
 } // namespace
 
-MessagePath::MessagePath(const ChannelParts &parts, WorkerPool &pool, std::stop_token stop)
+MessageProcessor::MessageProcessor(const CompiledChannel &parts, WorkerPool &pool, std::stop_token stop)
     : m_parts(parts), m_pool(pool), m_pending(*parts.store)
 {
-    m_flight.stop = std::move(stop);
-    m_flight.durability = parts.storage.durable ? Durability::Durable : Durability::Relaxed;
+    m_processing.stop = std::move(stop);
+    m_processing.durability = parts.storage.durable ? Durability::Durable : Durability::Relaxed;
 }
 
-Result<void> MessagePath::run(RawMessage raw)
+Result<void> MessageProcessor::run(RawMessage raw)
 {
     if (auto created = create(std::move(raw)); !created)
         return created;
-    m_flight.heldChannels.push_back(m_parts.config.id); // the permit is held to the end
+    m_processing.heldChannels.push_back(m_parts.config.id); // the permit is held to the end
     storeReceived();
     if (auto processed = processToTheEnd(); !processed)
         return processed;
@@ -56,28 +56,28 @@ Result<void> MessagePath::run(RawMessage raw)
     else
         Log::warning("channel", QStringLiteral("A message was not finished and remains in its last committed state"),
                      {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
-    return m_pending.settle(); // Everything must be stored before replying.
+    return m_pending.waitForAll(); // Everything must be stored before replying.
 }
 
-Result<void> MessagePath::enqueue(RawMessage raw, WhenStored whenStored)
+Result<void> MessageProcessor::enqueue(RawMessage raw, WhenStored whenStored)
 {
     if (auto created = create(std::move(raw)); !created)
         return created;
     reply(); // First, so that a failed acknowledgment is stored with the message.
     storeReceived(whenStored);
-    return m_pending.settle();
+    return m_pending.waitForAll();
 }
 
-Result<void> MessagePath::process(ConnectorMessage received)
+Result<void> MessageProcessor::process(ConnectorMessage received)
 {
-    m_flight.messageId = received.messageId;
+    m_processing.messageId = received.messageId;
     m_source = std::move(received);
     if (auto processed = processToTheEnd(); !processed)
         return processed;
-    return settleEnd();
+    return waitForFinalCommits();
 }
 
-Result<void> MessagePath::resume(const Message &unfinished)
+Result<void> MessageProcessor::resume(const Message &unfinished)
 {
     takeStored(unfinished);
     resumeChains(destinationSet());
@@ -85,10 +85,10 @@ Result<void> MessagePath::resume(const Message &unfinished)
     finish();
     if (m_finished && !m_source.response)
         reply();
-    return settleEnd();
+    return waitForFinalCommits();
 }
 
-Result<void> MessagePath::finishPending(const Message &processed)
+Result<void> MessageProcessor::finishPending(const Message &processed)
 {
     takeStored(processed);
     resumeChains({}); // The chains have ended, so no further destination is started.
@@ -96,11 +96,11 @@ Result<void> MessagePath::finishPending(const Message &processed)
         return Error{ErrorCode::NotFound, QStringLiteral("the destination of its pending response no longer exists")};
     runChains();
     m_finished = std::all_of(m_runs.begin(), m_runs.end(), [](const ChainRun &run) { return run.complete; });
-    submitRemoval(m_parts, m_flight, m_pending); // This may have completed the message.
-    return settleEnd();
+    submitRemoval(m_parts, m_processing, m_pending); // This may have completed the message.
+    return waitForFinalCommits();
 }
 
-Result<void> MessagePath::create(RawMessage raw)
+Result<void> MessageProcessor::create(RawMessage raw)
 {
     // Disabled mode stores nothing, so it allocates no message IDs.
     const bool overwrites = raw.reprocessing && raw.reprocessing->target == Reprocessing::Target::Overwrite;
@@ -112,8 +112,8 @@ Result<void> MessagePath::create(RawMessage raw)
     m_reprocessing = raw.reprocessing;
     m_chosenDestinations = raw.destinationIds;
 
-    m_flight.messageId = *id;
-    m_flight.heldChannels = std::move(raw.heldChannels);
+    m_processing.messageId = *id;
+    m_processing.heldChannels = std::move(raw.heldChannels);
 
     m_source.messageId = *id;
     m_source.channelId = m_parts.config.id;
@@ -145,7 +145,7 @@ Result<void> MessagePath::create(RawMessage raw)
 }
 
 // T1: message row, source connector message, source map, raw.
-void MessagePath::storeReceived(const WhenStored &whenStored)
+void MessageProcessor::storeReceived(const WhenStored &whenStored)
 {
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Receive);
     if (m_reprocessing && m_reprocessing->target == Reprocessing::Target::Overwrite)
@@ -165,7 +165,7 @@ void MessagePath::storeReceived(const WhenStored &whenStored)
 }
 
 // Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
-Result<void> MessagePath::processToTheEnd()
+Result<void> MessageProcessor::processToTheEnd()
 {
     if (!m_source.raw)
         failSource(QStringLiteral("The message cannot be processed: the channel's storage mode kept no raw message when it was received."));
@@ -174,7 +174,7 @@ Result<void> MessagePath::processToTheEnd()
     if (m_source.status == MessageStatus::Transformed && !halted()) {
         // T1 and T2 must be committed before anything is sent. If T1 failed the sender gets an
         // error; if T2 failed the message stays RECEIVED for recovery.
-        if (auto settled = m_pending.settle(); !settled)
+        if (auto settled = m_pending.waitForAll(); !settled)
             return settled;
         runChains();
     }
@@ -183,7 +183,7 @@ Result<void> MessagePath::processToTheEnd()
 }
 
 // The remainder becomes the Raw content. On failure nothing is stored.
-Result<void> MessagePath::extractAttachments(const RawMessage &raw)
+Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
     ScriptContext context = scriptContext(m_parts);
     context.maps.source = &m_source.sourceMap;
@@ -202,12 +202,12 @@ Result<void> MessagePath::extractAttachments(const RawMessage &raw)
 }
 
 // Returns false if it failed (the error is stored) or was halted (nothing is stored).
-bool MessagePath::runPreprocessor()
+bool MessageProcessor::runPreprocessor()
 {
     if (!m_parts.preprocessor.valid() && !m_parts.globalPreprocessor.valid())
         return true;
     const ConnectorMessage before = m_source;
-    ScriptContext context = scriptContext(m_parts, m_source, m_flight, m_pending);
+    ScriptContext context = scriptContext(m_parts, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
     auto outcome = runPreprocessors(m_parts, context, m_source.raw->data);
     if (!outcome.failure) {
@@ -223,7 +223,7 @@ bool MessagePath::runPreprocessor()
 }
 
 // Ends the message with an error before its transformer runs.
-void MessagePath::failSource(const QString &error)
+void MessageProcessor::failSource(const QString &error)
 {
     m_source.status = MessageStatus::Error;
     m_source.processingError = error;
@@ -231,13 +231,13 @@ void MessagePath::failSource(const QString &error)
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::PreprocessorFailed);
     batch.storeErrors(m_source, ErrorKind::Processing);
     batch.updateStatus(m_source, MessageStatus::Received);
-    m_pending.submit(std::move(batch), m_flight.durability);
+    m_pending.submit(std::move(batch), m_processing.durability);
 }
 
 // T2: filter and transformer, and the first connector message of each chain.
-void MessagePath::processSource()
+void MessageProcessor::processSource()
 {
-    ScriptContext context = scriptContext(m_parts, m_source, m_flight, m_pending);
+    ScriptContext context = scriptContext(m_parts, m_source, m_processing, m_pending);
     context.mayEditDestinationSet = true;
     switch (m_parts.sourceFilterTransformer->run(m_source, context)) {
     case FilterTransformer::Verdict::Accepted: m_source.status = MessageStatus::Transformed; break;
@@ -280,12 +280,12 @@ void MessagePath::processSource()
             m_runs.push_back(std::move(run));
         }
     }
-    m_pending.submit(std::move(batch), m_flight.durability);
+    m_pending.submit(std::move(batch), m_processing.durability);
 }
 
-void MessagePath::takeStored(const Message &stored)
+void MessageProcessor::takeStored(const Message &stored)
 {
-    m_flight.messageId = stored.messageId;
+    m_processing.messageId = stored.messageId;
     for (const ConnectorMessage &message : stored.connectorMessages) {
         if (message.isSource())
             m_source = message;
@@ -296,7 +296,7 @@ void MessagePath::takeStored(const Message &stored)
 
 // Resumes each chain at its RECEIVED or PENDING destination, followed by the enabled ones that have
 // no row yet.
-void MessagePath::resumeChains(const std::vector<MetaDataId> &enabled)
+void MessageProcessor::resumeChains(const std::vector<MetaDataId> &enabled)
 {
     std::vector<ConnectorMessage> stored = std::move(m_ended);
     m_ended.clear();
@@ -330,7 +330,7 @@ void MessagePath::resumeChains(const std::vector<MetaDataId> &enabled)
 }
 
 // Runs the last chain on this thread and the others on the pool, then waits for all of them.
-void MessagePath::runChains()
+void MessageProcessor::runChains()
 {
     if (m_runs.empty())
         return;
@@ -339,14 +339,14 @@ void MessagePath::runChains()
     for (size_t i = 0; i + 1 < m_runs.size(); ++i) {
         auto started = m_pool.run([this, &run = m_runs[i], &mine = pending[i], number = i + 1] {
             const ThreadName name(QStringLiteral("Destination Chain Thread %1 on %2").arg(number).arg(m_parts.threadSuffix));
-            runChain(m_parts, m_source, run, m_flight, mine);
+            runChain(m_parts, m_source, run, m_processing, mine);
         });
         if (started.valid())
             running.push_back(std::move(started));
         else
             m_runs[i].complete = false; // The pool is shutting down; treat it as a halt.
     }
-    runChain(m_parts, m_source, m_runs.back(), m_flight, pending.back());
+    runChain(m_parts, m_source, m_runs.back(), m_processing, pending.back());
     for (std::future<void> &chain : running)
         chain.wait();
     for (const PendingCommits &chain : pending)
@@ -355,7 +355,7 @@ void MessagePath::runChains()
 
 // T4: postprocessor, merged response map, processed flag and content removal. Left to recovery if a
 // chain was interrupted.
-void MessagePath::finish()
+void MessageProcessor::finish()
 {
     const bool complete = std::all_of(m_runs.begin(), m_runs.end(), [](const ChainRun &run) { return run.complete; });
     if (!complete || halted())
@@ -363,7 +363,7 @@ void MessagePath::finish()
     ConnectorMessage merged = mergedMessage();
     if (m_parts.postprocessor.valid() || m_parts.globalPostprocessor.valid()) {
         const Message whole = wholeMessage();
-        ScriptContext context = scriptContext(m_parts, merged, m_flight, m_pending);
+        ScriptContext context = scriptContext(m_parts, merged, m_processing, m_pending);
         context.maps.connector = nullptr;
         context.maps.channelIsReadOnly = true;
         context.message = &whole;
@@ -390,7 +390,7 @@ void MessagePath::finish()
     const bool completed = isCompleted(m_source.status)
                            && std::all_of(destinations.begin(), destinations.end(), [](const ConnectorMessage *m) { return isCompleted(m->status); });
     // The Metadata and Disabled modes have no content to remove.
-    if (completed && m_parts.storage.storeRaw && !removesBehindQueue(m_parts)) {
+    if (completed && m_parts.storage.storeRaw && !defersContentRemoval(m_parts)) {
         if (config.removeContentOnCompletion) {
             batch.removeContent(m_source.messageId, config.removeOnlyFilteredOnCompletion ? WriteBatch::RemovalScope::FilteredOnly
                                                                                           : WriteBatch::RemovalScope::All);
@@ -399,15 +399,15 @@ void MessagePath::finish()
         if (config.removeAttachmentsOnCompletion)
             batch.removeAttachments(m_source.messageId);
     }
-    m_pending.submit(std::move(batch), m_flight.durability);
-    if (removesBehindQueue(m_parts))
-        submitRemoval(m_parts, m_flight, m_pending);
+    m_pending.submit(std::move(batch), m_processing.durability);
+    if (defersContentRemoval(m_parts))
+        submitRemoval(m_parts, m_processing, m_pending);
     m_finished = true;
 }
 
 // Selects the response. A failure is stored with T1 if that is still to come, otherwise
 // immediately.
-void MessagePath::reply()
+void MessageProcessor::reply()
 {
     auto selected = selectResponse(m_parts, m_source, destinationMessages(), mergedMessage());
     if (selected) {
@@ -419,10 +419,10 @@ void MessagePath::reply()
         return;
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Delivery);
     batch.storeErrors(m_source, ErrorKind::Response);
-    m_pending.submit(std::move(batch), m_flight.durability);
+    m_pending.submit(std::move(batch), m_processing.durability);
 }
 
-PendingCommits MessagePath::storeDelivery(const Delivery &delivery)
+PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
 {
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Delivery);
     if (delivery.attempted) {
@@ -436,17 +436,17 @@ PendingCommits MessagePath::storeDelivery(const Delivery &delivery)
     }
     if (m_response && !m_contentRemoved)
         batch.storeContent(m_source, ContentType::Response, m_response->toStored());
-    m_pending.submit(std::move(batch), m_flight.durability);
+    m_pending.submit(std::move(batch), m_processing.durability);
     // A queue thread may already have completed the message, so the response just stored must be
     // removed too.
-    if (removesBehindQueue(m_parts) || !m_parts.sourceSettings.respondAfterProcessing)
-        submitRemoval(m_parts, m_flight, m_pending);
+    if (defersContentRemoval(m_parts) || !m_parts.sourceSettings.respondAfterProcessing)
+        submitRemoval(m_parts, m_processing, m_pending);
     return m_pending;
 }
 
-Result<void> MessagePath::settleEnd()
+Result<void> MessageProcessor::waitForFinalCommits()
 {
-    if (auto settled = m_pending.settle(); !settled)
+    if (auto settled = m_pending.waitForAll(); !settled)
         return settled;
     if (m_finished)
         return {};
@@ -455,7 +455,7 @@ Result<void> MessagePath::settleEnd()
     return Error{ErrorCode::Io, QStringLiteral("a destination chain could not store its results")};
 }
 
-std::vector<const ConnectorMessage *> MessagePath::destinationMessages() const
+std::vector<const ConnectorMessage *> MessageProcessor::destinationMessages() const
 {
     std::vector<const ConnectorMessage *> messages;
     for (const ConnectorMessage &message : m_ended)
@@ -472,7 +472,7 @@ std::vector<const ConnectorMessage *> MessagePath::destinationMessages() const
 
 // Returns the view for the postprocessor and acknowledgment templates. Later chains override
 // earlier ones.
-ConnectorMessage MessagePath::mergedMessage() const
+ConnectorMessage MessageProcessor::mergedMessage() const
 {
     ConnectorMessage merged = m_source;
     merged.connectorMap.clear();
@@ -483,7 +483,7 @@ ConnectorMessage MessagePath::mergedMessage() const
     return merged;
 }
 
-Message MessagePath::wholeMessage() const
+Message MessageProcessor::wholeMessage() const
 {
     Message message;
     message.messageId = m_source.messageId;
@@ -497,7 +497,7 @@ Message MessagePath::wholeMessage() const
     return message;
 }
 
-std::vector<MetaDataId> MessagePath::destinationSet() const
+std::vector<MetaDataId> MessageProcessor::destinationSet() const
 {
     std::vector<MetaDataId> ids;
     const Value value = m_source.sourceMap.value(MapKey::destinationSet);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/messages/viewer/fact_tree.h"
+#include "ui/messages/viewer/name_value_tree.h"
 
 #include "ui/widgets/small_rows.h"
 
@@ -20,7 +20,7 @@ QString simplifiedLine(const QString &text)
 
 } // namespace
 
-QTreeWidget *factTree(int columns, const QString &name, QWidget *parent)
+QTreeWidget *createNameValueTree(int columns, const QString &name, QWidget *parent)
 {
     auto *tree = new QTreeWidget(parent);
     tree->setColumnCount(columns);
@@ -35,20 +35,20 @@ QTreeWidget *factTree(int columns, const QString &name, QWidget *parent)
     copy->setShortcutContext(Qt::WidgetShortcut);
     QObject::connect(copy, &QAction::triggered, tree, [tree] {
         if (const QTreeWidgetItem *item = tree->currentItem())
-            QApplication::clipboard()->setText(factOf(item, tree->columnCount() - 1));
+            QApplication::clipboard()->setText(fullValue(item, tree->columnCount() - 1));
     });
     tree->addAction(copy);
     return tree;
 }
 
-void setFact(QTreeWidgetItem *item, int column, const QString &value)
+void setFullValue(QTreeWidgetItem *item, int column, const QString &value)
 {
     item->setText(column, simplifiedLine(value));
     item->setData(column, Qt::UserRole, value);
     item->setToolTip(column, value.left(3000));
 }
 
-QString factOf(const QTreeWidgetItem *item, int column)
+QString fullValue(const QTreeWidgetItem *item, int column)
 {
     const QVariant whole = item->data(column, Qt::UserRole);
     return whole.isValid() ? whole.toString() : item->text(column);

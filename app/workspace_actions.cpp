@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/workspace_verbs.h"
+#include "app/workspace_actions.h"
 
 #include <QDateTime>
 #include <QJsonArray>

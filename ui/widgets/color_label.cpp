@@ -1,35 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/ink_label.h"
+#include "ui/widgets/color_label.h"
 
 #include <QEvent>
 
 namespace millrace::ui {
 
-InkLabel::InkLabel(Token ink, QWidget *parent) : QLabel(parent), m_ink(ink)
+ColorLabel::ColorLabel(Token ink, QWidget *parent) : QLabel(parent), m_ink(ink)
 {
     setTextFormat(Qt::PlainText);
     apply();
 }
 
-InkLabel::InkLabel(const QString &text, Token ink, QWidget *parent) : InkLabel(ink, parent)
+ColorLabel::ColorLabel(const QString &text, Token ink, QWidget *parent) : ColorLabel(ink, parent)
 {
     setText(text);
 }
 
-void InkLabel::setInk(Token ink)
+void ColorLabel::setColorToken(Token ink)
 {
     m_ink = ink;
     apply();
 }
 
-void InkLabel::changeEvent(QEvent *event)
+void ColorLabel::changeEvent(QEvent *event)
 {
     QLabel::changeEvent(event);
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::ParentChange)
         apply();
 }
 
-void InkLabel::apply()
+void ColorLabel::apply()
 {
     if (m_isApplying)
         return;
@@ -41,3 +41,5 @@ void InkLabel::apply()
 }
 
 } // namespace millrace::ui
+
+#include "moc_color_label.cpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/channel_xml/own_settings.h"
+#include "engine/channel_xml/millrace_settings.h"
 
 #include "engine/channel_xml/elements.h"
 
@@ -12,7 +12,7 @@ constexpr char prunerPrefix[] = "pruner.";
 
 } // namespace
 
-std::optional<OwnSettings> readOwnSettings(const PropertyTree &pluginProperties)
+std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginProperties)
 {
     for (const PropertyTree &plugin : pluginProperties.children) {
         if (plugin.children.size() != 2 || plugin.children[0].text.trimmed() != productName)
@@ -21,7 +21,7 @@ std::optional<OwnSettings> readOwnSettings(const PropertyTree &pluginProperties)
         for (const PropertyTree &property : plugin.children[1].children)
             values.emplace(QString::fromUtf8(property.attribute("name")), QString::fromUtf8(property.text));
         const auto pruner = [&values](const char *name) { return values[QLatin1String(prunerPrefix) + QLatin1String(name)]; };
-        OwnSettings settings;
+        MillraceSettings settings;
         settings.workspace = settingsFrom(values);
         settings.pruner.enabled = pruner("enabled") == QLatin1String("true");
         if (const QString schedule = pruner("schedule"); !schedule.isEmpty())
@@ -37,7 +37,7 @@ std::optional<OwnSettings> readOwnSettings(const PropertyTree &pluginProperties)
     return std::nullopt;
 }
 
-PropertyTree writeOwnSettings(const OwnSettings &settings)
+PropertyTree writeMillraceSettings(const MillraceSettings &settings)
 {
     PropertyTree properties = element("properties");
     const auto add = [&properties](const QString &name, const QByteArray &value) {

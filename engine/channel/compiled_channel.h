@@ -51,7 +51,7 @@ struct Batching
 /// A channel's configuration with its compiled scripts, data types and connectors, as produced by
 /// buildChannel(). The members do not change afterward, so all of the channel's threads read them
 /// without locking. Raw pointers are not owned.
-struct ChannelParts
+struct CompiledChannel
 {
     ChannelConfig config;
     StorageSettings storage;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/services/workspace_service.h"
+#include "engine/services/workspace_repository.h"
 
 #include "engine/base/log.h"
 #include "engine/channel_xml/revision.h"
@@ -41,14 +41,14 @@ void countRevision(T &item, const std::vector<T> &old)
 } // namespace
 
 template<typename T>
-std::vector<T> WorkspaceService::get(StoredList<T> Parts::*part) const
+std::vector<T> WorkspaceRepository::get(StoredList<T> Parts::*part) const
 {
     const std::lock_guard lock(m_mutex);
     return (m_parts.*part).items;
 }
 
 template<typename T>
-Result<void> WorkspaceService::store(StoredList<T> Parts::*part, std::vector<T> items, const QString &name)
+Result<void> WorkspaceRepository::store(StoredList<T> Parts::*part, std::vector<T> items, const QString &name)
 {
     StoredList<T> list{std::move(items)};
     {
@@ -64,7 +64,7 @@ Result<void> WorkspaceService::store(StoredList<T> Parts::*part, std::vector<T> 
 }
 
 template<typename T>
-void WorkspaceService::loadPart(StoredList<T> Parts::*part, const std::map<QString, QString> &stored, const QString &name,
+void WorkspaceRepository::loadPart(StoredList<T> Parts::*part, const std::map<QString, QString> &stored, const QString &name,
                                 StoredList<T> (*read)(const QByteArray &))
 {
     const auto found = stored.find(name);
@@ -77,7 +77,7 @@ void WorkspaceService::loadPart(StoredList<T> Parts::*part, const std::map<QStri
     m_parts.*part = std::move(list);
 }
 
-Result<void> WorkspaceService::load()
+Result<void> WorkspaceRepository::load()
 {
     const auto settings = m_store.settings(settingsCategory);
     if (!settings)
@@ -97,19 +97,19 @@ Result<void> WorkspaceService::load()
     return {};
 }
 
-int WorkspaceService::version() const
+int WorkspaceRepository::version() const
 {
     const std::lock_guard lock(m_mutex);
     return m_version;
 }
 
-WorkspaceSettings WorkspaceService::settings() const
+WorkspaceSettings WorkspaceRepository::settings() const
 {
     const std::lock_guard lock(m_mutex);
     return m_parts.settings;
 }
 
-Result<void> WorkspaceService::saveSettings(const WorkspaceSettings &settings)
+Result<void> WorkspaceRepository::saveSettings(const WorkspaceSettings &settings)
 {
     if (auto checked = checkSettings(settings); !checked)
         return checked;
@@ -124,7 +124,7 @@ Result<void> WorkspaceService::saveSettings(const WorkspaceSettings &settings)
     return {};
 }
 
-ScriptLimits WorkspaceService::scriptLimits() const
+ScriptLimits WorkspaceRepository::scriptLimits() const
 {
     const WorkspaceSettings now = settings();
     ScriptLimits limits;
@@ -139,27 +139,27 @@ ScriptLimits WorkspaceService::scriptLimits() const
     return limits;
 }
 
-std::vector<ChannelGroup> WorkspaceService::groups() const
+std::vector<ChannelGroup> WorkspaceRepository::groups() const
 {
     return get(&Parts::groups);
 }
 
-std::vector<ChannelTag> WorkspaceService::tags() const
+std::vector<ChannelTag> WorkspaceRepository::tags() const
 {
     return get(&Parts::tags);
 }
 
-std::vector<CodeTemplateLibrary> WorkspaceService::libraries() const
+std::vector<CodeTemplateLibrary> WorkspaceRepository::libraries() const
 {
     return get(&Parts::libraries);
 }
 
-ConfigurationMap WorkspaceService::configurationMap() const
+ConfigurationMap WorkspaceRepository::configurationMap() const
 {
     return get(&Parts::configurationMap);
 }
 
-Result<void> WorkspaceService::put(std::vector<ChannelGroup> groups)
+Result<void> WorkspaceRepository::put(std::vector<ChannelGroup> groups)
 {
     if (auto checked = checkGroups(groups); !checked)
         return checked;
@@ -169,14 +169,14 @@ Result<void> WorkspaceService::put(std::vector<ChannelGroup> groups)
     return groups == old ? Result<void>() : store(&Parts::groups, std::move(groups), groupsName);
 }
 
-Result<void> WorkspaceService::put(std::vector<ChannelTag> tags)
+Result<void> WorkspaceRepository::put(std::vector<ChannelTag> tags)
 {
     if (auto checked = checkTags(tags); !checked)
         return checked;
     return tags == this->tags() ? Result<void>() : store(&Parts::tags, std::move(tags), tagsName);
 }
 
-Result<void> WorkspaceService::put(std::vector<CodeTemplateLibrary> libraries)
+Result<void> WorkspaceRepository::put(std::vector<CodeTemplateLibrary> libraries)
 {
     if (auto checked = checkLibraries(libraries); !checked)
         return checked;
@@ -192,7 +192,7 @@ Result<void> WorkspaceService::put(std::vector<CodeTemplateLibrary> libraries)
     return libraries == old ? Result<void>() : store(&Parts::libraries, std::move(libraries), librariesName);
 }
 
-Result<void> WorkspaceService::put(ConfigurationMap map)
+Result<void> WorkspaceRepository::put(ConfigurationMap map)
 {
     if (auto checked = checkConfiguration(map); !checked)
         return checked;
@@ -205,31 +205,31 @@ Result<void> WorkspaceService::put(ConfigurationMap map)
     return {};
 }
 
-Result<void> WorkspaceService::saveGroups(std::vector<ChannelGroup> groups)
+Result<void> WorkspaceRepository::saveGroups(std::vector<ChannelGroup> groups)
 {
     const std::lock_guard saving(m_saveMutex);
     return put(std::move(groups));
 }
 
-Result<void> WorkspaceService::saveTags(std::vector<ChannelTag> tags)
+Result<void> WorkspaceRepository::saveTags(std::vector<ChannelTag> tags)
 {
     const std::lock_guard saving(m_saveMutex);
     return put(std::move(tags));
 }
 
-Result<void> WorkspaceService::saveLibraries(std::vector<CodeTemplateLibrary> libraries)
+Result<void> WorkspaceRepository::saveLibraries(std::vector<CodeTemplateLibrary> libraries)
 {
     const std::lock_guard saving(m_saveMutex);
     return put(std::move(libraries));
 }
 
-Result<void> WorkspaceService::saveConfigurationMap(ConfigurationMap map)
+Result<void> WorkspaceRepository::saveConfigurationMap(ConfigurationMap map)
 {
     const std::lock_guard saving(m_saveMutex);
     return put(std::move(map));
 }
 
-Result<void> WorkspaceService::takeGroups(const std::vector<ChannelGroup> &others)
+Result<void> WorkspaceRepository::takeGroups(const std::vector<ChannelGroup> &others)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<ChannelGroup> all = groups();
@@ -237,7 +237,7 @@ Result<void> WorkspaceService::takeGroups(const std::vector<ChannelGroup> &other
     return put(std::move(all));
 }
 
-Result<void> WorkspaceService::takeTags(const std::vector<ChannelTag> &others)
+Result<void> WorkspaceRepository::takeTags(const std::vector<ChannelTag> &others)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<ChannelTag> all = tags();
@@ -245,7 +245,7 @@ Result<void> WorkspaceService::takeTags(const std::vector<ChannelTag> &others)
     return put(std::move(all));
 }
 
-Result<void> WorkspaceService::takeLibraries(const std::vector<CodeTemplateLibrary> &others)
+Result<void> WorkspaceRepository::takeLibraries(const std::vector<CodeTemplateLibrary> &others)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<CodeTemplateLibrary> all = libraries();
@@ -253,7 +253,7 @@ Result<void> WorkspaceService::takeLibraries(const std::vector<CodeTemplateLibra
     return put(std::move(all));
 }
 
-Result<QStringList> WorkspaceService::takeBundledLibraries(const std::vector<CodeTemplateLibrary> &others)
+Result<QStringList> WorkspaceRepository::takeBundledLibraries(const std::vector<CodeTemplateLibrary> &others)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<CodeTemplateLibrary> all = libraries();
@@ -263,7 +263,7 @@ Result<QStringList> WorkspaceService::takeBundledLibraries(const std::vector<Cod
     return notes;
 }
 
-Result<void> WorkspaceService::takeConfigurationMap(const ConfigurationMap &others)
+Result<void> WorkspaceRepository::takeConfigurationMap(const ConfigurationMap &others)
 {
     const std::lock_guard saving(m_saveMutex);
     ConfigurationMap all = configurationMap();
@@ -271,7 +271,7 @@ Result<void> WorkspaceService::takeConfigurationMap(const ConfigurationMap &othe
     return put(std::move(all));
 }
 
-Result<void> WorkspaceService::forget(const ChannelId &channel)
+Result<void> WorkspaceRepository::forget(const ChannelId &channel)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<ChannelGroup> allGroups = groups();

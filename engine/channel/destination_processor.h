@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/channel_parts.h"
-#include "engine/channel/flight.h"
+#include "engine/channel/compiled_channel.h"
+#include "engine/channel/processing_context.h"
 
 #include <optional>
 
@@ -14,11 +14,11 @@ namespace millrace {
 ///
 /// Failures are recorded in the message's status and error texts. An instance handles one run on
 /// one thread, and the constructor's arguments must outlive it.
-class DestinationPath
+class DestinationProcessor
 {
 public:
     /// The commits in `pending` are awaited before anything is sent.
-    DestinationPath(const ChannelParts &parts, Destination &destination, ConnectorMessage &message, const Flight &flight, PendingCommits &pending);
+    DestinationProcessor(const CompiledChannel &parts, Destination &destination, ConnectorMessage &message, const ProcessingContext &processing, PendingCommits &pending);
 
     /// Whether the chain continues after this destination.
     enum class Outcome {
@@ -59,13 +59,13 @@ private:
     void storeBuilt(WriteBatch &batch) const;
     void enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin) const;
     bool transformsInQueue() const { return m_settings.queueEnabled && m_settings.regenerateTemplate && m_settings.includeFilterTransformer; }
-    bool halted() const { return m_flight.stop.stop_requested(); }
+    bool halted() const { return m_processing.stop.stop_requested(); }
 
-    const ChannelParts &m_parts;
+    const CompiledChannel &m_parts;
     Destination &m_destination;
     const DestinationSettings &m_settings;
     ConnectorMessage &m_message;
-    const Flight &m_flight;
+    const ProcessingContext &m_processing;
     PendingCommits &m_pending;
     Stage m_stage = Stage::Chain;
     MessageStatus m_stored; ///< The status in the database.
@@ -76,6 +76,6 @@ private:
 
 /// Makes one attempt to send a queued message and commits the result, removing the content if that
 /// completes the message. Called by queue threads.
-DestinationQueue::Outcome attemptQueued(const ChannelParts &parts, Destination &destination, ConnectorMessage &message, std::stop_token halted);
+DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination, ConnectorMessage &message, std::stop_token halted);
 
 } // namespace millrace

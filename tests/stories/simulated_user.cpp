@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/stories/person.h"
+#include "tests/stories/simulated_user.h"
 
 #include "tests/ui/drop.h"
 #include "ui/shell/page_area.h"
@@ -55,7 +55,7 @@ QPoint clickPoint(const QWidget *widget)
 
 } // namespace
 
-Person::Person(Engine &engine)
+SimulatedUser::SimulatedUser(Engine &engine)
 {
     if (keepsScreens())
         QSettings().setValue(QStringLiteral("theme"), qEnvironmentVariable("MILLRACE_THEME", QStringLiteral("light")));
@@ -67,25 +67,25 @@ Person::Person(Engine &engine)
         failed(QStringLiteral("the window does not come up"));
 }
 
-Person::~Person() = default;
+SimulatedUser::~SimulatedUser() = default;
 
-Page *Person::page() const
+Page *SimulatedUser::page() const
 {
     return m_window->pages()->current();
 }
 
-bool Person::leave()
+bool SimulatedUser::leave()
 {
     m_window->close();
     return !m_window->isVisible() || failed(QStringLiteral("the window stays"));
 }
 
-bool Person::waitFor(const QString &what, const std::function<bool()> &isSo)
+bool SimulatedUser::waitFor(const QString &what, const std::function<bool()> &isSo)
 {
     return QTest::qWaitFor(isSo, patienceMs) || failed(QStringLiteral("waited in vain for: %1").arg(what));
 }
 
-QModelIndex Person::row(const QAbstractItemView *view, const QString &text, Qt::MatchFlag match)
+QModelIndex SimulatedUser::row(const QAbstractItemView *view, const QString &text, Qt::MatchFlag match)
 {
     if (!view || !view->model())
         return {};
@@ -94,7 +94,7 @@ QModelIndex Person::row(const QAbstractItemView *view, const QString &text, Qt::
     return found.value(0);
 }
 
-QString Person::cell(const char *view, const QString &rowText, const QString &heading) const
+QString SimulatedUser::cell(const char *view, const QString &rowText, const QString &heading) const
 {
     const QModelIndex index = row(find<QAbstractItemView>(view), rowText);
     for (int column = 0; index.isValid() && column < index.model()->columnCount(); ++column) {
@@ -104,7 +104,7 @@ QString Person::cell(const char *view, const QString &rowText, const QString &he
     return {};
 }
 
-bool Person::click(QWidget *widget)
+bool SimulatedUser::click(QWidget *widget)
 {
     if (!widget)
         return false;
@@ -115,7 +115,7 @@ bool Person::click(QWidget *widget)
     return true;
 }
 
-bool Person::clickItem(QAbstractItemView *view, const QModelIndex &index)
+bool SimulatedUser::clickItem(QAbstractItemView *view, const QModelIndex &index)
 {
     if (!view || !index.isValid())
         return failed(QStringLiteral("no such row"));
@@ -127,7 +127,7 @@ bool Person::clickItem(QAbstractItemView *view, const QModelIndex &index)
     return true;
 }
 
-bool Person::clickTab(const char *tabBar, const QString &text)
+bool SimulatedUser::clickTab(const char *tabBar, const QString &text)
 {
     auto *tabs = see<QTabBar>(tabBar);
     for (int tab = 0; tabs && tab < tabs->count(); ++tab) {
@@ -139,7 +139,7 @@ bool Person::clickTab(const char *tabBar, const QString &text)
     return failed(QStringLiteral("no tab %1").arg(text));
 }
 
-bool Person::clickLink(const QString &text)
+bool SimulatedUser::clickLink(const QString &text)
 {
     const auto find = [&]() -> LinkButton * {
         for (LinkButton *link : m_window->findChildren<LinkButton *>()) {
@@ -151,7 +151,7 @@ bool Person::clickLink(const QString &text)
     return waitFor(text, [&] { return find() != nullptr; }) && click(find());
 }
 
-bool Person::clickSegment(const char *segments, const QString &text)
+bool SimulatedUser::clickSegment(const char *segments, const QString &text)
 {
     auto *whole = see(segments);
     for (QAbstractButton *segment : whole ? whole->findChildren<QAbstractButton *>() : QList<QAbstractButton *>()) {
@@ -161,7 +161,7 @@ bool Person::clickSegment(const char *segments, const QString &text)
     return failed(QStringLiteral("no segment %1").arg(text));
 }
 
-bool Person::choose(const char *comboBox, const QString &text)
+bool SimulatedUser::choose(const char *comboBox, const QString &text)
 {
     auto *box = see<QComboBox>(comboBox);
     const int row = box ? box->findText(text) : -1;
@@ -181,7 +181,7 @@ bool Person::choose(const char *comboBox, const QString &text)
     return isDone;
 }
 
-bool Person::chooseFromMenu(const char *button, const QStringList &path)
+bool SimulatedUser::chooseFromMenu(const char *button, const QStringList &path)
 {
     QWidget *opener = see(button);
     if (!opener)
@@ -210,7 +210,7 @@ bool Person::chooseFromMenu(const char *button, const QStringList &path)
     return isDone;
 }
 
-bool Person::write(const char *field, const QString &text)
+bool SimulatedUser::write(const char *field, const QString &text)
 {
     QWidget *widget = see(field);
     if (!click(widget))
@@ -222,18 +222,18 @@ bool Person::write(const char *field, const QString &text)
     return true;
 }
 
-void Person::type(const QString &text)
+void SimulatedUser::type(const QString &text)
 {
     for (const QChar &letter : text) // the focus moves: the first letter in a cell opens its editor
         letter == QLatin1Char('\n') ? QTest::keyClick(focus(), Qt::Key_Return) : QTest::keyClicks(focus(), QString(letter));
 }
 
-void Person::press(int key, Qt::KeyboardModifiers modifiers)
+void SimulatedUser::press(int key, Qt::KeyboardModifiers modifiers)
 {
     QTest::keyClick(focus(), Qt::Key(key), modifiers);
 }
 
-bool Person::drag(QAbstractItemView *from, const QModelIndex &index, QWidget *onto, const QPoint &at)
+bool SimulatedUser::drag(QAbstractItemView *from, const QModelIndex &index, QWidget *onto, const QPoint &at)
 {
     if (!onto || !clickItem(from, index))
         return false;
@@ -242,13 +242,13 @@ bool Person::drag(QAbstractItemView *from, const QModelIndex &index, QWidget *on
     return data && (drop(onto, at, *data, action) || failed(QStringLiteral("what was dragged is not taken there")));
 }
 
-QWidget *Person::focus() const
+QWidget *SimulatedUser::focus() const
 {
     QWidget *focused = QApplication::focusWidget();
     return focused ? focused : m_window.get();
 }
 
-void Person::comeBack()
+void SimulatedUser::comeBack()
 {
     if (!QApplication::activeModalWidget() && !m_window->isActiveWindow())
         QApplication::setActiveWindow(m_window.get());

@@ -10,10 +10,10 @@
 namespace millrace::ui {
 
 /// Creates an empty table owned by `parent`.
-QTreeWidget *factTree(int columns, const QString &name, QWidget *parent);
+QTreeWidget *createNameValueTree(int columns, const QString &name, QWidget *parent);
 /// Stores `value` in a cell, which shows one line of it and more in its tooltip.
-void setFact(QTreeWidgetItem *item, int column, const QString &value);
+void setFullValue(QTreeWidgetItem *item, int column, const QString &value);
 /// Returns the complete value stored by setFullValue().
-QString factOf(const QTreeWidgetItem *item, int column);
+QString fullValue(const QTreeWidgetItem *item, int column);
 
 } // namespace millrace::ui

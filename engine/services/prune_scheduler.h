@@ -20,7 +20,7 @@ struct ChannelConfig;
 
 /// Keeps the Data Pruner's settings and runs it over all channels, deployed or not, on schedule or
 /// on request. The result for each channel is published as a server event. Thread-safe.
-class PrunerService
+class PruneScheduler
 {
 public:
     struct Stores
@@ -30,9 +30,9 @@ public:
         EventStore &events;
     };
     /// The objects referred to must outlive this one.
-    PrunerService(ChannelDirectory &channels, const Stores &stores, EventBus &bus);
+    PruneScheduler(ChannelDirectory &channels, const Stores &stores, EventBus &bus);
     /// Calls close() and joins the scheduler thread.
-    ~PrunerService();
+    ~PruneScheduler();
 
     /// Starts the scheduler thread.
     void start();
