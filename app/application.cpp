@@ -2,6 +2,7 @@
 #include "app/application.h"
 
 #include "app/commands/console.h"
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/when_ready.h"
 #include "ui/shell/main_window.h"
@@ -23,13 +24,17 @@ constexpr std::chrono::seconds shutdownTimeout{10};
 // Shows the error in a dialog, as there is no main window yet. Returns an empty string if canceled.
 QString askForAnotherFolder(const QString &folder, const QString &reason)
 {
-    QMessageBox box(QMessageBox::Warning, QStringLiteral("Millrace"),
-                    Application::tr("The workspace %1 can't be opened.").arg(QDir::toNativeSeparators(folder)));
+    QMessageBox box(
+        QMessageBox::Warning, u"Millrace"_s,
+        Application::tr("The workspace %1 can't be opened.").arg(QDir::toNativeSeparators(folder)));
     box.setInformativeText(reason);
-    QPushButton *choose = box.addButton(Application::tr("Choose another folder…"), QMessageBox::AcceptRole);
+    QPushButton *choose = box.addButton(Application::tr("Choose another folder…"),
+                                        QMessageBox::AcceptRole);
     box.addButton(QMessageBox::Close);
     box.exec();
-    return box.clickedButton() == choose ? QFileDialog::getExistingDirectory(nullptr, Application::tr("Open a workspace"), folder) : QString();
+    return box.clickedButton() == choose
+        ? QFileDialog::getExistingDirectory(nullptr, Application::tr("Open a workspace"), folder)
+        : QString();
 }
 
 } // namespace
@@ -89,8 +94,10 @@ void Application::showWindow()
     QGuiApplication::setQuitOnLastWindowClosed(false);
     m_window.reset();
     m_window = std::make_unique<ui::MainWindow>(*m_engine);
-    connect(m_window.get(), &ui::MainWindow::openWorkspaceRequested, this, &Application::openAnother, Qt::QueuedConnection);
-    connect(m_window.get(), &ui::MainWindow::rebuildRequested, this, &Application::showWindow, Qt::QueuedConnection);
+    connect(m_window.get(), &ui::MainWindow::openWorkspaceRequested, this,
+            &Application::openAnother, Qt::QueuedConnection);
+    connect(m_window.get(), &ui::MainWindow::rebuildRequested, this, &Application::showWindow,
+            Qt::QueuedConnection);
     m_window->show();
     QGuiApplication::setQuitOnLastWindowClosed(quits);
 }
@@ -100,14 +107,14 @@ void Application::openAnother(const QString &folder)
     if (m_engine && QDir(folder) == QDir(m_engine->dataDir()))
         return;
     if (const auto opened = openWorkspace(QDir::cleanPath(folder)); !opened)
-        QMessageBox::warning(m_window.get(), QStringLiteral("Millrace"), opened.error().message);
+        QMessageBox::warning(m_window.get(), u"Millrace"_s, opened.error().message);
 }
 
 int runUi(int argc, char **argv, const CommandLine &line)
 {
     QApplication qt(argc, argv);
     // Set late, because the organization name must not affect the default data folder.
-    QCoreApplication::setOrganizationName(QStringLiteral("Millrace"));
+    QCoreApplication::setOrganizationName(u"Millrace"_s);
     Application application;
     QString folder = line.dataDir;
     for (;;) {

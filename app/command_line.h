@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The command line as a value (design.md section 7, a contract: tests and users' scripts depend on it).
+// The command line as a value (design.md section 7, a contract: tests and users' scripts depend on
+// it).
 
 #include "engine/base/result.h"
 
@@ -15,9 +16,9 @@ enum class ExitCode { Done = 0, Failed = 1, Usage = 2, NotDeployed = 3, InUse = 
 
 struct CommandLine
 {
-    QString command;                    // empty: the window
-    QString dataDir;                    // absolute
-    QStringList files;                  // what stands without an option
+    QString command; // empty: the window
+    QString dataDir; // absolute
+    QStringList files; // what stands without an option
     std::map<QString, QStringList> options; // "--channel" → its values, in order
 
     bool has(const QString &option) const { return options.count(option) > 0; }

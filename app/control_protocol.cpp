@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/control_protocol.h"
 
+#include "engine/base/literals.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
@@ -16,16 +18,23 @@ namespace millrace {
 namespace {
 
 constexpr std::array<std::pair<ErrorCode, const char *>, 9> codeNames{{
-    {ErrorCode::NotFound, "NotFound"}, {ErrorCode::Invalid, "Invalid"}, {ErrorCode::Io, "Io"},
-    {ErrorCode::Timeout, "Timeout"},   {ErrorCode::Busy, "Busy"},       {ErrorCode::Stopped, "Stopped"},
-    {ErrorCode::Corrupt, "Corrupt"},   {ErrorCode::Script, "Script"},   {ErrorCode::Newer, "Newer"},
+    {ErrorCode::NotFound, "NotFound"},
+    {ErrorCode::Invalid, "Invalid"},
+    {ErrorCode::Io, "Io"},
+    {ErrorCode::Timeout, "Timeout"},
+    {ErrorCode::Busy, "Busy"},
+    {ErrorCode::Stopped, "Stopped"},
+    {ErrorCode::Corrupt, "Corrupt"},
+    {ErrorCode::Script, "Script"},
+    {ErrorCode::Newer, "Newer"},
 }};
 
 // Returns true for a real directory that only the current user can access.
 bool isPrivateFolder(const QByteArray &path)
 {
     struct stat info = {};
-    return ::lstat(path.constData(), &info) == 0 && S_ISDIR(info.st_mode) && info.st_uid == ::getuid() && (info.st_mode & 077) == 0;
+    return ::lstat(path.constData(), &info) == 0 && S_ISDIR(info.st_mode)
+        && info.st_uid == ::getuid() && (info.st_mode & 077) == 0;
 }
 
 } // namespace
@@ -35,12 +44,12 @@ QString controlSocketPath(const QString &dataDir)
     QString canonical = QFileInfo(dataDir).canonicalFilePath();
     if (canonical.isEmpty())
         canonical = dataDir;
-    const QString name = QStringLiteral("millrace-%1.sock")
-                             .arg(QString::fromLatin1(QCryptographicHash::hash(canonical.toUtf8(), QCryptographicHash::Sha256).toHex().left(16)));
+    const QString name = u"millrace-%1.sock"_s.arg(QString::fromLatin1(
+        QCryptographicHash::hash(canonical.toUtf8(), QCryptographicHash::Sha256).toHex().left(16)));
     const QString runtime = qEnvironmentVariable("XDG_RUNTIME_DIR");
     if (!runtime.isEmpty() && isPrivateFolder(QFile::encodeName(runtime)))
         return runtime + QLatin1Char('/') + name;
-    const QString own = QDir::tempPath() + QStringLiteral("/millrace-%1").arg(::getuid());
+    const QString own = QDir::tempPath() + u"/millrace-%1"_s.arg(::getuid());
     ::mkdir(QFile::encodeName(own).constData(), 0700);
     return isPrivateFolder(QFile::encodeName(own)) ? own + QLatin1Char('/') + name : QString();
 }
@@ -65,17 +74,18 @@ ErrorCode errorCodeFromName(const QString &text)
 
 QJsonObject successResponse(const QJsonValue &result)
 {
-    return {{QStringLiteral("ok"), true}, {QStringLiteral("result"), result}};
+    return {{u"ok"_s, true}, {u"result"_s, result}};
 }
 
 QJsonObject errorResponse(const Error &error)
 {
-    return {{QStringLiteral("ok"), false}, {QStringLiteral("code"), errorCodeName(error.code)}, {QStringLiteral("message"), error.message}};
+    return {
+        {u"ok"_s, false}, {u"code"_s, errorCodeName(error.code)}, {u"message"_s, error.message}};
 }
 
 Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJsonObject &request)
 {
-    const Error none{ErrorCode::Stopped, QStringLiteral("no engine is running on %1").arg(dataDir)};
+    const Error none{ErrorCode::Stopped, u"no engine is running on %1"_s.arg(dataDir)};
     const QString path = controlSocketPath(dataDir);
     if (path.isEmpty())
         return none;
@@ -87,14 +97,16 @@ Result<Result<QJsonValue>> sendControlRequest(const QString &dataDir, const QJso
     QByteArray answer;
     while (!answer.endsWith('\n')) {
         if (socket.bytesAvailable() == 0 && !socket.waitForReadyRead(-1))
-            return Result<QJsonValue>(Error{ErrorCode::Io, QStringLiteral("the engine ended before it answered")});
+            return Result<QJsonValue>(
+                Error{ErrorCode::Io, u"the engine ended before it answered"_s});
         answer += socket.readAll();
     }
     const QJsonObject object = QJsonDocument::fromJson(answer).object();
     if (object.value(QLatin1String("ok")).toBool())
         return Result<QJsonValue>(object.value(QLatin1String("result")));
-    return Result<QJsonValue>(Error{errorCodeFromName(object.value(QLatin1String("code")).toString()),
-                                    object.value(QLatin1String("message")).toString()});
+    return Result<QJsonValue>(
+        Error{errorCodeFromName(object.value(QLatin1String("code")).toString()),
+              object.value(QLatin1String("message")).toString()});
 }
 
 } // namespace millrace

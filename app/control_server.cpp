@@ -2,10 +2,11 @@
 #include "app/control_server.h"
 
 #include "app/control_protocol.h"
-#include "app/workspace_actions.h"
 #include "app/message_selection.h"
-#include "engine/base/when_ready.h"
+#include "app/workspace_actions.h"
+#include "engine/base/literals.h"
 #include "engine/base/thread_name.h"
+#include "engine/base/when_ready.h"
 #include "engine/model/message_json.h"
 
 #include <QJsonArray>
@@ -19,15 +20,17 @@ namespace {
 
 QJsonObject countersJson(const Counters &counters)
 {
-    return {{QStringLiteral("received"), counters.received}, {QStringLiteral("filtered"), counters.filtered},
-            {QStringLiteral("sent"), counters.sent}, {QStringLiteral("error"), counters.error},
-            {QStringLiteral("queued"), counters.queued}};
+    return {{u"received"_s, counters.received},
+            {u"filtered"_s, counters.filtered},
+            {u"sent"_s, counters.sent},
+            {u"error"_s, counters.error},
+            {u"queued"_s, counters.queued}};
 }
 
 bool isMessageJob(const QString &command)
 {
-    static const QStringList names{QStringLiteral("reprocess"), QStringLiteral("delete-messages"), QStringLiteral("import-messages"),
-                                   QStringLiteral("clear-statistics")};
+    static const QStringList names{u"reprocess"_s, u"delete-messages"_s, u"import-messages"_s,
+                                   u"clear-statistics"_s};
     return names.contains(command);
 }
 
@@ -45,23 +48,28 @@ QJsonObject jobJson(const JobOutcome &outcome)
 {
     QJsonArray failures;
     for (const MessageFailure &failure : outcome.failures)
-        failures.append(QJsonObject{{QStringLiteral("messageId"), failure.messageId}, {QStringLiteral("reason"), failure.reason}});
-    return {{QStringLiteral("done"), outcome.done}, {QStringLiteral("failed"), outcome.failed}, {QStringLiteral("failures"), failures},
-            {QStringLiteral("endedBecause"), outcome.abortReason}};
+        failures.append(
+            QJsonObject{{u"messageId"_s, failure.messageId}, {u"reason"_s, failure.reason}});
+    return {{u"done"_s, outcome.done},
+            {u"failed"_s, outcome.failed},
+            {u"failures"_s, failures},
+            {u"endedBecause"_s, outcome.abortReason}};
 }
 
 QJsonObject pruneJson(const PruneReport &report)
 {
-    const auto threshold = [](std::optional<Timestamp> time) { return timestampToJson(time.value_or(0)); };
-    return {{QStringLiteral("id"), report.channelId},
-            {QStringLiteral("name"), report.channelName},
-            {QStringLiteral("messagesBefore"), threshold(report.messagesBefore)},
-            {QStringLiteral("contentsBefore"), threshold(report.contentsBefore)},
-            {QStringLiteral("messages"), report.messages},
-            {QStringLiteral("contents"), report.contents},
-            {QStringLiteral("archives"), QJsonArray::fromStringList(report.archives)},
-            {QStringLiteral("halted"), report.isHalted},
-            {QStringLiteral("problem"), report.problem}};
+    const auto threshold = [](std::optional<Timestamp> time) {
+        return timestampToJson(time.value_or(0));
+    };
+    return {{u"id"_s, report.channelId},
+            {u"name"_s, report.channelName},
+            {u"messagesBefore"_s, threshold(report.messagesBefore)},
+            {u"contentsBefore"_s, threshold(report.contentsBefore)},
+            {u"messages"_s, report.messages},
+            {u"contents"_s, report.contents},
+            {u"archives"_s, QJsonArray::fromStringList(report.archives)},
+            {u"halted"_s, report.isHalted},
+            {u"problem"_s, report.problem}};
 }
 
 } // namespace
@@ -72,16 +80,19 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels)
     for (const ChannelSnapshot &channel : channels) {
         QJsonArray connectors;
         for (const ConnectorSnapshot &connector : channel.connectors) {
-            connectors.append(QJsonObject{{QStringLiteral("metaDataId"), connector.metaDataId}, {QStringLiteral("name"), connector.name},
-                                          {QStringLiteral("state"), channelStateName(connector.state)},
-                                          {QStringLiteral("statistics"), countersJson(connector.statistics.lifetime)}});
+            connectors.append(
+                QJsonObject{{u"metaDataId"_s, connector.metaDataId},
+                            {u"name"_s, connector.name},
+                            {u"state"_s, channelStateName(connector.state)},
+                            {u"statistics"_s, countersJson(connector.statistics.lifetime)}});
         }
-        rows.append(QJsonObject{{QStringLiteral("id"), channel.id}, {QStringLiteral("name"), channel.name},
-                                {QStringLiteral("state"), channelStateName(channel.state)},
-                                {QStringLiteral("statistics"), countersJson(channel.statistics.lifetime)},
-                                {QStringLiteral("connectors"), connectors}});
+        rows.append(QJsonObject{{u"id"_s, channel.id},
+                                {u"name"_s, channel.name},
+                                {u"state"_s, channelStateName(channel.state)},
+                                {u"statistics"_s, countersJson(channel.statistics.lifetime)},
+                                {u"connectors"_s, connectors}});
     }
-    return {{QStringLiteral("channels"), rows}};
+    return {{u"channels"_s, rows}};
 }
 
 ControlServer::ControlServer(Engine &engine) : m_engine(engine)
@@ -94,10 +105,13 @@ Result<void> ControlServer::listen()
 {
     const QString path = controlSocketPath(m_engine.dataDir());
     if (path.isEmpty())
-        return Error{ErrorCode::Io, QStringLiteral("There is no private folder for the control socket (set XDG_RUNTIME_DIR)")};
+        return Error{ErrorCode::Io,
+                     u"There is no private folder for the control socket (set XDG_RUNTIME_DIR)"_s};
     QLocalServer::removeServer(path);
     if (!m_server.listen(path))
-        return Error{ErrorCode::Io, QStringLiteral("The control socket %1 can't be opened: %2").arg(path, m_server.errorString())};
+        return Error{
+            ErrorCode::Io,
+            u"The control socket %1 can't be opened: %2"_s.arg(path, m_server.errorString())};
     return {};
 }
 
@@ -129,26 +143,37 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
         QJsonArray names;
         for (const QString &name : ThreadName::all())
             names.append(name);
-        reply(successResponse(QJsonObject{{QStringLiteral("threads"), names}}));
+        reply(successResponse(QJsonObject{{u"threads"_s, names}}));
     } else if (command == QLatin1String("send")) {
         send(request, reply);
     } else if (command == QLatin1String("import")) {
-        whenReady(this, m_engine.importXml(QByteArray::fromBase64(request.value(QLatin1String("xml")).toString().toLatin1())), [reply](const Result<ImportOutcome> &outcome) {
-            if (!outcome) {
-                reply(errorResponse(outcome.error()));
-                return;
-            }
-            reply(successResponse(QJsonObject{{QStringLiteral("channels"), QJsonArray::fromStringList(QStringList(outcome->channels.begin(), outcome->channels.end()))},
-                                       {QStringLiteral("warnings"), QJsonArray::fromStringList(outcome->warnings)}}));
-        });
+        whenReady(this,
+                  m_engine.importXml(QByteArray::fromBase64(
+                      request.value(QLatin1String("xml")).toString().toLatin1())),
+                  [reply](const Result<ImportOutcome> &outcome) {
+                      if (!outcome) {
+                          reply(errorResponse(outcome.error()));
+                          return;
+                      }
+                      reply(successResponse(QJsonObject{
+                          {u"channels"_s,
+                           QJsonArray::fromStringList(
+                               QStringList(outcome->channels.begin(), outcome->channels.end()))},
+                          {u"warnings"_s, QJsonArray::fromStringList(outcome->warnings)}}));
+                  });
     } else if (command == QLatin1String("alert")) {
-        replyWhenDone(changeAlert(m_engine, request.value(QLatin1String("verb")).toString(), request.value(QLatin1String("name")).toString()), reply);
+        replyWhenDone(changeAlert(m_engine, request.value(QLatin1String("verb")).toString(),
+                                  request.value(QLatin1String("name")).toString()),
+                      reply);
     } else if (command == QLatin1String("settings")) {
-        replyWhenDone(changeSettings(m_engine, request.value(QLatin1String("values")).toObject()), reply);
+        replyWhenDone(changeSettings(m_engine, request.value(QLatin1String("values")).toObject()),
+                      reply);
     } else if (command == QLatin1String("redeploy")) {
-        whenReady(this, m_engine.redeployAll(), [reply](const std::vector<ChannelFailure> &failures) {
-            reply(failures.empty() ? successResponse(QJsonValue()) : errorResponse(failures.front().error));
-        });
+        whenReady(this, m_engine.redeployAll(),
+                  [reply](const std::vector<ChannelFailure> &failures) {
+                      reply(failures.empty() ? successResponse(QJsonValue())
+                                             : errorResponse(failures.front().error));
+                  });
     } else if (command == QLatin1String("prune")) {
         prune(reply);
     } else if (command == QLatin1String("halt-pruner")) {
@@ -160,7 +185,8 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
         const QString name = request.value(QLatin1String("channel")).toString();
         const ChannelId id = m_engine.channelIdByName(name);
         if (id.isEmpty())
-            reply(errorResponse({ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)}));
+            reply(errorResponse(
+                {ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)}));
         else
             messageJob(command, id, request, reply);
     } else {
@@ -168,38 +194,54 @@ void ControlServer::answer(const QJsonObject &request, const Reply &reply)
     }
 }
 
-void ControlServer::messageJob(const QString &command, const ChannelId &id, const QJsonObject &request, const Reply &reply)
+void ControlServer::messageJob(const QString &command, const ChannelId &id,
+                               const QJsonObject &request, const Reply &reply)
 {
     const auto answerTo = [reply](auto toJson) {
-        return [reply, toJson](const auto &outcome) { reply(outcome ? successResponse(toJson(*outcome)) : errorResponse(outcome.error())); };
+        return [reply, toJson](const auto &outcome) {
+            reply(outcome ? successResponse(toJson(*outcome)) : errorResponse(outcome.error()));
+        };
     };
-    const auto answerDone = [reply](const Result<void> &outcome) { reply(outcome ? successResponse(QJsonValue()) : errorResponse(outcome.error())); };
-    const MessageSelection messages = selectionFromJson(id, request.value(QLatin1String("messages")).toObject());
-    const std::optional<std::vector<MetaDataId>> destinations = numbersFromJson(request.value(QLatin1String("destinations")));
+    const auto answerDone = [reply](const Result<void> &outcome) {
+        reply(outcome ? successResponse(QJsonValue()) : errorResponse(outcome.error()));
+    };
+    const MessageSelection messages = selectionFromJson(
+        id, request.value(QLatin1String("messages")).toObject());
+    const std::optional<std::vector<MetaDataId>> destinations = numbersFromJson(
+        request.value(QLatin1String("destinations")));
     if (command == QLatin1String("reprocess")) {
         const bool overwrites = request.value(QLatin1String("overwrite")).toBool();
-        whenReady(this, m_engine.reprocess({messages, destinations, overwrites ? ReprocessRequest::Target::Overwrite : ReprocessRequest::Target::NewMessages}),
+        whenReady(this,
+                  m_engine.reprocess({messages, destinations,
+                                      overwrites ? ReprocessRequest::Target::Overwrite
+                                                 : ReprocessRequest::Target::NewMessages}),
                   answerTo(jobJson));
     } else if (command == QLatin1String("import-messages")) {
         QStringList files;
         for (const QJsonValue &file : request.value(QLatin1String("files")).toArray())
             files << file.toString();
         whenReady(this, m_engine.importMessages(id, files), answerTo(jobJson));
-    } else if (command == QLatin1String("delete-messages") && request.value(QLatin1String("all")).toBool()) {
+    } else if (command == QLatin1String("delete-messages")
+               && request.value(QLatin1String("all")).toBool()) {
         const bool restarts = request.value(QLatin1String("restart")).toBool();
-        whenReady(this, m_engine.deleteAllMessages({id, restarts ? DeleteAllRequest::WhenRunning::StopAndRestart : DeleteAllRequest::WhenRunning::Refuse,
-                                                    request.value(QLatin1String("clearStatistics")).toBool()}),
-                  answerDone);
+        whenReady(
+            this,
+            m_engine.deleteAllMessages({id,
+                                        restarts ? DeleteAllRequest::WhenRunning::StopAndRestart
+                                                 : DeleteAllRequest::WhenRunning::Refuse,
+                                        request.value(QLatin1String("clearStatistics")).toBool()}),
+            answerDone);
     } else if (command == QLatin1String("delete-messages")) {
         whenReady(this, m_engine.deleteMessages({messages, destinations}),
-                  answerTo([](qint64 count) { return QJsonObject{{QStringLiteral("done"), count}}; }));
+                  answerTo([](qint64 count) { return QJsonObject{{u"done"_s, count}}; }));
     } else {
         ClearStatisticsRequest clearing;
         clearing.channelId = id;
         clearing.connectors = numbersFromJson(request.value(QLatin1String("connectors")));
         clearing.channelTotals = !clearing.connectors;
         clearing.includeLifetime = request.value(QLatin1String("lifetime")).toBool();
-        if (const QJsonValue statuses = request.value(QLatin1String("statuses")); statuses.isArray())
+        if (const QJsonValue statuses = request.value(QLatin1String("statuses"));
+            statuses.isArray())
             clearing.statuses = selectionFromJson(id, request).query.statuses;
         whenReady(this, m_engine.clearStatistics(clearing), answerDone);
     }
@@ -210,27 +252,35 @@ void ControlServer::send(const QJsonObject &request, const Reply &reply)
     const QString name = request.value(QLatin1String("channel")).toString();
     const ChannelId id = m_engine.channelIdByName(name);
     if (id.isEmpty()) {
-        reply(errorResponse({ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)}));
+        reply(
+            errorResponse({ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)}));
         return;
     }
     RawMessage message;
-    message.content = QByteArray::fromBase64(request.value(QLatin1String("content")).toString().toLatin1());
+    message.content = QByteArray::fromBase64(
+        request.value(QLatin1String("content")).toString().toLatin1());
     const QJsonObject sourceMap = request.value(QLatin1String("sourceMap")).toObject();
     for (auto it = sourceMap.begin(); it != sourceMap.end(); ++it)
         message.sourceMap.insert(it.key(), it.value().toString());
-    if (const QJsonValue destinations = request.value(QLatin1String("destinations")); destinations.isArray()) {
+    if (const QJsonValue destinations = request.value(QLatin1String("destinations"));
+        destinations.isArray()) {
         message.destinationIds.emplace();
         for (const QJsonValue &destination : destinations.toArray())
             message.destinationIds->push_back(destination.toInt());
     }
-    whenReady(this, m_engine.send(id, std::move(message)), [reply](const Result<SendOutcome> &outcome) {
-        if (!outcome) {
-            reply(errorResponse(outcome.error()));
-            return;
-        }
-        reply(successResponse(QJsonObject{{QStringLiteral("messageId"), outcome->messageId}, {QStringLiteral("status"), statusName(outcome->status)},
-                                   {QStringLiteral("response"), outcome->response ? QJsonValue(responseToJson(*outcome->response)) : QJsonValue()}}));
-    });
+    whenReady(
+        this, m_engine.send(id, std::move(message)), [reply](const Result<SendOutcome> &outcome) {
+            if (!outcome) {
+                reply(errorResponse(outcome.error()));
+                return;
+            }
+            reply(successResponse(
+                QJsonObject{{u"messageId"_s, outcome->messageId},
+                            {u"status"_s, statusName(outcome->status)},
+                            {u"response"_s,
+                             outcome->response ? QJsonValue(responseToJson(*outcome->response))
+                                               : QJsonValue()}}));
+        });
 }
 
 void ControlServer::prune(const Reply &reply)
@@ -243,67 +293,82 @@ void ControlServer::prune(const Reply &reply)
         QJsonArray channels;
         for (const PruneReport &report : *reports)
             channels.append(pruneJson(report));
-        reply(successResponse(QJsonObject{{QStringLiteral("channels"), channels}}));
+        reply(successResponse(QJsonObject{{u"channels"_s, channels}}));
     });
 }
 
 void ControlServer::prunerSettings(const QJsonObject &changes, const Reply &reply)
 {
-    whenReady(this, m_engine.prunerSettings(), [this, changes, reply](const Result<PrunerSettings> &now) {
-        if (!now) {
-            reply(errorResponse(now.error()));
-            return;
-        }
-        PrunerSettings settings = *now;
-        settings.enabled = changes.value(QLatin1String("enabled")).toBool(settings.enabled);
-        settings.schedule = changes.value(QLatin1String("schedule")).toString(settings.schedule);
-        settings.blockSize = changes.value(QLatin1String("blockSize")).toInt(settings.blockSize);
-        settings.archives = changes.value(QLatin1String("archives")).toBool(settings.archives);
-        settings.archiveFolder = changes.value(QLatin1String("archiveFolder")).toString(settings.archiveFolder);
-        if (changes.contains(QLatin1String("eventDays"))) {
-            const QJsonValue days = changes.value(QLatin1String("eventDays"));
-            settings.eventDays = days.isNull() ? std::nullopt : std::optional(days.toInt());
-        }
-        const QJsonObject answer{{QStringLiteral("enabled"), settings.enabled},     {QStringLiteral("schedule"), settings.schedule},
-                                 {QStringLiteral("blockSize"), settings.blockSize}, {QStringLiteral("archives"), settings.archives},
-                                 {QStringLiteral("archiveFolder"), settings.archiveFolder},
-                                 {QStringLiteral("eventDays"), settings.eventDays ? QJsonValue(*settings.eventDays) : QJsonValue(QJsonValue::Null)}};
-        whenReady(this, m_engine.setPrunerSettings(settings), [reply, answer](const Result<void> &saved) {
-            reply(saved ? successResponse(answer) : errorResponse(saved.error()));
+    whenReady(
+        this, m_engine.prunerSettings(), [this, changes, reply](const Result<PrunerSettings> &now) {
+            if (!now) {
+                reply(errorResponse(now.error()));
+                return;
+            }
+            PrunerSettings settings = *now;
+            settings.enabled = changes.value(QLatin1String("enabled")).toBool(settings.enabled);
+            settings.schedule =
+                changes.value(QLatin1String("schedule")).toString(settings.schedule);
+            settings.blockSize =
+                changes.value(QLatin1String("blockSize")).toInt(settings.blockSize);
+            settings.archives = changes.value(QLatin1String("archives")).toBool(settings.archives);
+            settings.archiveFolder =
+                changes.value(QLatin1String("archiveFolder")).toString(settings.archiveFolder);
+            if (changes.contains(QLatin1String("eventDays"))) {
+                const QJsonValue days = changes.value(QLatin1String("eventDays"));
+                settings.eventDays = days.isNull() ? std::nullopt : std::optional(days.toInt());
+            }
+            const QJsonObject answer{{u"enabled"_s, settings.enabled},
+                                     {u"schedule"_s, settings.schedule},
+                                     {u"blockSize"_s, settings.blockSize},
+                                     {u"archives"_s, settings.archives},
+                                     {u"archiveFolder"_s, settings.archiveFolder},
+                                     {u"eventDays"_s,
+                                      settings.eventDays ? QJsonValue(*settings.eventDays)
+                                                         : QJsonValue(QJsonValue::Null)}};
+            whenReady(this, m_engine.setPrunerSettings(settings),
+                      [reply, answer](const Result<void> &saved) {
+                          reply(saved ? successResponse(answer) : errorResponse(saved.error()));
+                      });
         });
-    });
 }
 
-void ControlServer::lifecycle(const QString &command, const QJsonObject &request, const Reply &reply)
+void ControlServer::lifecycle(const QString &command, const QJsonObject &request,
+                              const Reply &reply)
 {
     using Operation = QFuture<Result<void>> (Engine::*)(const ChannelId &);
     static const std::map<QString, Operation> operations{
-        {QStringLiteral("deploy"), &Engine::deploy}, {QStringLiteral("undeploy"), &Engine::undeploy}, {QStringLiteral("start"), &Engine::start},
-        {QStringLiteral("stop"), &Engine::stop},     {QStringLiteral("pause"), &Engine::pause},       {QStringLiteral("halt"), &Engine::halt},
+        {u"deploy"_s, &Engine::deploy}, {u"undeploy"_s, &Engine::undeploy},
+        {u"start"_s, &Engine::start},   {u"stop"_s, &Engine::stop},
+        {u"pause"_s, &Engine::pause},   {u"halt"_s, &Engine::halt},
     };
     const auto operation = operations.find(command);
     if (operation == operations.end()) {
-        reply(errorResponse({ErrorCode::Invalid, QStringLiteral("unknown command \"%1\"").arg(command)}));
+        reply(errorResponse({ErrorCode::Invalid, u"unknown command \"%1\""_s.arg(command)}));
         return;
     }
     const QString name = request.value(QLatin1String("channel")).toString();
     const ChannelId id = m_engine.channelIdByName(name);
     if (id.isEmpty()) {
-        reply(errorResponse({ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)}));
+        reply(
+            errorResponse({ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)}));
         return;
     }
     const QJsonValue destination = request.value(QLatin1String("destination"));
     const auto task = [&] {
         if (!destination.isDouble())
             return (m_engine.*operation->second)(id);
-        return command == QLatin1String("start") ? m_engine.startConnector(id, destination.toInt()) : m_engine.stopConnector(id, destination.toInt());
+        return command == QLatin1String("start") ? m_engine.startConnector(id, destination.toInt())
+                                                 : m_engine.stopConnector(id, destination.toInt());
     };
     replyWhenDone(task(), reply);
 }
 
 void ControlServer::replyWhenDone(const QFuture<Result<void>> &future, const Reply &reply)
 {
-    whenReady(this, future, [reply](const Result<void> &outcome) { reply(outcome ? successResponse(QJsonValue()) : errorResponse(outcome.error())); });
+    whenReady(this, future, [reply](const Result<void> &outcome) {
+        reply(outcome ? successResponse(QJsonValue()) : errorResponse(outcome.error()));
+    });
 }
 
 } // namespace millrace

@@ -4,6 +4,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "engine/base/large_blocks.h"
+#include "engine/base/literals.h"
 
 #include <QCoreApplication>
 
@@ -19,20 +20,32 @@ using Command = ExitCode (*)(const CommandLine &);
 Command findCommand(const QString &name)
 {
     static const std::map<QString, Command> table{
-        {QStringLiteral("serve"), commands::serve},       {QStringLiteral("send"), commands::send},
-        {QStringLiteral("messages"), commands::messages}, {QStringLiteral("attachment"), commands::attachment},
-        {QStringLiteral("status"), commands::status},
-        {QStringLiteral("import"), commands::importFiles}, {QStringLiteral("export"), commands::exportChannel},
-        {QStringLiteral("reprocess"), commands::reprocess}, {QStringLiteral("delete-messages"), commands::deleteMessages},
-        {QStringLiteral("export-messages"), commands::exportMessages}, {QStringLiteral("import-messages"), commands::importMessages},
-        {QStringLiteral("clear-statistics"), commands::clearStatistics}, {QStringLiteral("prune"), commands::prune},
-        {QStringLiteral("pruner-settings"), commands::prunerSettings},
-        {QStringLiteral("deploy"), commands::lifecycle},  {QStringLiteral("undeploy"), commands::lifecycle},
-        {QStringLiteral("start"), commands::lifecycle},   {QStringLiteral("stop"), commands::lifecycle},
-        {QStringLiteral("pause"), commands::lifecycle},   {QStringLiteral("halt"), commands::lifecycle},
-        {QStringLiteral("redeploy"), commands::redeploy}, {QStringLiteral("events"), commands::events},
-        {QStringLiteral("alerts"), commands::alerts},     {QStringLiteral("settings"), commands::settings},
-        {QStringLiteral("version"), commands::version},   {QStringLiteral("help"), commands::help},
+        {u"serve"_s, commands::serve},
+        {u"send"_s, commands::send},
+        {u"messages"_s, commands::messages},
+        {u"attachment"_s, commands::attachment},
+        {u"status"_s, commands::status},
+        {u"import"_s, commands::importFiles},
+        {u"export"_s, commands::exportChannel},
+        {u"reprocess"_s, commands::reprocess},
+        {u"delete-messages"_s, commands::deleteMessages},
+        {u"export-messages"_s, commands::exportMessages},
+        {u"import-messages"_s, commands::importMessages},
+        {u"clear-statistics"_s, commands::clearStatistics},
+        {u"prune"_s, commands::prune},
+        {u"pruner-settings"_s, commands::prunerSettings},
+        {u"deploy"_s, commands::lifecycle},
+        {u"undeploy"_s, commands::lifecycle},
+        {u"start"_s, commands::lifecycle},
+        {u"stop"_s, commands::lifecycle},
+        {u"pause"_s, commands::lifecycle},
+        {u"halt"_s, commands::lifecycle},
+        {u"redeploy"_s, commands::redeploy},
+        {u"events"_s, commands::events},
+        {u"alerts"_s, commands::alerts},
+        {u"settings"_s, commands::settings},
+        {u"version"_s, commands::version},
+        {u"help"_s, commands::help},
     };
     const auto found = table.find(name);
     return found == table.end() ? nullptr : found->second;
@@ -43,7 +56,7 @@ Command findCommand(const QString &name)
 int main(int argc, char **argv)
 {
     // The names come first: the default data folder is made from them.
-    QCoreApplication::setApplicationName(QStringLiteral("millrace"));
+    QCoreApplication::setApplicationName(u"millrace"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(MILLRACE_VERSION));
     QStringList arguments;
     for (int i = 1; i < argc; ++i)
@@ -51,14 +64,14 @@ int main(int argc, char **argv)
     const auto line = parseCommandLine(arguments);
     if (!line) {
         commands::printError(line.error().message);
-        commands::printError(QStringLiteral("see: millrace help"));
+        commands::printError(u"see: millrace help"_s);
         return int(ExitCode::Usage);
     }
     if (const Command command = findCommand(line->command)) {
         QCoreApplication application(argc, argv);
         ExitCode code = command(*line);
         if (code == ExitCode::Done && (std::fflush(stdout) != 0 || std::ferror(stdout))) {
-            commands::printError(QStringLiteral("the output could not be written"));
+            commands::printError(u"the output could not be written"_s);
             code = ExitCode::Failed;
         }
         return int(code);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/message_selection.h"
 
+#include "engine/base/literals.h"
+
 #include <QDateTime>
 #include <QJsonArray>
 
@@ -12,7 +14,7 @@ namespace {
 
 Error badValue(const QString &option, const QString &wanted, const QString &value)
 {
-    return {ErrorCode::Invalid, QStringLiteral("%1 takes %2, not \"%3\"").arg(option, wanted, value)};
+    return {ErrorCode::Invalid, u"%1 takes %2, not \"%3\""_s.arg(option, wanted, value)};
 }
 
 template<typename Number>
@@ -23,7 +25,7 @@ Result<std::vector<Number>> numbers(const CommandLine &line, const QString &opti
         bool ok = false;
         found.push_back(Number(text.toLongLong(&ok)));
         if (!ok)
-            return badValue(option, QStringLiteral("a number"), text);
+            return badValue(option, u"a number"_s, text);
     }
     return found;
 }
@@ -35,18 +37,22 @@ Result<std::optional<Timestamp>> time(const CommandLine &line, const QString &op
         return std::optional<Timestamp>();
     const QDateTime parsed = QDateTime::fromString(line.value(option), Qt::ISODate);
     if (!parsed.isValid())
-        return badValue(option, QStringLiteral("a time such as 2026-11-30 or 2026-11-30T08:00:00Z"), line.value(option));
+        return badValue(option, u"a time such as 2026-11-30 or 2026-11-30T08:00:00Z"_s,
+                        line.value(option));
     return std::optional(Timestamp(parsed.toMSecsSinceEpoch()));
 }
 
 std::optional<ContentType> contentTypeFromName(const QString &name)
 {
     static const std::map<QString, ContentType> names{
-        {QStringLiteral("raw"), ContentType::Raw},           {QStringLiteral("processedRaw"), ContentType::ProcessedRaw},
-        {QStringLiteral("transformed"), ContentType::Transformed}, {QStringLiteral("encoded"), ContentType::Encoded},
-        {QStringLiteral("sent"), ContentType::Sent},         {QStringLiteral("response"), ContentType::Response},
-        {QStringLiteral("responseTransformed"), ContentType::ResponseTransformed},
-        {QStringLiteral("processedResponse"), ContentType::ProcessedResponse}};
+        {u"raw"_s, ContentType::Raw},
+        {u"processedRaw"_s, ContentType::ProcessedRaw},
+        {u"transformed"_s, ContentType::Transformed},
+        {u"encoded"_s, ContentType::Encoded},
+        {u"sent"_s, ContentType::Sent},
+        {u"response"_s, ContentType::Response},
+        {u"responseTransformed"_s, ContentType::ResponseTransformed},
+        {u"processedResponse"_s, ContentType::ProcessedResponse}};
     const auto found = names.find(name);
     return found == names.end() ? std::nullopt : std::optional(found->second);
 }
@@ -61,10 +67,10 @@ Result<std::vector<MetaDataId>> connectorNumbers(const CommandLine &line, const 
 Result<std::vector<MessageStatus>> statusNames(const CommandLine &line)
 {
     std::vector<MessageStatus> statuses;
-    for (const QString &text : line.values(QStringLiteral("--status"))) {
+    for (const QString &text : line.values(u"--status"_s)) {
         const auto status = statusFromName(text.toUpper());
         if (!status)
-            return badValue(QStringLiteral("--status"), QStringLiteral("a status such as SENT"), text);
+            return badValue(u"--status"_s, u"a status such as SENT"_s, text);
         statuses.push_back(*status);
     }
     return statuses;
@@ -72,12 +78,12 @@ Result<std::vector<MessageStatus>> statusNames(const CommandLine &line)
 
 Result<MessageSelection> messageSelection(const CommandLine &line)
 {
-    const auto ids = numbers<MessageId>(line, QStringLiteral("--id"));
-    const auto since = numbers<MessageId>(line, QStringLiteral("--since"));
-    const auto connectors = connectorNumbers(line, QStringLiteral("--connector"));
+    const auto ids = numbers<MessageId>(line, u"--id"_s);
+    const auto since = numbers<MessageId>(line, u"--since"_s);
+    const auto connectors = connectorNumbers(line, u"--connector"_s);
     const auto statuses = statusNames(line);
-    const auto from = time(line, QStringLiteral("--from"));
-    const auto before = time(line, QStringLiteral("--before"));
+    const auto from = time(line, u"--from"_s);
+    const auto before = time(line, u"--before"_s);
     if (!ids || !since)
         return ids ? since.error() : ids.error();
     if (!connectors || !statuses)
@@ -90,66 +96,73 @@ Result<MessageSelection> messageSelection(const CommandLine &line)
     query.statuses = *statuses;
     query.receivedFrom = *from;
     query.receivedBefore = *before;
-    if (const QString text = line.value(QStringLiteral("--text")); !text.isEmpty())
+    if (const QString text = line.value(u"--text"_s); !text.isEmpty())
         query.contents.push_back({text});
     query.connectors = *connectors;
     if (!since->empty())
         query.since = since->back();
     if (!ids->empty())
         selection.ids = *ids;
-    const bool narrows = selection.ids || query.since || !query.statuses.empty() || query.receivedFrom || query.receivedBefore || !query.contents.empty();
-    if (narrows == line.has(QStringLiteral("--all")))
-        return Error{ErrorCode::Invalid, QStringLiteral("%1: say which messages (--id, --since, --status, --from, --before, --text), or --all").arg(line.command)};
+    const bool narrows = selection.ids || query.since || !query.statuses.empty()
+        || query.receivedFrom || query.receivedBefore || !query.contents.empty();
+    if (narrows == line.has(u"--all"_s))
+        return Error{ErrorCode::Invalid,
+                     u"%1: say which messages (--id, --since, --status, --from, "
+                     "--before, --text), or --all"_s.arg(line.command)};
     return selection;
 }
 
 Result<std::optional<ExportRequest::SingleContent>> oneContent(const CommandLine &line)
 {
-    if (!line.has(QStringLiteral("--content"))) {
-        if (line.has(QStringLiteral("--name")))
-            return Error{ErrorCode::Invalid, QStringLiteral("--name goes with --content: it names the files that one content each is written to")};
+    if (!line.has(u"--content"_s)) {
+        if (line.has(u"--name"_s))
+            return Error{ErrorCode::Invalid,
+                         u"--name goes with --content: it names the files that one "
+                         "content each is written to"_s};
         return std::optional<ExportRequest::SingleContent>();
     }
-    const auto type = contentTypeFromName(line.value(QStringLiteral("--content")));
+    const auto type = contentTypeFromName(line.value(u"--content"_s));
     if (!type)
-        return badValue(QStringLiteral("--content"), QStringLiteral("raw, encoded, sent … as `messages` prints them"), line.value(QStringLiteral("--content")));
-    const auto connectors = connectorNumbers(line, QStringLiteral("--connector"));
+        return badValue(u"--content"_s, u"raw, encoded, sent … as `messages` prints them"_s,
+                        line.value(u"--content"_s));
+    const auto connectors = connectorNumbers(line, u"--connector"_s);
     if (!connectors)
         return connectors.error();
     if (connectors->size() > 1)
-        return Error{ErrorCode::Invalid, QStringLiteral("--content goes with one --connector: a file holds one content")};
+        return Error{ErrorCode::Invalid,
+                     u"--content goes with one --connector: a file holds one content"_s};
     ExportRequest::SingleContent content;
     content.type = *type;
     if (!connectors->empty())
         content.connector = connectors->front();
-    if (line.has(QStringLiteral("--name")))
-        content.fileName = line.value(QStringLiteral("--name"));
+    if (line.has(u"--name"_s))
+        content.fileName = line.value(u"--name"_s);
     return std::optional(std::move(content));
 }
 
 QJsonObject selectionToJson(const MessageSelection &selection)
 {
     const MessageQuery &query = selection.query;
-    QJsonObject json{{QStringLiteral("text"), query.contents.empty() ? QString() : query.contents.front().text}};
+    QJsonObject json{{u"text"_s, query.contents.empty() ? QString() : query.contents.front().text}};
     QJsonArray statuses;
     for (const MessageStatus status : query.statuses)
         statuses.append(statusName(status));
-    json.insert(QStringLiteral("statuses"), statuses);
+    json.insert(u"statuses"_s, statuses);
     QJsonArray connectors;
     for (const MetaDataId connector : query.connectors)
         connectors.append(connector);
-    json.insert(QStringLiteral("connectors"), connectors);
+    json.insert(u"connectors"_s, connectors);
     if (query.since)
-        json.insert(QStringLiteral("since"), *query.since);
+        json.insert(u"since"_s, *query.since);
     if (query.receivedFrom)
-        json.insert(QStringLiteral("from"), *query.receivedFrom);
+        json.insert(u"from"_s, *query.receivedFrom);
     if (query.receivedBefore)
-        json.insert(QStringLiteral("before"), *query.receivedBefore);
+        json.insert(u"before"_s, *query.receivedBefore);
     if (selection.ids) {
         QJsonArray ids;
         for (const MessageId id : *selection.ids)
             ids.append(id);
-        json.insert(QStringLiteral("ids"), ids);
+        json.insert(u"ids"_s, ids);
     }
     return json;
 }

@@ -8,13 +8,13 @@ build_packages=(
     cmake ninja-build g++ pkg-config
     qt6-base-dev qt6-base-dev-tools qt6-svg-dev qt6-tools-dev qt6-l10n-tools libqscintilla2-qt6-dev libqt6sql6-sqlite
     libsqlite3-dev libpq-dev libqt6sql6-psql libzstd-dev libspdlog-dev libxml2-dev libxslt1-dev
-    libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libpoppler-qt6-dev
+    libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libpoppler-qt6-dev libcli11-dev
 )
 # What the window looks right with: fonts, and Qt's own texts in other languages. The program runs without them.
 window_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)
 # What the tests run besides: scripts, a load client in C (g++ brings the compiler), and PostgreSQL servers of their own (the
 # cluster that Debian's package makes is not used).
-test_packages=(python3 postgresql)
+test_packages=(python3 postgresql clang-format-19)
 # What makes a second build quick.
 speed_packages=(ccache mold)
 

@@ -45,6 +45,7 @@ add_subdirectory(app)
 add_subdirectory(ui)
 add_subdirectory(stories)
 
+millrace_add_test(format TIMEOUT 600 COMMAND "${PROJECT_SOURCE_DIR}/packaging/format.sh" --check)
 millrace_add_test(translations COMMAND "${PROJECT_SOURCE_DIR}/packaging/translations.sh" --check)
 
 include(end_to_end.cmake)

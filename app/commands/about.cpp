@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 
 namespace millrace::commands {
 
 ExitCode version(const CommandLine &)
 {
-    printOut(QStringLiteral("Millrace %1\nQt %2\nSQLite %3")
-                 .arg(QStringLiteral(MILLRACE_VERSION), QString::fromLatin1(qVersion()), Engine::databaseVersion())
+    printOut(u"Millrace %1\nQt %2\nSQLite %3"_s
+                 .arg(QStringLiteral(MILLRACE_VERSION), QString::fromLatin1(qVersion()),
+                      Engine::databaseVersion())
                  .toUtf8());
     return ExitCode::Done;
 }

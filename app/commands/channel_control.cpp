@@ -2,6 +2,7 @@
 // The commands that a running engine carries out.
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
+#include "engine/base/literals.h"
 
 #include <QJsonArray>
 
@@ -15,11 +16,11 @@ namespace {
 std::optional<QJsonArray> destinations(const CommandLine &line)
 {
     QJsonArray numbers;
-    for (const QString &text : line.values(QStringLiteral("--destination"))) {
+    for (const QString &text : line.values(u"--destination"_s)) {
         bool ok = false;
         numbers.append(text.toInt(&ok));
         if (!ok) {
-            printError(QStringLiteral("--destination takes a number, not \"%1\"").arg(text));
+            printError(u"--destination takes a number, not \"%1\""_s.arg(text));
             return std::nullopt;
         }
     }
@@ -33,47 +34,47 @@ ExitCode send(const CommandLine &line)
     const auto content = readInput(line.files.first());
     if (!content)
         return failed(content.error());
-    QJsonObject request{{QStringLiteral("command"), QStringLiteral("send")},
-                        {QStringLiteral("channel"), line.value(QStringLiteral("--channel"))},
-                        {QStringLiteral("content"), QString::fromLatin1(content->toBase64())}};
-    if (line.has(QStringLiteral("--destination"))) {
+    QJsonObject request{{u"command"_s, u"send"_s},
+                        {u"channel"_s, line.value(u"--channel"_s)},
+                        {u"content"_s, QString::fromLatin1(content->toBase64())}};
+    if (line.has(u"--destination"_s)) {
         const auto numbers = destinations(line);
         if (!numbers)
             return ExitCode::Usage;
-        request.insert(QStringLiteral("destinations"), *numbers);
+        request.insert(u"destinations"_s, *numbers);
     }
     QJsonObject sourceMap;
-    for (const QString &pair : line.values(QStringLiteral("--source-map"))) {
+    for (const QString &pair : line.values(u"--source-map"_s)) {
         const qsizetype equals = pair.indexOf(QLatin1Char('='));
         if (equals < 1) {
-            printError(QStringLiteral("--source-map takes KEY=VALUE, not \"%1\"").arg(pair));
+            printError(u"--source-map takes KEY=VALUE, not \"%1\""_s.arg(pair));
             return ExitCode::Usage;
         }
         sourceMap.insert(pair.left(equals), pair.mid(equals + 1));
     }
-    request.insert(QStringLiteral("sourceMap"), sourceMap);
+    request.insert(u"sourceMap"_s, sourceMap);
     return requestAndPrint(line, request);
 }
 
 ExitCode status(const CommandLine &line)
 {
-    const bool threads = line.has(QStringLiteral("--threads"));
-    return requestAndPrint(line, {{QStringLiteral("command"), threads ? QStringLiteral("threads") : QStringLiteral("status")}});
+    const bool threads = line.has(u"--threads"_s);
+    return requestAndPrint(line, {{u"command"_s, threads ? u"threads"_s : u"status"_s}});
 }
 
 ExitCode redeploy(const CommandLine &line)
 {
-    return requestAndPrint(line, {{QStringLiteral("command"), QStringLiteral("redeploy")}});
+    return requestAndPrint(line, {{u"command"_s, u"redeploy"_s}});
 }
 
 ExitCode lifecycle(const CommandLine &line)
 {
-    QJsonObject request{{QStringLiteral("command"), line.command}, {QStringLiteral("channel"), line.value(QStringLiteral("--channel"))}};
-    if (line.has(QStringLiteral("--destination"))) {
+    QJsonObject request{{u"command"_s, line.command}, {u"channel"_s, line.value(u"--channel"_s)}};
+    if (line.has(u"--destination"_s)) {
         const auto numbers = destinations(line);
         if (!numbers)
             return ExitCode::Usage;
-        request.insert(QStringLiteral("destination"), numbers->last());
+        request.insert(u"destination"_s, numbers->last());
     }
     return requestAndPrint(line, request);
 }

@@ -2,6 +2,7 @@
 #include "app/commands/console.h"
 
 #include "app/control_protocol.h"
+#include "engine/base/literals.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -22,16 +23,21 @@ void printOut(const QByteArray &text)
 void printJsonLine(const QJsonObject &object)
 {
     QByteArray line = QJsonDocument(object).toJson(QJsonDocument::Compact);
-    for (const auto &[character, escape] : {std::pair("\xE2\x80\xA8", "\\u2028"), std::pair("\xE2\x80\xA9", "\\u2029"), std::pair("\xC2\x85", "\\u0085")})
+    for (const auto &[character, escape] :
+         {std::pair("\xE2\x80\xA8", "\\u2028"), std::pair("\xE2\x80\xA9", "\\u2029"),
+          std::pair("\xC2\x85", "\\u0085")})
         line.replace(character, escape);
     printOut(line);
 }
 
 Result<void> writeOut(const QByteArray &bytes)
 {
-    const bool isWritten = std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stdout) == size_t(bytes.size());
+    const bool isWritten = std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stdout)
+        == size_t(bytes.size());
     if (std::fflush(stdout) != 0 || !isWritten)
-        return Error{ErrorCode::Io, QStringLiteral("the output could not be written: %1").arg(QString::fromStdString(std::generic_category().message(errno)))};
+        return Error{ErrorCode::Io,
+                     u"the output could not be written: %1"_s.arg(
+                         QString::fromStdString(std::generic_category().message(errno)))};
     return {};
 }
 
@@ -66,9 +72,10 @@ ExitCode requestAndPrint(const CommandLine &line, const QJsonObject &request)
 Result<QByteArray> readInput(const QString &name)
 {
     QFile file(name);
-    const bool opened = name == QLatin1String("-") ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly);
+    const bool opened = name == QLatin1String("-") ? file.open(stdin, QIODevice::ReadOnly)
+                                                   : file.open(QIODevice::ReadOnly);
     if (!opened)
-        return Error{ErrorCode::Io, QStringLiteral("%1 can't be read: %2").arg(name, file.errorString())};
+        return Error{ErrorCode::Io, u"%1 can't be read: %2"_s.arg(name, file.errorString())};
     return file.readAll();
 }
 

@@ -5,6 +5,7 @@
 #include "app/commands/open_workspace.h"
 #include "app/control_protocol.h"
 #include "app/workspace_actions.h"
+#include "engine/base/literals.h"
 
 #include <QDateTime>
 #include <QJsonDocument>
@@ -14,7 +15,8 @@ namespace millrace::commands {
 namespace {
 
 // Sends the change to the running engine or, if there is none, opens the workspace and applies it.
-ExitCode changeWorkspace(const CommandLine &line, const QJsonObject &request, const std::function<QFuture<Result<void>>(Engine &)> &change)
+ExitCode changeWorkspace(const CommandLine &line, const QJsonObject &request,
+                         const std::function<QFuture<Result<void>>(Engine &)> &change)
 {
     if (const auto asked = sendControlRequest(line.dataDir, request))
         return *asked ? ExitCode::Done : failed(asked->error());
@@ -35,18 +37,20 @@ void printJson(const QJsonObject &object)
 ExitCode events(const CommandLine &line)
 {
     EventQuery query;
-    if (line.has(QStringLiteral("--level"))) {
-        const auto level = eventLevelFromName(line.value(QStringLiteral("--level")).toUpper());
+    if (line.has(u"--level"_s)) {
+        const auto level = eventLevelFromName(line.value(u"--level"_s).toUpper());
         if (!level) {
-            printError(QStringLiteral("--level takes INFORMATION, WARNING or ERROR, not \"%1\"").arg(line.value(QStringLiteral("--level"))));
+            printError(u"--level takes INFORMATION, WARNING or ERROR, not \"%1\""_s.arg(
+                line.value(u"--level"_s)));
             return ExitCode::Usage;
         }
         query.level = *level;
     }
-    if (line.has(QStringLiteral("--since"))) {
-        const QDateTime since = QDateTime::fromString(line.value(QStringLiteral("--since")), Qt::ISODate);
+    if (line.has(u"--since"_s)) {
+        const QDateTime since = QDateTime::fromString(line.value(u"--since"_s), Qt::ISODate);
         if (!since.isValid()) {
-            printError(QStringLiteral("--since takes a time such as 2026-11-30T08:00:00Z, not \"%1\"").arg(line.value(QStringLiteral("--since"))));
+            printError(u"--since takes a time such as 2026-11-30T08:00:00Z, not \"%1\""_s.arg(
+                line.value(u"--since"_s)));
             return ExitCode::Usage;
         }
         query.since = since.toMSecsSinceEpoch();
@@ -69,10 +73,12 @@ ExitCode events(const CommandLine &line)
 ExitCode alerts(const CommandLine &line)
 {
     bool changes = false;
-    for (const QString &verb : {QStringLiteral("enable"), QStringLiteral("disable"), QStringLiteral("remove")}) {
-        for (const QString &name : line.values(QStringLiteral("--") + verb)) {
-            const QJsonObject request{{QStringLiteral("command"), QStringLiteral("alert")}, {QStringLiteral("verb"), verb}, {QStringLiteral("name"), name}};
-            const ExitCode code = changeWorkspace(line, request, [&](Engine &engine) { return changeAlert(engine, verb, name); });
+    for (const QString &verb : {u"enable"_s, u"disable"_s, u"remove"_s}) {
+        for (const QString &name : line.values(u"--"_s + verb)) {
+            const QJsonObject request{
+                {u"command"_s, u"alert"_s}, {u"verb"_s, verb}, {u"name"_s, name}};
+            const ExitCode code = changeWorkspace(
+                line, request, [&](Engine &engine) { return changeAlert(engine, verb, name); });
             if (code != ExitCode::Done)
                 return code;
             changes = true;
@@ -91,17 +97,18 @@ ExitCode alerts(const CommandLine &line)
 ExitCode settings(const CommandLine &line)
 {
     QJsonObject values;
-    for (const QString &pair : line.values(QStringLiteral("--set"))) {
+    for (const QString &pair : line.values(u"--set"_s)) {
         const qsizetype equals = pair.indexOf(QLatin1Char('='));
         if (equals < 1) {
-            printError(QStringLiteral("--set takes NAME=VALUE, not \"%1\"").arg(pair));
+            printError(u"--set takes NAME=VALUE, not \"%1\""_s.arg(pair));
             return ExitCode::Usage;
         }
         values.insert(pair.left(equals), pair.mid(equals + 1));
     }
     if (!values.isEmpty()) {
-        return changeWorkspace(line, {{QStringLiteral("command"), QStringLiteral("settings")}, {QStringLiteral("values"), values}},
-                               [&values](Engine &engine) { return changeSettings(engine, values); });
+        return changeWorkspace(
+            line, {{u"command"_s, u"settings"_s}, {u"values"_s, values}},
+            [&values](Engine &engine) { return changeSettings(engine, values); });
     }
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)

@@ -4,6 +4,7 @@
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
 #include "app/control_protocol.h"
+#include "engine/base/literals.h"
 
 #include <QJsonArray>
 
@@ -28,12 +29,13 @@ struct Target
 
 Result<QStringList> importByEngine(const QString &dataDir, const QByteArray &xml)
 {
-    const auto asked = sendControlRequest(dataDir, {{QStringLiteral("command"), QStringLiteral("import")},
-                                           {QStringLiteral("xml"), QString::fromLatin1(xml.toBase64())}});
+    const auto asked = sendControlRequest(
+        dataDir, {{u"command"_s, u"import"_s}, {u"xml"_s, QString::fromLatin1(xml.toBase64())}});
     if (!asked || !*asked)
         return asked ? asked->error() : asked.error();
     QStringList warnings;
-    for (const QJsonValue &warning : (**asked).toObject().value(QLatin1String("warnings")).toArray())
+    for (const QJsonValue &warning :
+         (**asked).toObject().value(QLatin1String("warnings")).toArray())
         warnings << warning.toString();
     return warnings;
 }
@@ -41,12 +43,17 @@ Result<QStringList> importByEngine(const QString &dataDir, const QByteArray &xml
 Result<Target> openTarget(const CommandLine &line)
 {
     Target target;
-    if (const auto asked = sendControlRequest(line.dataDir, {{QStringLiteral("command"), QStringLiteral("status")}})) { // an engine runs
+    if (const auto asked = sendControlRequest(line.dataDir,
+                                              {{u"command"_s, u"status"_s}})) { // an engine runs
         if (!*asked)
             return asked->error();
-        for (const QJsonValue &channel : (**asked).toObject().value(QLatin1String("channels")).toArray())
-            target.channels.emplace(channel[QLatin1String("id")].toString(), channel[QLatin1String("name")].toString());
-        target.import = [dataDir = line.dataDir](const QByteArray &xml) { return importByEngine(dataDir, xml); };
+        for (const QJsonValue &channel :
+             (**asked).toObject().value(QLatin1String("channels")).toArray())
+            target.channels.emplace(channel[QLatin1String("id")].toString(),
+                                    channel[QLatin1String("name")].toString());
+        target.import = [dataDir = line.dataDir](const QByteArray &xml) {
+            return importByEngine(dataDir, xml);
+        };
         return target;
     }
     auto opened = openWorkspace(line, EngineOptions::Access::Run);
@@ -63,11 +70,12 @@ Result<Target> openTarget(const CommandLine &line)
 }
 
 // Groups and backups nest channels at any depth. A channel without a source is only a reference.
-void refuseKnown(const PropertyTree &element, const std::map<ChannelId, QString> &known, QStringList &refused)
+void refuseKnown(const PropertyTree &element, const std::map<ChannelId, QString> &known,
+                 QStringList &refused)
 {
     if (element.name == "channel" && element.child("sourceConnector")) {
         if (const auto found = known.find(element.trimmed("id")); found != known.end())
-            refused << QStringLiteral("\"%1\"").arg(found->second);
+            refused << u"\"%1\""_s.arg(found->second);
     }
     for (const PropertyTree &child : element.children)
         refuseKnown(child, known, refused);
@@ -81,8 +89,10 @@ Result<void> checkNew(const std::vector<File> &files, const Target &target)
         if (const auto tree = Engine::readElement(file.xml))
             refuseKnown(*tree, target.channels, refused);
         if (!refused.isEmpty()) {
-            return Error{ErrorCode::Invalid, QStringLiteral("%1: nothing was imported. The workspace has already, by the id: %2; --replace replaces what is there")
-                                                 .arg(file.name, refused.join(QStringLiteral(", ")))};
+            return Error{ErrorCode::Invalid,
+                         u"%1: nothing was imported. The workspace has already, by "
+                         "the id: %2; --replace replaces what is there"_s.arg(
+                             file.name, refused.join(u", "_s))};
         }
     }
     return {};
@@ -102,16 +112,17 @@ ExitCode importFiles(const CommandLine &line)
     const auto target = openTarget(line);
     if (!target)
         return failed(target.error());
-    if (!line.has(QStringLiteral("--replace"))) {
+    if (!line.has(u"--replace"_s)) {
         if (const auto checked = checkNew(files, *target); !checked)
             return failed(checked.error());
     }
     for (const File &file : files) {
         const auto warnings = target->import(file.xml);
         if (!warnings)
-            return failed({warnings.error().code, QStringLiteral("%1: %2").arg(file.name, warnings.error().message)});
+            return failed(
+                {warnings.error().code, u"%1: %2"_s.arg(file.name, warnings.error().message)});
         for (const QString &warning : *warnings)
-            printError(QStringLiteral("%1: warning: %2").arg(file.name, warning));
+            printError(u"%1: warning: %2"_s.arg(file.name, warning));
     }
     return ExitCode::Done;
 }

@@ -5,6 +5,7 @@
 #include "app/commands/open_workspace.h"
 #include "app/control_protocol.h"
 #include "app/message_selection.h"
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 
 #include <QFileInfo>
@@ -32,8 +33,8 @@ QJsonArray toJson(const std::vector<MetaDataId> &numbers)
 // Prints the job's result. The exit code is 1 if a message failed or the job ended early.
 ExitCode requestJob(const CommandLine &line, QJsonObject request)
 {
-    request.insert(QStringLiteral("command"), line.command);
-    request.insert(QStringLiteral("channel"), line.value(QStringLiteral("--channel")));
+    request.insert(u"command"_s, line.command);
+    request.insert(u"channel"_s, line.value(u"--channel"_s));
     const auto asked = sendControlRequest(line.dataDir, request);
     if (!asked) {
         printError(asked.error().message);
@@ -44,7 +45,8 @@ ExitCode requestJob(const CommandLine &line, QJsonObject request)
     const QJsonObject answer = (**asked).toObject();
     if (!answer.isEmpty())
         printOut(QJsonDocument(answer).toJson(QJsonDocument::Compact));
-    const bool allDone = answer.value(QLatin1String("failed")).toInteger() == 0 && answer.value(QLatin1String("endedBecause")).toString().isEmpty();
+    const bool allDone = answer.value(QLatin1String("failed")).toInteger() == 0
+        && answer.value(QLatin1String("endedBecause")).toString().isEmpty();
     return allDone ? ExitCode::Done : ExitCode::Failed;
 }
 
@@ -55,12 +57,13 @@ ExitCode reprocess(const CommandLine &line)
     const auto selection = messageSelection(line);
     if (!selection)
         return wrongUsage(selection.error());
-    const auto destinations = connectorNumbers(line, QStringLiteral("--destination"));
+    const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
         return wrongUsage(destinations.error());
-    QJsonObject request{{QStringLiteral("messages"), selectionToJson(*selection)}, {QStringLiteral("overwrite"), line.has(QStringLiteral("--overwrite"))}};
+    QJsonObject request{{u"messages"_s, selectionToJson(*selection)},
+                        {u"overwrite"_s, line.has(u"--overwrite"_s)}};
     if (!destinations->empty())
-        request.insert(QStringLiteral("destinations"), toJson(*destinations));
+        request.insert(u"destinations"_s, toJson(*destinations));
     return requestJob(line, request);
 }
 
@@ -69,19 +72,21 @@ ExitCode deleteMessages(const CommandLine &line)
     const auto selection = messageSelection(line);
     if (!selection)
         return wrongUsage(selection.error());
-    const auto destinations = connectorNumbers(line, QStringLiteral("--destination"));
+    const auto destinations = connectorNumbers(line, u"--destination"_s);
     if (!destinations)
         return wrongUsage(destinations.error());
-    const bool all = line.has(QStringLiteral("--all"));
-    if (!all && (line.has(QStringLiteral("--restart")) || line.has(QStringLiteral("--clear-statistics"))))
-        return wrongUsage({ErrorCode::Invalid, QStringLiteral("--restart and --clear-statistics go with --all")});
+    const bool all = line.has(u"--all"_s);
+    if (!all && (line.has(u"--restart"_s) || line.has(u"--clear-statistics"_s)))
+        return wrongUsage(
+            {ErrorCode::Invalid, u"--restart and --clear-statistics go with --all"_s});
     if (all && !destinations->empty())
-        return wrongUsage({ErrorCode::Invalid, QStringLiteral("--destination does not go with --all")});
-    QJsonObject request{{QStringLiteral("all"), all}, {QStringLiteral("restart"), line.has(QStringLiteral("--restart"))},
-                        {QStringLiteral("clearStatistics"), line.has(QStringLiteral("--clear-statistics"))},
-                        {QStringLiteral("messages"), selectionToJson(*selection)}};
+        return wrongUsage({ErrorCode::Invalid, u"--destination does not go with --all"_s});
+    QJsonObject request{{u"all"_s, all},
+                        {u"restart"_s, line.has(u"--restart"_s)},
+                        {u"clearStatistics"_s, line.has(u"--clear-statistics"_s)},
+                        {u"messages"_s, selectionToJson(*selection)}};
     if (!destinations->empty())
-        request.insert(QStringLiteral("destinations"), toJson(*destinations));
+        request.insert(u"destinations"_s, toJson(*destinations));
     return requestJob(line, request);
 }
 
@@ -90,27 +95,27 @@ ExitCode importMessages(const CommandLine &line)
     QJsonArray files; // the engine may have another working folder
     for (const QString &name : line.files)
         files.append(QFileInfo(name).absoluteFilePath());
-    return requestJob(line, {{QStringLiteral("files"), files}});
+    return requestJob(line, {{u"files"_s, files}});
 }
 
 ExitCode clearStatistics(const CommandLine &line)
 {
-    const auto connectors = connectorNumbers(line, QStringLiteral("--connector"));
+    const auto connectors = connectorNumbers(line, u"--connector"_s);
     if (!connectors)
         return wrongUsage(connectors.error());
     const auto statuses = statusNames(line);
     if (!statuses)
         return wrongUsage(statuses.error());
-    QJsonObject request{{QStringLiteral("lifetime"), line.has(QStringLiteral("--lifetime"))}};
+    QJsonObject request{{u"lifetime"_s, line.has(u"--lifetime"_s)}};
     if (!connectors->empty())
-        request.insert(QStringLiteral("connectors"), toJson(*connectors));
+        request.insert(u"connectors"_s, toJson(*connectors));
     QJsonArray names;
     for (const MessageStatus status : *statuses)
         names.append(statusName(status));
     if (!names.isEmpty())
-        request.insert(QStringLiteral("statuses"), names);
-    request.insert(QStringLiteral("command"), line.command);
-    request.insert(QStringLiteral("channel"), line.value(QStringLiteral("--channel")));
+        request.insert(u"statuses"_s, names);
+    request.insert(u"command"_s, line.command);
+    request.insert(u"channel"_s, line.value(u"--channel"_s));
     return requestAndPrint(line, request);
 }
 
@@ -129,14 +134,14 @@ ExitCode exportMessages(const CommandLine &line)
     const auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    const auto channel = namedChannel(**engine, line.value(QStringLiteral("--channel")));
+    const auto channel = namedChannel(**engine, line.value(u"--channel"_s));
     if (!channel)
         return failed(channel.error());
     request.messages.query.channelId = *channel;
     const auto written = (*engine)->exportMessages(request).result();
     if (!written)
         return failed(written.error());
-    printOut(QJsonDocument(QJsonObject{{QStringLiteral("done"), *written}}).toJson(QJsonDocument::Compact));
+    printOut(QJsonDocument(QJsonObject{{u"done"_s, *written}}).toJson(QJsonDocument::Compact));
     return ExitCode::Done;
 }
 

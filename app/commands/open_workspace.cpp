@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/open_workspace.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace::commands {
 
 Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOptions::Access access)
@@ -15,7 +17,7 @@ Result<ChannelId> namedChannel(const Engine &engine, const QString &name)
 {
     const ChannelId id = engine.channelIdByName(name);
     if (id.isEmpty())
-        return Error{ErrorCode::NotFound, QStringLiteral("there is no channel named \"%1\"").arg(name)};
+        return Error{ErrorCode::NotFound, u"there is no channel named \"%1\""_s.arg(name)};
     return id;
 }
 

@@ -13,7 +13,8 @@ namespace millrace::commands {
 
 /// Opens the workspace in `line.dataDir`. Read-only access works beside a running engine; otherwise
 /// that gives Busy. Other errors are those of Engine::open().
-Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line, EngineOptions::Access access);
+Result<std::unique_ptr<Engine>> openWorkspace(const CommandLine &line,
+                                              EngineOptions::Access access);
 /// Returns the ID of the channel called `name`. Fails with NotFound.
 Result<ChannelId> namedChannel(const Engine &engine, const QString &name);
 

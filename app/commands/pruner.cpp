@@ -3,6 +3,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/control_protocol.h"
+#include "engine/base/literals.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
@@ -12,9 +13,9 @@ namespace millrace::commands {
 
 ExitCode prune(const CommandLine &line)
 {
-    if (line.has(QStringLiteral("--halt")))
-        return requestAndPrint(line, {{QStringLiteral("command"), QStringLiteral("halt-pruner")}});
-    const auto asked = sendControlRequest(line.dataDir, {{QStringLiteral("command"), line.command}});
+    if (line.has(u"--halt"_s))
+        return requestAndPrint(line, {{u"command"_s, u"halt-pruner"_s}});
+    const auto asked = sendControlRequest(line.dataDir, {{u"command"_s, line.command}});
     if (!asked) {
         printError(asked.error().message);
         return ExitCode::NoEngine;
@@ -22,7 +23,8 @@ ExitCode prune(const CommandLine &line)
     if (!*asked)
         return failed(asked->error());
     printOut(QJsonDocument((**asked).toObject()).toJson(QJsonDocument::Compact));
-    for (const QJsonValue &channel : (**asked).toObject().value(QLatin1String("channels")).toArray()) {
+    for (const QJsonValue &channel :
+         (**asked).toObject().value(QLatin1String("channels")).toArray()) {
         if (!channel.toObject().value(QLatin1String("problem")).toString().isEmpty())
             return ExitCode::Failed;
     }
@@ -32,30 +34,32 @@ ExitCode prune(const CommandLine &line)
 ExitCode prunerSettings(const CommandLine &line)
 {
     QJsonObject changes;
-    if (line.has(QStringLiteral("--enable")) || line.has(QStringLiteral("--disable")))
-        changes.insert(QStringLiteral("enabled"), line.has(QStringLiteral("--enable")));
-    if (line.has(QStringLiteral("--schedule")))
-        changes.insert(QStringLiteral("schedule"), line.value(QStringLiteral("--schedule")));
-    for (const auto &[option, key] : {std::pair("--block-size", "blockSize"), std::pair("--event-days", "eventDays")}) {
+    if (line.has(u"--enable"_s) || line.has(u"--disable"_s))
+        changes.insert(u"enabled"_s, line.has(u"--enable"_s));
+    if (line.has(u"--schedule"_s))
+        changes.insert(u"schedule"_s, line.value(u"--schedule"_s));
+    for (const auto &[option, key] :
+         {std::pair("--block-size", "blockSize"), std::pair("--event-days", "eventDays")}) {
         const QString name = QString::fromLatin1(option);
         if (!line.has(name))
             continue;
         bool ok = false;
         changes.insert(QString::fromLatin1(key), line.value(name).toInt(&ok));
         if (!ok) {
-            printError(QStringLiteral("%1 takes a number, not \"%2\"").arg(name, line.value(name)));
+            printError(u"%1 takes a number, not \"%2\""_s.arg(name, line.value(name)));
             return ExitCode::Usage;
         }
     }
-    if (line.has(QStringLiteral("--keep-events")))
-        changes.insert(QStringLiteral("eventDays"), QJsonValue::Null);
-    if (line.has(QStringLiteral("--archive"))) {
-        changes.insert(QStringLiteral("archives"), true);
-        changes.insert(QStringLiteral("archiveFolder"), QFileInfo(line.value(QStringLiteral("--archive"))).absoluteFilePath());
+    if (line.has(u"--keep-events"_s))
+        changes.insert(u"eventDays"_s, QJsonValue::Null);
+    if (line.has(u"--archive"_s)) {
+        changes.insert(u"archives"_s, true);
+        changes.insert(u"archiveFolder"_s,
+                       QFileInfo(line.value(u"--archive"_s)).absoluteFilePath());
     }
-    if (line.has(QStringLiteral("--no-archive")))
-        changes.insert(QStringLiteral("archives"), false);
-    return requestAndPrint(line, {{QStringLiteral("command"), line.command}, {QStringLiteral("changes"), changes}});
+    if (line.has(u"--no-archive"_s))
+        changes.insert(u"archives"_s, false);
+    return requestAndPrint(line, {{u"command"_s, line.command}, {u"changes"_s, changes}});
 }
 
 } // namespace millrace::commands

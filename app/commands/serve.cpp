@@ -2,6 +2,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/control_server.h"
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/when_ready.h"
 #include "engine/services/engine.h"
@@ -12,18 +13,18 @@
 #include <algorithm>
 #include <atomic>
 #include <csignal>
+#include <fcntl.h>
 #include <optional>
 #include <set>
 #include <thread>
-#include <utility>
-#include <fcntl.h>
 #include <unistd.h>
+#include <utility>
 
 namespace millrace::commands {
 
 namespace {
 
-const QString maxFrameOption = QStringLiteral("--max-frame-bytes"); // 128 MB without it
+const QString maxFrameOption = u"--max-frame-bytes"_s; // 128 MB without it
 
 // The signal handler only writes a byte, which is async-signal-safe. The event loop does the rest.
 int signalPipe[2] = {-1, -1};
@@ -40,14 +41,16 @@ void stopOnSignals(Engine &engine, QCoreApplication &application)
     if (::pipe2(signalPipe, O_CLOEXEC | O_NONBLOCK) != 0)
         return;
     auto *notifier = new QSocketNotifier(signalPipe[0], QSocketNotifier::Read, &application);
-    QObject::connect(notifier, &QSocketNotifier::activated, &application, [&engine, &application, isStopping = false]() mutable {
-        char byte = 0;
-        [[maybe_unused]] const ssize_t taken = ::read(signalPipe[0], &byte, 1);
-        if (std::exchange(isStopping, true))
-            engine.interruptAll();
-        else
-            whenReady(&application, engine.undeployAll(), [](const Result<void> &) { QCoreApplication::quit(); });
-    });
+    QObject::connect(notifier, &QSocketNotifier::activated, &application,
+                     [&engine, &application, isStopping = false]() mutable {
+                         char byte = 0;
+                         [[maybe_unused]] const ssize_t taken = ::read(signalPipe[0], &byte, 1);
+                         if (std::exchange(isStopping, true))
+                             engine.interruptAll();
+                         else
+                             whenReady(&application, engine.undeployAll(),
+                                       [](const Result<void> &) { QCoreApplication::quit(); });
+                     });
     struct sigaction action = {};
     action.sa_handler = onSignal;
     ::sigaction(SIGTERM, &action, nullptr);
@@ -64,11 +67,11 @@ std::optional<std::vector<ChannelId>> importOne(Engine &engine, const QString &n
     }
     const auto outcome = engine.importXml(*xml).result();
     if (!outcome) {
-        printError(QStringLiteral("%1: %2").arg(name, outcome.error().message));
+        printError(u"%1: %2"_s.arg(name, outcome.error().message));
         return std::nullopt;
     }
     for (const QString &warning : outcome->warnings)
-        printError(QStringLiteral("%1: warning: %2").arg(name, warning));
+        printError(u"%1: warning: %2"_s.arg(name, warning));
     return outcome->channels;
 }
 
@@ -100,7 +103,8 @@ bool deploy(Engine &engine, const std::vector<ChannelId> &ids)
     }
     if (enabled.empty())
         return true;
-    const std::vector<ChannelFailure> failures = engine.forChannels(ChannelAction::Deploy, enabled).result();
+    const std::vector<ChannelFailure> failures =
+        engine.forChannels(ChannelAction::Deploy, enabled).result();
     for (const ChannelFailure &failure : failures)
         printError(failure.error.message);
     return failures.empty();
@@ -132,12 +136,13 @@ ExitCode serve(const CommandLine &line)
 {
     EngineOptions options;
     options.dataDir = line.dataDir;
-    options.database = line.value(QStringLiteral("--database"));
+    options.database = line.value(u"--database"_s);
     if (line.has(maxFrameOption)) {
         bool ok = false;
         options.maxFrameBytes = line.value(maxFrameOption).toInt(&ok);
         if (!ok || options.maxFrameBytes <= 0) {
-            printError(QStringLiteral("%1 takes a number of bytes from 1 to 2147483647, not \"%2\"").arg(maxFrameOption, line.value(maxFrameOption)));
+            printError(u"%1 takes a number of bytes from 1 to 2147483647, not \"%2\""_s.arg(
+                maxFrameOption, line.value(maxFrameOption)));
             return ExitCode::Usage;
         }
     }
@@ -157,8 +162,8 @@ ExitCode serve(const CommandLine &line)
     // Deploy on another thread, so that signals and commands are handled meanwhile.
     std::atomic<ExitCode> code = ExitCode::Done;
     std::thread starter([&] {
-        const bool keepGoing = line.has(QStringLiteral("--keep-going"));
-        const Imported imported = importAll(*engine, line.values(QStringLiteral("--deploy")));
+        const bool keepGoing = line.has(u"--keep-going"_s);
+        const Imported imported = importAll(*engine, line.values(u"--deploy"_s));
         const bool deployed = (imported.all || keepGoing) && deployAll(*engine, imported);
         if (keepGoing || (imported.all && deployed)) {
             printOut("ready");

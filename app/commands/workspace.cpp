@@ -3,8 +3,9 @@
 #include "app/commands/commands.h"
 #include "app/commands/console.h"
 #include "app/commands/open_workspace.h"
-#include "engine/services/engine.h"
+#include "engine/base/literals.h"
 #include "engine/model/message_json.h"
+#include "engine/services/engine.h"
 
 namespace millrace::commands {
 
@@ -28,7 +29,8 @@ Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId s
             return ids.error();
         for (const MessageId id : *ids) {
             const auto printed = printMessage(engine, channel, id);
-            if (!printed && printed.error().code != ErrorCode::NotFound) // removed meanwhile: not a failure
+            if (!printed
+                && printed.error().code != ErrorCode::NotFound) // removed meanwhile: not a failure
                 return printed;
         }
         if (ids->empty())
@@ -38,13 +40,15 @@ Result<void> printMessages(Engine &engine, const ChannelId &channel, MessageId s
 }
 
 // Returns the option's value, or prints an error if it is not a number.
-std::optional<MessageId> numberOf(const CommandLine &line, const QString &option, MessageId defaultValue)
+std::optional<MessageId> numberOf(const CommandLine &line, const QString &option,
+                                  MessageId defaultValue)
 {
     bool isNumber = true;
-    const MessageId number = line.has(option) ? line.value(option).toLongLong(&isNumber) : defaultValue;
+    const MessageId number = line.has(option) ? line.value(option).toLongLong(&isNumber)
+                                              : defaultValue;
     if (isNumber)
         return number;
-    printError(QStringLiteral("%1 takes a number, not \"%2\"").arg(option, line.value(option)));
+    printError(u"%1 takes a number, not \"%2\""_s.arg(option, line.value(option)));
     return std::nullopt;
 }
 
@@ -55,33 +59,34 @@ ExitCode messages(const CommandLine &line)
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    const auto channel = namedChannel(**engine, line.value(QStringLiteral("--channel")));
+    const auto channel = namedChannel(**engine, line.value(u"--channel"_s));
     if (!channel)
         return failed(channel.error());
-    const auto id = numberOf(line, QStringLiteral("--id"), 0);
-    const auto since = numberOf(line, QStringLiteral("--since"), 1);
+    const auto id = numberOf(line, u"--id"_s, 0);
+    const auto since = numberOf(line, u"--since"_s, 1);
     if (!id || !since)
         return ExitCode::Usage;
-    const auto printed = line.has(QStringLiteral("--id")) ? printMessage(**engine, *channel, *id) : printMessages(**engine, *channel, *since);
+    const auto printed = line.has(u"--id"_s) ? printMessage(**engine, *channel, *id)
+                                             : printMessages(**engine, *channel, *since);
     return printed ? ExitCode::Done : failed(printed.error());
 }
 
 ExitCode attachment(const CommandLine &line)
 {
-    if (!line.has(QStringLiteral("--id")) || !line.has(QStringLiteral("--attachment"))) {
-        printError(QStringLiteral("attachment needs --id N and --attachment ID"));
+    if (!line.has(u"--id"_s) || !line.has(u"--attachment"_s)) {
+        printError(u"attachment needs --id N and --attachment ID"_s);
         return ExitCode::Usage;
     }
-    const auto id = numberOf(line, QStringLiteral("--id"), 0);
+    const auto id = numberOf(line, u"--id"_s, 0);
     if (!id)
         return ExitCode::Usage;
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    const auto channel = namedChannel(**engine, line.value(QStringLiteral("--channel")));
+    const auto channel = namedChannel(**engine, line.value(u"--channel"_s));
     if (!channel)
         return failed(channel.error());
-    const auto read = (*engine)->attachment(*channel, *id, line.value(QStringLiteral("--attachment"))).result();
+    const auto read = (*engine)->attachment(*channel, *id, line.value(u"--attachment"_s)).result();
     if (!read)
         return failed(read.error());
     const auto written = writeOut(read->content);
@@ -93,7 +98,7 @@ ExitCode exportChannel(const CommandLine &line)
     auto engine = openWorkspace(line, EngineOptions::Access::ReadOnly);
     if (!engine)
         return failed(engine.error());
-    const auto channel = namedChannel(**engine, line.value(QStringLiteral("--channel")));
+    const auto channel = namedChannel(**engine, line.value(u"--channel"_s));
     if (!channel)
         return failed(channel.error());
     const auto xml = (*engine)->exportChannel(*channel);

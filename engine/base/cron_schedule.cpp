@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/cron_schedule.h"
 
+#include "engine/base/literals.h"
+
 #include <QDateTime>
 #include <QRegularExpression>
 #include <QStringList>
@@ -26,20 +28,22 @@ const Field secondsField{"seconds", 0, 59};
 const Field minutesField{"minutes", 0, 59};
 const Field hoursField{"hours", 0, 23};
 const Field dayOfMonthField{"day of month", 1, 31};
-const Field monthField{"month", 1, 12,
-                       {QStringLiteral("JAN"), QStringLiteral("FEB"), QStringLiteral("MAR"), QStringLiteral("APR"), QStringLiteral("MAY"), QStringLiteral("JUN"),
-                        QStringLiteral("JUL"), QStringLiteral("AUG"), QStringLiteral("SEP"), QStringLiteral("OCT"), QStringLiteral("NOV"), QStringLiteral("DEC")}};
-const Field dayOfWeekField{"day of week", 1, 7,
-                           {QStringLiteral("SUN"), QStringLiteral("MON"), QStringLiteral("TUE"), QStringLiteral("WED"), QStringLiteral("THU"), QStringLiteral("FRI"),
-                            QStringLiteral("SAT")}};
+const Field monthField{"month",
+                       1,
+                       12,
+                       {u"JAN"_s, u"FEB"_s, u"MAR"_s, u"APR"_s, u"MAY"_s, u"JUN"_s, u"JUL"_s,
+                        u"AUG"_s, u"SEP"_s, u"OCT"_s, u"NOV"_s, u"DEC"_s}};
+const Field dayOfWeekField{
+    "day of week", 1, 7, {u"SUN"_s, u"MON"_s, u"TUE"_s, u"WED"_s, u"THU"_s, u"FRI"_s, u"SAT"_s}};
 const Field yearField{"year", 1970, 2099};
 
 QString problemIn(const Field &field, const QString &text)
 {
-    QString allowed = QStringLiteral("%1 to %2").arg(field.least).arg(field.most);
+    QString allowed = u"%1 to %2"_s.arg(field.least).arg(field.most);
     if (!field.words.isEmpty())
-        allowed += QStringLiteral(" or %1 to %2").arg(field.words.first(), field.words.last());
-    return QStringLiteral("the field %1 does not take \"%2\" (%3)").arg(QLatin1String(field.name), text, allowed);
+        allowed += u" or %1 to %2"_s.arg(field.words.first(), field.words.last());
+    return u"the field %1 does not take \"%2\" (%3)"_s.arg(QLatin1String(field.name), text,
+                                                           allowed);
 }
 
 std::optional<int> valueIn(const Field &field, const QString &text)
@@ -48,7 +52,8 @@ std::optional<int> valueIn(const Field &field, const QString &text)
         return field.least + int(word);
     bool isNumber = false;
     const int number = text.toInt(&isNumber);
-    return isNumber && number >= field.least && number <= field.most ? std::optional(number) : std::nullopt;
+    return isNumber && number >= field.least && number <= field.most ? std::optional(number)
+                                                                     : std::nullopt;
 }
 
 // Parses one list item, such as "*", "MON-FRI" or "10-40/10". Returns false if it is malformed.
@@ -84,7 +89,8 @@ bool addValues(const Field &field, const QString &part, std::bitset<size> &value
 }
 
 template<size_t size>
-std::optional<QString> parseField(const Field &field, const QString &text, std::bitset<size> &values, int base = 0)
+std::optional<QString> parseField(const Field &field, const QString &text,
+                                  std::bitset<size> &values, int base = 0)
 {
     for (const QString &part : text.split(QLatin1Char(','))) {
         if (!addValues(field, part, values, base))
@@ -116,7 +122,7 @@ int nearestWeekday(year_month_day date, int wanted)
     const int length = lengthOfMonth(date);
     switch (dayOfWeek(day)) {
     case 1: return wanted == length ? wanted - 2 : wanted + 1; // Sunday
-    case 7: return wanted == 1 ? wanted + 2 : wanted - 1;      // Saturday
+    case 7: return wanted == 1 ? wanted + 2 : wanted - 1; // Saturday
     default: return wanted;
     }
 }
@@ -133,28 +139,34 @@ qint64 offsetAt(const QTimeZone &zone, qint64 secondsSinceEpoch)
 
 std::optional<qint64> secondsOf(const QTimeZone::OffsetData &transition)
 {
-    return transition.atUtc.isValid() ? std::optional(transition.atUtc.toSecsSinceEpoch()) : std::nullopt;
+    return transition.atUtc.isValid() ? std::optional(transition.atUtc.toSecsSinceEpoch())
+                                      : std::nullopt;
 }
 
 } // namespace
 
 Result<CronSchedule> CronSchedule::parse(const QString &expression)
 {
-    const QStringList fields = expression.toUpper().simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts);
+    const QStringList fields = expression.toUpper().simplified().split(QLatin1Char(' '),
+                                                                       Qt::SkipEmptyParts);
     const auto wrong = [&expression](const QString &why) {
-        return Error{ErrorCode::Invalid, QStringLiteral("the cron expression \"%1\": %2").arg(expression, why)};
+        return Error{ErrorCode::Invalid, u"the cron expression \"%1\": %2"_s.arg(expression, why)};
     };
     if (fields.size() != 6 && fields.size() != 7)
-        return wrong(QStringLiteral("there must be six or seven fields, not %1 (seconds, minutes, hours, day of month, month, day of week, year)").arg(fields.size()));
+        return wrong(u"there must be six or seven fields, not %1 (seconds, minutes, "
+                     "hours, day of month, month, day of week, year)"_s.arg(fields.size()));
     if (!saysNothing(fields[3]) && !saysNothing(fields[5]))
-        return wrong(QStringLiteral("either the day of month or the day of week must be \"?\""));
+        return wrong(u"either the day of month or the day of week must be \"?\""_s);
 
     CronSchedule cron;
-    for (const auto &problem : {parseField(secondsField, fields[0], cron.m_seconds), parseField(minutesField, fields[1], cron.m_minutes),
-                                parseField(hoursField, fields[2], cron.m_hours), parseField(monthField, fields[4], cron.m_months),
-                                parseField(yearField, fields.size() == 7 ? fields[6] : QStringLiteral("*"), cron.m_years, firstYear),
-                                saysNothing(fields[3]) ? std::nullopt : cron.parseDaysOfMonth(fields[3]),
-                                saysNothing(fields[5]) ? std::nullopt : cron.parseDaysOfWeek(fields[5])}) {
+    for (const auto &problem :
+         {parseField(secondsField, fields[0], cron.m_seconds),
+          parseField(minutesField, fields[1], cron.m_minutes),
+          parseField(hoursField, fields[2], cron.m_hours),
+          parseField(monthField, fields[4], cron.m_months),
+          parseField(yearField, fields.size() == 7 ? fields[6] : u"*"_s, cron.m_years, firstYear),
+          saysNothing(fields[3]) ? std::nullopt : cron.parseDaysOfMonth(fields[3]),
+          saysNothing(fields[5]) ? std::nullopt : cron.parseDaysOfWeek(fields[5])}) {
         if (problem)
             return wrong(*problem);
     }
@@ -164,14 +176,16 @@ Result<CronSchedule> CronSchedule::parse(const QString &expression)
 
 std::optional<QString> CronSchedule::parseDaysOfMonth(const QString &text)
 {
-    static const QRegularExpression lastDay(QStringLiteral("^L(?:-(\\d{1,2}))?(W)?$"));
-    static const QRegularExpression nearest(QStringLiteral("^(\\d{1,2})W$"));
+    static const QRegularExpression lastDay(u"^L(?:-(\\d{1,2}))?(W)?$"_s);
+    static const QRegularExpression nearest(u"^(\\d{1,2})W$"_s);
     for (const QString &part : text.split(QLatin1Char(','))) {
         if (const auto match = lastDay.match(part); match.hasMatch()) {
             const int before = match.captured(1).toInt();
             if (before > 30)
                 return problemIn(dayOfMonthField, part);
-            m_dayRules.push_back({match.captured(2).isEmpty() ? DayRule::Kind::LastOfMonth : DayRule::Kind::LastWeekday, 0, before});
+            m_dayRules.push_back({match.captured(2).isEmpty() ? DayRule::Kind::LastOfMonth
+                                                              : DayRule::Kind::LastWeekday,
+                                  0, before});
         } else if (const auto weekday = nearest.match(part); weekday.hasMatch()) {
             const auto day = valueIn(dayOfMonthField, weekday.captured(1));
             if (!day)
@@ -186,7 +200,7 @@ std::optional<QString> CronSchedule::parseDaysOfMonth(const QString &text)
 
 std::optional<QString> CronSchedule::parseDaysOfWeek(const QString &text)
 {
-    static const QRegularExpression numbered(QStringLiteral("^(\\w+)#([1-5])$"));
+    static const QRegularExpression numbered(u"^(\\w+)#([1-5])$"_s);
     for (const QString &part : text.split(QLatin1Char(','))) {
         if (part == QLatin1String("L")) {
             m_daysOfWeek.set(7);
@@ -195,7 +209,9 @@ std::optional<QString> CronSchedule::parseDaysOfWeek(const QString &text)
             if (!day)
                 return problemIn(dayOfWeekField, part);
             m_dayRules.push_back({DayRule::Kind::NthNamedDay, *day, match.captured(2).toInt()});
-        } else if (const auto day = part.endsWith(QLatin1Char('L')) ? valueIn(dayOfWeekField, part.chopped(1)) : std::nullopt) {
+        } else if (const auto day = part.endsWith(QLatin1Char('L'))
+                       ? valueIn(dayOfWeekField, part.chopped(1))
+                       : std::nullopt) {
             m_dayRules.push_back({DayRule::Kind::LastNamedDay, *day, 0});
         } else if (!addValues(dayOfWeekField, part, m_daysOfWeek)) {
             return problemIn(dayOfWeekField, part);
@@ -210,7 +226,8 @@ bool CronSchedule::DayRule::matches(year_month_day date) const
     const int length = lengthOfMonth(date);
     switch (kind) {
     case Kind::LastOfMonth: return today == length - number;
-    case Kind::LastWeekday: return number < length && today == nearestWeekday(date, length - number);
+    case Kind::LastWeekday:
+        return number < length && today == nearestWeekday(date, length - number);
     case Kind::NearestWeekday: return day <= length && today == nearestWeekday(date, day);
     case Kind::LastNamedDay: return dayOfWeek(date) == day && today + 7 > length;
     case Kind::NthNamedDay: return dayOfWeek(date) == day && (today - 1) / 7 + 1 == number;
@@ -220,8 +237,10 @@ bool CronSchedule::DayRule::matches(year_month_day date) const
 
 bool CronSchedule::matchesDay(year_month_day date) const
 {
-    return m_anyDay || m_daysOfMonth.test(unsigned(date.day())) || m_daysOfWeek.test(size_t(dayOfWeek(date)))
-           || std::any_of(m_dayRules.begin(), m_dayRules.end(), [date](const DayRule &rule) { return rule.matches(date); });
+    return m_anyDay || m_daysOfMonth.test(unsigned(date.day()))
+        || m_daysOfWeek.test(size_t(dayOfWeek(date)))
+        || std::any_of(m_dayRules.begin(), m_dayRules.end(),
+                       [date](const DayRule &rule) { return rule.matches(date); });
 }
 
 std::optional<seconds> CronSchedule::nextTimeOfDay(seconds from) const
@@ -236,7 +255,8 @@ std::optional<seconds> CronSchedule::nextTimeOfDay(seconds from) const
             if (!m_minutes.test(minute))
                 continue;
             const bool isFirst = hour == firstHour && minute == firstMinute;
-            for (size_t second = isFirst ? size_t(start.seconds().count()) : 0; second < m_seconds.size(); ++second) {
+            for (size_t second = isFirst ? size_t(start.seconds().count()) : 0;
+                 second < m_seconds.size(); ++second) {
                 if (m_seconds.test(second))
                     return hours(hour) + minutes(minute) + seconds(second);
             }
@@ -280,7 +300,8 @@ std::optional<Timestamp> CronSchedule::next(Timestamp after, const QTimeZone &zo
     for (;;) {
         const qint64 offset = offsetAt(zone, time);
         qint64 start = time + offset;
-        if (const auto change = everyHour ? std::nullopt : secondsOf(zone.previousTransition(dateTimeOf(time + 1))))
+        if (const auto change =
+                everyHour ? std::nullopt : secondsOf(zone.previousTransition(dateTimeOf(time + 1))))
             // Do not fire again in a repeated hour.
             start = std::max(start, *change + offsetAt(zone, *change - 1));
         const auto found = nextLocal(LocalTime(seconds(start)));

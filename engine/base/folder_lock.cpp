@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/folder_lock.h"
 
+#include "engine/base/literals.h"
+
 #include <QDir>
 #include <QFile>
 
@@ -15,7 +17,9 @@ namespace millrace {
 Result<std::unique_ptr<FolderLock>> FolderLock::take(const QString &folder)
 {
     const auto refused = [&folder](int error) {
-        return Error{ErrorCode::Io, QStringLiteral("The data folder %1 can't be used: %2").arg(folder, QString::fromLocal8Bit(std::strerror(error)))};
+        return Error{ErrorCode::Io,
+                     u"The data folder %1 can't be used: %2"_s.arg(
+                         folder, QString::fromLocal8Bit(std::strerror(error)))};
     };
     errno = 0;
     if (!QDir().mkpath(folder))
@@ -28,12 +32,15 @@ Result<std::unique_ptr<FolderLock>> FolderLock::take(const QString &folder)
         char holder[32] = {};
         const ssize_t length = ::read(descriptor, holder, sizeof holder - 1);
         ::close(descriptor);
-        return Error{ErrorCode::Busy, QStringLiteral("The data folder %1 is in use by another Millrace (process %2)")
-                                          .arg(folder, length > 0 ? QString::fromLatin1(holder).trimmed() : QStringLiteral("unknown"))};
+        return Error{
+            ErrorCode::Busy,
+            u"The data folder %1 is in use by another Millrace (process %2)"_s.arg(
+                folder, length > 0 ? QString::fromLatin1(holder).trimmed() : u"unknown"_s)};
     }
     // The process ID is only for diagnostics; the lock does not depend on it.
     const QByteArray pid = QByteArray::number(qint64(::getpid())) + '\n';
-    if (::ftruncate(descriptor, 0) != 0 || ::pwrite(descriptor, pid.constData(), size_t(pid.size()), 0) != pid.size()) {
+    if (::ftruncate(descriptor, 0) != 0
+        || ::pwrite(descriptor, pid.constData(), size_t(pid.size()), 0) != pid.size()) {
         const int error = errno;
         ::close(descriptor);
         return refused(error);

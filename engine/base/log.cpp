@@ -52,10 +52,11 @@ struct Sinks
 {
     std::mutex mutex;
     std::atomic<LogLevel> level = LogLevel::Info;
-    std::shared_ptr<spdlog::sinks::stderr_sink_mt> console = std::make_shared<spdlog::sinks::stderr_sink_mt>();
+    std::shared_ptr<spdlog::sinks::stderr_sink_mt> console =
+        std::make_shared<spdlog::sinks::stderr_sink_mt>();
     std::shared_ptr<spdlog::sinks::rotating_file_sink_mt> file; // guarded by mutex
-    std::deque<LogEntry> ring;                                  // guarded by mutex
-    qint64 lastNumber = 0;                                      // guarded by mutex
+    std::deque<LogEntry> ring; // guarded by mutex
+    qint64 lastNumber = 0; // guarded by mutex
 
     Sinks()
     {
@@ -72,7 +73,8 @@ Sinks &sinks()
 
 } // namespace
 
-void Log::write(LogLevel level, const char *logger, const QString &text, std::initializer_list<Field> fields)
+void Log::write(LogLevel level, const char *logger, const QString &text,
+                std::initializer_list<Field> fields)
 {
     Sinks &s = sinks();
     if (level < s.level)
@@ -86,10 +88,12 @@ void Log::write(LogLevel level, const char *logger, const QString &text, std::in
     QString line = QLatin1Char('[') + entry.thread + QLatin1String("] ") + text;
     for (const Field &field : fields) {
         entry.fields.emplace_back(QString::fromLatin1(field.first), field.second);
-        line += QLatin1Char(' ') + QString::fromLatin1(field.first) + QLatin1Char('=') + field.second;
+        line += QLatin1Char(' ') + QString::fromLatin1(field.first) + QLatin1Char('=')
+            + field.second;
     }
     const QByteArray bytes = line.toUtf8();
-    const spdlog::details::log_msg message(logger, spdlogLevel(level), spdlog::string_view_t(bytes.constData(), size_t(bytes.size())));
+    const spdlog::details::log_msg message(
+        logger, spdlogLevel(level), spdlog::string_view_t(bytes.constData(), size_t(bytes.size())));
     if (s.console->should_log(message.level)) {
         s.console->log(message);
         s.console->flush();
@@ -103,7 +107,9 @@ void Log::write(LogLevel level, const char *logger, const QString &text, std::in
         }
     } catch (const spdlog::spdlog_ex &failure) { // a full disk must not end the process
         s.file.reset();
-        std::fprintf(stderr, "millrace: the log file can't be written; file logging is disabled: %s\n", failure.what());
+        std::fprintf(stderr,
+                     "millrace: the log file can't be written; file logging is disabled: %s\n",
+                     failure.what());
     }
     entry.number = ++s.lastNumber;
     s.ring.push_back(std::move(entry));
@@ -125,7 +131,8 @@ bool Log::toFile(const QString &folder)
 {
     try {
         auto file = std::make_shared<spdlog::sinks::rotating_file_sink_mt>(
-            QFile::encodeName(folder + QLatin1String("/millrace.log")).toStdString(), 5 * 1024 * 1024, 2);
+            QFile::encodeName(folder + QLatin1String("/millrace.log")).toStdString(),
+            5 * 1024 * 1024, 2);
         file->set_formatter(utcFormat("%Y-%m-%dT%H:%M:%S.%eZ %-7l %n %v"));
         const std::lock_guard lock(sinks().mutex);
         sinks().file = std::move(file);

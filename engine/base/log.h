@@ -43,11 +43,25 @@ namespace Log {
 
 using Field = std::pair<const char *, QString>;
 
-void write(LogLevel level, const char *logger, const QString &text, std::initializer_list<Field> fields = {});
-inline void debug(const char *logger, const QString &text, std::initializer_list<Field> fields = {}) { write(LogLevel::Debug, logger, text, fields); }
-inline void info(const char *logger, const QString &text, std::initializer_list<Field> fields = {}) { write(LogLevel::Info, logger, text, fields); }
-inline void warning(const char *logger, const QString &text, std::initializer_list<Field> fields = {}) { write(LogLevel::Warning, logger, text, fields); }
-inline void error(const char *logger, const QString &text, std::initializer_list<Field> fields = {}) { write(LogLevel::Error, logger, text, fields); }
+void write(LogLevel level, const char *logger, const QString &text,
+           std::initializer_list<Field> fields = {});
+inline void debug(const char *logger, const QString &text, std::initializer_list<Field> fields = {})
+{
+    write(LogLevel::Debug, logger, text, fields);
+}
+inline void info(const char *logger, const QString &text, std::initializer_list<Field> fields = {})
+{
+    write(LogLevel::Info, logger, text, fields);
+}
+inline void warning(const char *logger, const QString &text,
+                    std::initializer_list<Field> fields = {})
+{
+    write(LogLevel::Warning, logger, text, fields);
+}
+inline void error(const char *logger, const QString &text, std::initializer_list<Field> fields = {})
+{
+    write(LogLevel::Error, logger, text, fields);
+}
 
 /// Discards future entries below `level`. The default is Info.
 void setLevel(LogLevel level);

@@ -5,7 +5,8 @@
 
 namespace millrace {
 
-void OrderedTasks::run(const QString &key, std::function<void()> task, std::function<void()> onRejected)
+void OrderedTasks::run(const QString &key, std::function<void()> task,
+                       std::function<void()> onRejected)
 {
     {
         const std::lock_guard lock(m_mutex);

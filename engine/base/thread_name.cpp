@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/thread_name.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 #include <map>
 #include <mutex>
 
 #include <pthread.h>
-#include <unistd.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 namespace millrace {
 
@@ -55,7 +57,7 @@ QString ThreadName::current()
     if (!currentName.isEmpty())
         return currentName;
     const long id = syscall(SYS_gettid);
-    return id == getpid() ? QStringLiteral("main") : QStringLiteral("thread %1").arg(id);
+    return id == getpid() ? u"main"_s : u"thread %1"_s.arg(id);
 }
 
 std::vector<QString> ThreadName::all()

@@ -15,15 +15,16 @@ template<typename T, typename OnResult, typename OnCanceled>
 void whenReady(QObject *context, const QFuture<T> &future, OnResult onResult, OnCanceled onCanceled)
 {
     auto *watcher = new QFutureWatcher<T>(context);
-    QObject::connect(watcher, &QFutureWatcherBase::finished, context,
-                     [watcher, onResult = std::move(onResult), onCanceled = std::move(onCanceled)]() mutable {
-                         watcher->deleteLater();
-                         const QFuture<T> ended = watcher->future();
-                         if (ended.resultCount() > 0)
-                             onResult(ended.resultAt(0));
-                         else
-                             onCanceled();
-                     });
+    QObject::connect(
+        watcher, &QFutureWatcherBase::finished, context,
+        [watcher, onResult = std::move(onResult), onCanceled = std::move(onCanceled)]() mutable {
+            watcher->deleteLater();
+            const QFuture<T> ended = watcher->future();
+            if (ended.resultCount() > 0)
+                onResult(ended.resultAt(0));
+            else
+                onCanceled();
+        });
     watcher->setFuture(future);
 }
 

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/batch.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/script_splitter.h"
 
 namespace millrace {
 
 namespace {
 
-std::unique_ptr<BatchSplitter> makeSplitter(const CompiledChannel &parts, const RawMessage &envelope, const SplitterInput &input)
+std::unique_ptr<BatchSplitter> makeSplitter(const CompiledChannel &parts,
+                                            const RawMessage &envelope, const SplitterInput &input)
 {
     if (parts.batching->format.createSplitter)
         return parts.batching->format.createSplitter(input);
@@ -28,12 +30,15 @@ DispatchResult answerOf(const DispatchResult &result)
 
 } // namespace
 
-Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope, ByteSource &payload, const StreamOptions &options,
+Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
+                                ByteSource &payload, const StreamOptions &options,
                                 const DispatchOne &dispatch)
 {
     if (envelope.form == ContentForm::Binary)
-        return Error{ErrorCode::Invalid, QStringLiteral("Binary data cannot be split into messages (Process Batch is on)")};
-    const std::unique_ptr<BatchSplitter> splitter = makeSplitter(parts, envelope, {payload, options.origin, options.maxMessageBytes});
+        return Error{ErrorCode::Invalid,
+                     u"Binary data cannot be split into messages (Process Batch is on)"_s};
+    const std::unique_ptr<BatchSplitter> splitter = makeSplitter(
+        parts, envelope, {payload, options.origin, options.maxMessageBytes});
     DispatchResult answer = answerOf({});
 
     envelope.batch.emplace();

@@ -17,7 +17,8 @@ using DispatchOne = std::function<Result<DispatchResult>(RawMessage)>;
 /// result is empty if it was passed to `options.reply` or the payload held no message. The first
 /// splitter or dispatch error ends the batch: earlier messages stay processed and later ones are
 /// not read.
-Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope, ByteSource &payload, const StreamOptions &options,
+Result<DispatchResult> runBatch(const CompiledChannel &parts, RawMessage envelope,
+                                ByteSource &payload, const StreamOptions &options,
                                 const DispatchOne &dispatch);
 
 } // namespace millrace

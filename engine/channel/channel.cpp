@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/channel.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel_builder.h"
-#include "engine/channel/error_events.h"
 #include "engine/channel/destination.h"
-#include "engine/channel/queue/destination_queue.h"
+#include "engine/channel/error_events.h"
 #include "engine/channel/message_processor.h"
+#include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/recovery.h"
 #include "engine/channel/script_contexts.h"
 
@@ -33,10 +34,12 @@ public:
         const auto &chosen = raw.destinationIds;
         for (const auto &destination : parts.destinations) {
             const MetaDataId md = destination->place().metaDataId;
-            if (!destination->queue() || (chosen && std::find(chosen->begin(), chosen->end(), md) == chosen->end()))
+            if (!destination->queue()
+                || (chosen && std::find(chosen->begin(), chosen->end(), md) == chosen->end()))
                 continue;
             m_queues.push_back(destination->queue());
-            m_isComplete = destination->queue()->buffer().withdraw(m_messageId, halted) && m_isComplete;
+            m_isComplete = destination->queue()->buffer().withdraw(m_messageId, halted)
+                && m_isComplete;
         }
     }
     Withdrawal(const Withdrawal &) = delete;
@@ -81,7 +84,8 @@ private:
     Channel &m_channel;
 };
 
-Channel::Channel(CompiledChannel parts) : m_parts(std::move(parts)), m_state(m_parts.events, m_parts.config.id, m_parts.config.name)
+Channel::Channel(CompiledChannel parts)
+    : m_parts(std::move(parts)), m_state(m_parts.events, m_parts.config.id, m_parts.config.name)
 {
     if (!m_parts.sourceSettings.respondAfterProcessing)
         m_sourceQueue = std::make_unique<SourceQueue>(m_parts);
@@ -94,7 +98,9 @@ Channel::~Channel()
     waitForDeliveryCommits();
 }
 
-Result<std::unique_ptr<Channel>> Channel::build(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap)
+Result<std::unique_ptr<Channel>> Channel::build(const ChannelConfig &config,
+                                                const ChannelServices &services,
+                                                SharedMap &globalChannelMap)
 {
     return open(buildChannel(config, services, globalChannelMap));
 }
@@ -112,10 +118,16 @@ Result<std::unique_ptr<Channel>> Channel::open(ChannelBuild build)
     Channel *self = channel.get();
     using Splitting = SourceConnector::Splitting;
     SourceConnector &source = *channel->m_parts.source;
-    source.setDispatch([self](RawMessage raw) { return self->dispatchPayload(std::move(raw), Admission::Normal); });
-    source.setDispatchStream([self](RawMessage envelope, ByteSource &payload, const StreamOptions &options) {
-        return self->dispatchStream(std::move(envelope), payload, options);
-    }, !channel->m_parts.batching ? Splitting::Off : channel->m_parts.batching->format.splitsConnections ? Splitting::Connections : Splitting::Payloads);
+    source.setDispatch([self](RawMessage raw) {
+        return self->dispatchPayload(std::move(raw), Admission::Normal);
+    });
+    source.setDispatchStream(
+        [self](RawMessage envelope, ByteSource &payload, const StreamOptions &options) {
+            return self->dispatchStream(std::move(envelope), payload, options);
+        },
+        !channel->m_parts.batching                                ? Splitting::Off
+            : channel->m_parts.batching->format.splitsConnections ? Splitting::Connections
+                                                                  : Splitting::Payloads);
     source.setRunScript([self] { return self->runReaderScript(); });
     source.setSharedMaps(sharedMaps(channel->m_parts));
     return channel;
@@ -134,7 +146,8 @@ Result<void> Channel::runReaderScript()
     auto outcome = m_parts.scripts->runReader(m_parts.readerScript, context);
     if (outcome.failure) {
         const bool isStopped = outcome.failure->kind == ScriptFailure::Kind::Stopped;
-        return Error{isStopped ? ErrorCode::Stopped : ErrorCode::Script, outcome.failure->text(m_parts.config.source.transportName)};
+        return Error{isStopped ? ErrorCode::Stopped : ErrorCode::Script,
+                     outcome.failure->text(m_parts.config.source.transportName)};
     }
     const size_t count = outcome.value->size();
     size_t lost = 0;
@@ -150,7 +163,9 @@ Result<void> Channel::runReaderScript()
     }
     if (lost == 0)
         return {};
-    return Error{ErrorCode::Io, QStringLiteral("%1 of %2 messages were not accepted and are lost: %3").arg(lost).arg(count).arg(why)};
+    return Error{
+        ErrorCode::Io,
+        u"%1 of %2 messages were not accepted and are lost: %3"_s.arg(lost).arg(count).arg(why)};
 }
 
 Result<void> Channel::runDeployScript()
@@ -160,8 +175,9 @@ Result<void> Channel::runDeployScript()
     if (!m_parts.deployScript.valid())
         return {};
     ScriptContext context = scriptContext(m_parts);
-    if (auto outcome = m_parts.scripts->runLifecycle(m_parts.deployScript, context); outcome.failure) {
-        const QString text = outcome.failure->text(QStringLiteral("Deploy script"));
+    if (auto outcome = m_parts.scripts->runLifecycle(m_parts.deployScript, context);
+        outcome.failure) {
+        const QString text = outcome.failure->text(u"Deploy script"_s);
         publishError(m_parts, ErrorEventType::DeployScript, text);
         return Error{ErrorCode::Script, text};
     }
@@ -173,8 +189,9 @@ void Channel::runUndeployScript()
     if (!m_parts.undeployScript.valid())
         return;
     ScriptContext context = scriptContext(m_parts);
-    if (auto outcome = m_parts.scripts->runLifecycle(m_parts.undeployScript, context); outcome.failure) {
-        const QString text = outcome.failure->text(QStringLiteral("Undeploy script"));
+    if (auto outcome = m_parts.scripts->runLifecycle(m_parts.undeployScript, context);
+        outcome.failure) {
+        const QString text = outcome.failure->text(u"Undeploy script"_s);
         publishError(m_parts, ErrorEventType::UndeployScript, text);
         Log::error("channel", text, {{"channel", m_parts.config.name}});
     }
@@ -191,7 +208,9 @@ Result<void> Channel::startPipeline()
     m_pool = std::make_unique<WorkerPool>();
     for (const auto &destination : m_parts.destinations) {
         if (auto started = destination->start(m_parts); !started)
-            return abandonStart({started.error().code, QStringLiteral("Destination \"%1\": %2").arg(destination->config().name, started.error().message)});
+            return abandonStart({started.error().code,
+                                 u"Destination \"%1\": %2"_s.arg(destination->config().name,
+                                                                 started.error().message)});
     }
     warnOfBacklog();
     // Recover before starting the queues, so that queued messages cannot overtake older ones.
@@ -203,23 +222,33 @@ Result<void> Channel::startPipeline()
     }
     if (m_sourceQueue) {
         if (auto started = m_sourceQueue->start(*m_pool, haltToken()); !started)
-            return abandonStart({started.error().code, QStringLiteral("Source queue: ") + started.error().message});
+            return abandonStart(
+                {started.error().code, u"Source queue: "_s + started.error().message});
     }
     if (haltToken().stop_requested())
-        return abandonStart({ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted while starting").arg(m_parts.config.name)});
+        return abandonStart(
+            {ErrorCode::Stopped,
+             u"Channel \"%1\" was halted while starting"_s.arg(m_parts.config.name)});
     return {};
 }
 
 // Such messages stay QUEUED until the queue is enabled again or the user removes them.
 void Channel::warnOfBacklog() const
 {
-    for (const auto &[connector, counters] : m_parts.store->statistics(m_parts.config.id).connectors) {
-        const bool isDrained = std::any_of(m_parts.destinations.begin(), m_parts.destinations.end(), [id = connector](const auto &destination) {
-            return destination->place().metaDataId == id && destination->queue();
-        });
+    for (const auto &[connector, counters] :
+         m_parts.store->statistics(m_parts.config.id).connectors) {
+        const bool isDrained = std::any_of(m_parts.destinations.begin(), m_parts.destinations.end(),
+                                           [id = connector](const auto &destination) {
+                                               return destination->place().metaDataId == id
+                                                   && destination->queue();
+                                           });
         if (connector != sourceMetaDataId && counters.lifetime.queued > 0 && !isDrained) {
-            Log::warning("channel", QStringLiteral("Messages are queued for a destination whose queue is off; they are not sent"),
-                         {{"channel", m_parts.config.name}, {"connector", QString::number(connector)}, {"messages", QString::number(counters.lifetime.queued)}});
+            Log::warning(
+                "channel",
+                u"Messages are queued for a destination whose queue is off; they are not sent"_s,
+                {{"channel", m_parts.config.name},
+                 {"connector", QString::number(connector)},
+                 {"messages", QString::number(counters.lifetime.queued)}});
         }
     }
 }
@@ -236,29 +265,33 @@ Result<void> Channel::recover()
 {
     Result<void> recovered;
     auto task = m_pool->run([&] {
-        const ThreadName name(QStringLiteral("Recovery Task Thread on ") + m_parts.threadSuffix);
+        const ThreadName name(u"Recovery Task Thread on "_s + m_parts.threadSuffix);
         recovered = recoverMessages(m_parts, *m_pool, haltToken());
     });
     if (!task.valid())
-        return Error{ErrorCode::Busy, QStringLiteral("No thread could be started for recovery")};
+        return Error{ErrorCode::Busy, u"No thread could be started for recovery"_s};
     task.wait();
     if (recovered || recovered.error().code == ErrorCode::Stopped)
         return recovered;
-    Log::error("channel", QStringLiteral("Messages could not be recovered: ") + recovered.error().message, {{"channel", m_parts.config.name}});
+    Log::error("channel", u"Messages could not be recovered: "_s + recovered.error().message,
+               {{"channel", m_parts.config.name}});
     return {};
 }
 
 Result<void> Channel::start()
 {
     if (m_state != ChannelState::Stopped)
-        return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" is not stopped").arg(m_parts.config.name)};
+        return Error{ErrorCode::Invalid,
+                     u"Channel \"%1\" is not stopped"_s.arg(m_parts.config.name)};
     if (auto started = startPipeline(); !started)
         return started;
     // The source may dispatch before its start() returns.
     m_state = ChannelState::Started;
     if (auto started = m_parts.source->start(); !started) {
         stop();
-        return Error{started.error().code, QStringLiteral("Source (%1): %2").arg(m_parts.config.source.transportName, started.error().message)};
+        return Error{
+            started.error().code,
+            u"Source (%1): %2"_s.arg(m_parts.config.source.transportName, started.error().message)};
     }
     return {};
 }
@@ -327,7 +360,8 @@ void Channel::endHalt()
 Result<void> Channel::pause()
 {
     if (m_state != ChannelState::Started)
-        return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" is not started").arg(m_parts.config.name)};
+        return Error{ErrorCode::Invalid,
+                     u"Channel \"%1\" is not started"_s.arg(m_parts.config.name)};
     m_state = ChannelState::Pausing;
     m_parts.source->stop();
     m_state = ChannelState::Paused;
@@ -337,7 +371,8 @@ Result<void> Channel::pause()
 Result<void> Channel::resume()
 {
     if (m_state != ChannelState::Paused)
-        return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" is not paused").arg(m_parts.config.name)};
+        return Error{ErrorCode::Invalid,
+                     u"Channel \"%1\" is not paused"_s.arg(m_parts.config.name)};
     m_state = ChannelState::Started;
     auto started = m_parts.source->start();
     if (!started)
@@ -348,12 +383,15 @@ Result<void> Channel::resume()
 Result<Destination *> Channel::destinationToSwitch(MetaDataId metaDataId) const
 {
     if (m_state != ChannelState::Started && m_state != ChannelState::Paused)
-        return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" is not started").arg(m_parts.config.name)};
+        return Error{ErrorCode::Invalid,
+                     u"Channel \"%1\" is not started"_s.arg(m_parts.config.name)};
     for (const auto &destination : m_parts.destinations) {
         if (destination->place().metaDataId == metaDataId)
             return destination.get();
     }
-    return Error{ErrorCode::NotFound, QStringLiteral("Channel \"%1\" has no enabled destination %2").arg(m_parts.config.name).arg(metaDataId)};
+    return Error{
+        ErrorCode::NotFound,
+        u"Channel \"%1\" has no enabled destination %2"_s.arg(m_parts.config.name).arg(metaDataId)};
 }
 
 Result<void> Channel::startConnector(MetaDataId metaDataId)
@@ -381,8 +419,9 @@ Result<void> Channel::stopConnector(MetaDataId metaDataId)
     if (!destination)
         return destination.error();
     if (!(*destination)->queue()) {
-        return Error{ErrorCode::Invalid, QStringLiteral("Destination \"%1\" has no queue, so it can't be stopped separately")
-                                             .arg((*destination)->config().name)};
+        return Error{ErrorCode::Invalid,
+                     u"Destination \"%1\" has no queue, so it can't be stopped separately"_s.arg(
+                         (*destination)->config().name)};
     }
     (*destination)->stop();
     return {};
@@ -421,7 +460,8 @@ void Channel::waitForDeliveryCommits()
     }
     for (auto &[messageId, commits] : late) {
         if (auto settled = commits.waitForAll(); !settled) {
-            Log::error("channel", QStringLiteral("A delivered response could not be stored: ") + settled.error().message,
+            Log::error("channel",
+                       u"A delivered response could not be stored: "_s + settled.error().message,
                        {{"channel", m_parts.config.name}, {"message", QString::number(messageId)}});
         }
     }
@@ -449,7 +489,9 @@ int Channel::waitingCount() const
 
 Error Channel::notOpen() const
 {
-    return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" is %2").arg(m_parts.config.name, channelStateName(m_state).toLower())};
+    return Error{
+        ErrorCode::Stopped,
+        u"Channel \"%1\" is %2"_s.arg(m_parts.config.name, channelStateName(m_state).toLower())};
 }
 
 bool Channel::isOpenFor(Admission admission) const
@@ -458,12 +500,10 @@ bool Channel::isOpenFor(Admission admission) const
     case ChannelState::Started:
     case ChannelState::Pausing: // A receiving thread may finish its current message.
         return true;
-    case ChannelState::Paused:
-        return admission != Admission::Normal;
+    case ChannelState::Paused: return admission != Admission::Normal;
     case ChannelState::Stopping:
         return admission == Admission::NextOfBatch && !m_halt.stop_requested();
-    default:
-        return false;
+    default: return false;
     }
 }
 
@@ -489,12 +529,15 @@ Result<FairSemaphore::Permit> Channel::admit(const RawMessage &raw, Admission ad
         if (auto permit = permits->tryAcquire())
             return std::move(*permit);
         leave();
-        return Error{ErrorCode::Busy, QStringLiteral("Channel \"%1\" is waiting for this message: routing it back would deadlock. Raise its Max Processing Threads or use another channel.").arg(m_parts.config.name)};
+        return Error{ErrorCode::Busy,
+                     u"Channel \"%1\" is waiting for this message: routing it back would "
+                     "deadlock. Raise its Max Processing Threads or use another channel."_s.arg(
+                         m_parts.config.name)};
     }
     if (auto permit = permits->acquire(halted))
         return std::move(*permit);
     leave();
-    return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted").arg(m_parts.config.name)};
+    return Error{ErrorCode::Stopped, u"Channel \"%1\" was halted"_s.arg(m_parts.config.name)};
 }
 
 Result<std::unique_ptr<Channel::ActiveDispatch>> Channel::enterBatch(Admission admission)
@@ -511,10 +554,12 @@ Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admiss
     if (!m_parts.batching)
         return dispatch(std::move(raw), admission);
     MemorySource payload(std::exchange(raw.content, {}));
-    return dispatchBatch(std::move(raw), payload, {}, admission == Admission::NextOfBatch ? admission : Admission::Normal);
+    return dispatchBatch(std::move(raw), payload, {},
+                         admission == Admission::NextOfBatch ? admission : Admission::Normal);
 }
 
-Result<DispatchResult> Channel::dispatchStream(RawMessage envelope, ByteSource &payload, const StreamOptions &options)
+Result<DispatchResult> Channel::dispatchStream(RawMessage envelope, ByteSource &payload,
+                                               const StreamOptions &options)
 {
     if (!m_parts.batching) {
         auto content = readAll(payload);
@@ -526,19 +571,22 @@ Result<DispatchResult> Channel::dispatchStream(RawMessage envelope, ByteSource &
     return dispatchBatch(std::move(envelope), payload, options, Admission::Normal);
 }
 
-Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &payload, const StreamOptions &options, Admission admission)
+Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &payload,
+                                              const StreamOptions &options, Admission admission)
 {
     // The channel does not stop between the messages of a batch.
     const auto visit = enterBatch(admission);
     if (!visit)
         return visit.error();
-    return runBatch(m_parts, std::move(envelope), payload, options,
-                    [this](RawMessage message) { return dispatch(std::move(message), Admission::NextOfBatch); });
+    return runBatch(m_parts, std::move(envelope), payload, options, [this](RawMessage message) {
+        return dispatch(std::move(message), Admission::NextOfBatch);
+    });
 }
 
 Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
 {
-    const ThreadName name(QStringLiteral("Channel Dispatch Thread on %1 < %2").arg(m_parts.threadSuffix, ThreadName::current()));
+    const ThreadName name(
+        u"Channel Dispatch Thread on %1 < %2"_s.arg(m_parts.threadSuffix, ThreadName::current()));
     auto permit = admit(raw, admission);
     if (!permit)
         return permit.error();
@@ -546,16 +594,21 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission)
     Withdrawal withdrawal(m_parts, raw, haltToken());
     if (!withdrawal.isComplete()) {
         permit->release(); // Must precede ~ActiveDispatch, which lets the semaphore be replaced.
-        return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted").arg(m_parts.config.name)};
+        return Error{ErrorCode::Stopped, u"Channel \"%1\" was halted"_s.arg(m_parts.config.name)};
     }
     m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     auto path = std::make_shared<MessageProcessor>(m_parts, *m_pool, haltToken());
-    const auto enqueue = [this](ConnectorMessage received) { m_sourceQueue->add(std::move(received)); };
-    const auto stored = m_sourceQueue ? path->enqueue(std::move(raw), enqueue) : path->run(std::move(raw));
+    const auto enqueue = [this](ConnectorMessage received) {
+        m_sourceQueue->add(std::move(received));
+    };
+    const auto stored = m_sourceQueue ? path->enqueue(std::move(raw), enqueue)
+                                      : path->run(std::move(raw));
     waitForDeliveryCommits();
     if (!stored) {
-        Log::error("channel", QStringLiteral("A message could not be stored completely: ") + stored.error().message,
-                   {{"channel", m_parts.config.name}, {"message", QString::number(path->source().messageId)}});
+        Log::error("channel",
+                   u"A message could not be stored completely: "_s + stored.error().message,
+                   {{"channel", m_parts.config.name},
+                    {"message", QString::number(path->source().messageId)}});
         permit->release(); // as above
         return stored.error();
     }

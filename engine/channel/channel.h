@@ -26,7 +26,9 @@ class Channel
 {
 public:
     /// Compiles `config` with buildChannel() and passes the result to open().
-    static Result<std::unique_ptr<Channel>> build(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap);
+    static Result<std::unique_ptr<Channel>> build(const ChannelConfig &config,
+                                                  const ChannelServices &services,
+                                                  SharedMap &globalChannelMap);
     /// Opens the channel's tables and returns the channel, stopped. Fails with Invalid, describing
     /// the first error in `build`, or with the store's error.
     static Result<std::unique_ptr<Channel>> open(ChannelBuild build);
@@ -72,7 +74,8 @@ public:
     /// Also fails with Invalid or Script if splitting fails.
     Result<DispatchResult> dispatchPayload(RawMessage raw, Admission admission);
     /// Like dispatchPayload(), but reads the content from `payload`.
-    Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload, const StreamOptions &options);
+    Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
+                                          const StreamOptions &options);
 
     ChannelState state() const { return m_state; }
     const ChannelConfig &config() const { return m_parts.config; }
@@ -104,7 +107,8 @@ private:
     bool isOpenFor(Admission admission) const;
     Error notOpen() const;
     Result<std::unique_ptr<ActiveDispatch>> enterBatch(Admission admission);
-    Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload, const StreamOptions &options, Admission admission);
+    Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload,
+                                         const StreamOptions &options, Admission admission);
     void waitUntilEmpty();
     void waitForDeliveryCommits();
 

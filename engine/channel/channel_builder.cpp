@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/channel_builder.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/channel/validation/problem_report.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
+#include "engine/channel/validation/problem_report.h"
 
 #include <cassert>
 #include <set>
@@ -14,18 +15,26 @@ namespace millrace {
 namespace {
 
 // A queue works from stored content, so the storage mode must keep it.
-void checkQueues(const ChannelConfig &config, const SourceSettings &source, const StorageSettings &storage, ProblemReport &report)
+void checkQueues(const ChannelConfig &config, const SourceSettings &source,
+                 const StorageSettings &storage, ProblemReport &report)
 {
     if (!source.respondAfterProcessing && !storage.allowsSourceQueue()) {
-        report.error(ProblemKind::Storage, {sourceMetaDataId, ProblemPart::Storage}, describeConnector(config.source),
-                     QStringLiteral("the source queue is on, but the message storage mode %1 does not store the raw message. Choose RAW, PRODUCTION or DEVELOPMENT, or switch the source queue off.")
-                         .arg(storageModeName(storage.mode)));
+        report.error(
+            ProblemKind::Storage, {sourceMetaDataId, ProblemPart::Storage},
+            describeConnector(config.source),
+            u"the source queue is on, but the message storage mode %1 does not store the raw "
+            "message. Choose RAW, PRODUCTION or DEVELOPMENT, or switch the source queue off."_s.arg(
+                storageModeName(storage.mode)));
     }
     for (const ConnectorConfig &destination : config.destinations) {
-        if (destination.enabled && DestinationSettings::from(destination.properties).queueEnabled && !storage.allowsDestinationQueue()) {
-            report.error(ProblemKind::Storage, {destination.metaDataId, ProblemPart::Storage}, describeConnector(destination),
-                         QStringLiteral("the destination queue is on, but the message storage mode %1 does not store the sent content and maps. Choose PRODUCTION or DEVELOPMENT, or switch the queue off.")
-                             .arg(storageModeName(storage.mode)));
+        if (destination.enabled && DestinationSettings::from(destination.properties).queueEnabled
+            && !storage.allowsDestinationQueue()) {
+            report.error(ProblemKind::Storage, {destination.metaDataId, ProblemPart::Storage},
+                         describeConnector(destination),
+                         u"the destination queue is on, but the message storage mode "
+                         "%1 does not store the sent content and maps. Choose "
+                         "PRODUCTION or DEVELOPMENT, or switch the queue off."_s.arg(
+                             storageModeName(storage.mode)));
         }
     }
 }
@@ -35,8 +44,11 @@ void checkEncryption(const ChannelConfig &config, ProblemReport &report)
 {
     for (const char *option : {"encryptData", "encryptAttachments", "encryptCustomMetaData"}) {
         if (config.document.flag(QByteArray("properties/") + option, false)) {
-            report.error(ProblemKind::Encryption, {{}, ProblemPart::Storage, QLatin1String(option)}, {},
-                         QStringLiteral("The channel requires encryption (%1 is true), which is not supported yet. To store messages unencrypted, set it to false in the channel file.").arg(QLatin1String(option)));
+            report.error(
+                ProblemKind::Encryption, {{}, ProblemPart::Storage, QLatin1String(option)}, {},
+                u"The channel requires encryption (%1 is true), which is not supported yet. To "
+                "store messages unencrypted, set it to false in the channel file."_s.arg(
+                    QLatin1String(option)));
         }
     }
 }
@@ -46,25 +58,32 @@ void checkNames(const ChannelConfig &config, ProblemReport &report)
     std::set<QString> names;
     std::set<MetaDataId> ids;
     for (const ConnectorConfig &destination : config.destinations) {
-        const ProblemLocation place{destination.metaDataId, ProblemPart::Properties, QStringLiteral("name")};
+        const ProblemLocation place{destination.metaDataId, ProblemPart::Properties, u"name"_s};
         if (!names.insert(destination.name).second)
-            report.error(ProblemKind::Name, place, {}, QStringLiteral("Two destinations are named \"%1\"; names must be unique.").arg(destination.name));
+            report.error(ProblemKind::Name, place, {},
+                         u"Two destinations are named \"%1\"; names must be unique."_s.arg(
+                             destination.name));
         if (!ids.insert(destination.metaDataId).second)
-            report.error(ProblemKind::Name, place, {}, QStringLiteral("Two destinations have the metaDataId %1.").arg(destination.metaDataId));
+            report.error(ProblemKind::Name, place, {},
+                         u"Two destinations have the metaDataId %1."_s.arg(destination.metaDataId));
     }
 }
 
 class Builder
 {
 public:
-    Builder(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap) : m_services(services)
+    Builder(const ChannelConfig &config, const ChannelServices &services,
+            SharedMap &globalChannelMap)
+        : m_services(services)
     {
         m_parts.config = config;
         m_parts.storage = StorageSettings::forMode(config.storageMode);
-        m_parts.storage.storeAttachments = m_parts.storage.storeAttachments && config.storeAttachments;
+        m_parts.storage.storeAttachments = m_parts.storage.storeAttachments
+            && config.storeAttachments;
         m_parts.sourceSettings = SourceSettings::from(config.source.properties);
-        m_parts.threadSuffix = QStringLiteral("%1 (%2)").arg(config.name, config.id);
-        m_parts.scripts = ScriptPool::create(config.name, services.scriptLimits, services.codeTemplates);
+        m_parts.threadSuffix = u"%1 (%2)"_s.arg(config.name, config.id);
+        m_parts.scripts = ScriptPool::create(config.name, services.scriptLimits,
+                                             services.codeTemplates);
         m_parts.globalChannelMap = &globalChannelMap;
         m_parts.globalMap = &services.globalMap;
         m_parts.configurationMap = &services.configurationMap;
@@ -89,7 +108,8 @@ public:
     }
 
 private:
-    ScriptId compile(ProblemLocation place, const QString &where, const QString &script, CodeContext context)
+    ScriptId compile(ProblemLocation place, const QString &where, const QString &script,
+                     CodeContext context)
     {
         const auto id = m_parts.scripts->compileScript(where, script, context);
         if (id)
@@ -112,50 +132,69 @@ private:
         };
         const Row rows[] = {
             {"Deploy", "Deploy script", CodeContext::Deploy, texts.deploy, m_parts.deployScript},
-            {"Undeploy", "Undeploy script", CodeContext::Undeploy, texts.undeploy, m_parts.undeployScript},
-            {"Preprocessor", "Preprocessor", CodeContext::Preprocessor, texts.preprocessing, m_parts.preprocessor},
-            {"Postprocessor", "Postprocessor", CodeContext::Postprocessor, texts.postprocessing, m_parts.postprocessor},
-            {"Global preprocessor", "Global preprocessor", CodeContext::GlobalPreprocessor, global.preprocessing, m_parts.globalPreprocessor},
-            {"Global postprocessor", "Global postprocessor", CodeContext::GlobalPostprocessor, global.postprocessing, m_parts.globalPostprocessor},
+            {"Undeploy", "Undeploy script", CodeContext::Undeploy, texts.undeploy,
+             m_parts.undeployScript},
+            {"Preprocessor", "Preprocessor", CodeContext::Preprocessor, texts.preprocessing,
+             m_parts.preprocessor},
+            {"Postprocessor", "Postprocessor", CodeContext::Postprocessor, texts.postprocessing,
+             m_parts.postprocessor},
+            {"Global preprocessor", "Global preprocessor", CodeContext::GlobalPreprocessor,
+             global.preprocessing, m_parts.globalPreprocessor},
+            {"Global postprocessor", "Global postprocessor", CodeContext::GlobalPostprocessor,
+             global.postprocessing, m_parts.globalPostprocessor},
         };
         for (const Row &row : rows)
-            row.id = compile({{}, ProblemPart::Scripts, QLatin1String(row.item)}, QLatin1String(row.where), row.text, row.context);
+            row.id = compile({{}, ProblemPart::Scripts, QLatin1String(row.item)},
+                             QLatin1String(row.where), row.text, row.context);
     }
 
     void attachments()
     {
-        auto handler = AttachmentHandler::create(m_parts.config.attachmentHandler, *m_parts.scripts);
+        auto handler = AttachmentHandler::create(m_parts.config.attachmentHandler,
+                                                 *m_parts.scripts);
         if (handler)
             m_parts.attachmentHandler = std::move(*handler);
         else
-            m_report.sentence(ProblemKind::Attachments, {{}, ProblemPart::Attachments}, handler.error());
+            m_report.sentence(ProblemKind::Attachments, {{}, ProblemPart::Attachments},
+                              handler.error());
     }
 
-    std::unique_ptr<DataType> dataType(const ConnectorConfig &connector, const DataTypeConfig &config, const QString &where)
+    std::unique_ptr<DataType> dataType(const ConnectorConfig &connector,
+                                       const DataTypeConfig &config, const QString &where)
     {
         auto type = m_services.dataTypes.create(config.name, config.properties);
         if (type)
             return std::move(*type);
-        m_report.error(ProblemKind::DataType, {connector.metaDataId, ProblemPart::DataTypes}, where, type.error().message);
+        m_report.error(ProblemKind::DataType, {connector.metaDataId, ProblemPart::DataTypes}, where,
+                       type.error().message);
         return {};
     }
 
     // Compiles a filter and transformer, or a response transformer. Returns null after reporting an
     // error.
-    std::unique_ptr<FilterTransformer> stage(const ConnectorConfig &connector, const FilterTransformer::Origin &place, ProblemPart part, const FilterConfig &filter,
+    std::unique_ptr<FilterTransformer> stage(const ConnectorConfig &connector,
+                                             const FilterTransformer::Origin &place,
+                                             ProblemPart part, const FilterConfig &filter,
                                              const TransformerConfig &transformer)
     {
-        const auto inbound = dataType(connector, transformer.inbound, place.name + QStringLiteral(", inbound data type"));
-        const auto outbound = dataType(connector, transformer.outbound, place.name + QStringLiteral(", outbound data type"));
+        const auto inbound = dataType(connector, transformer.inbound,
+                                      place.name + u", inbound data type"_s);
+        const auto outbound = dataType(connector, transformer.outbound,
+                                       place.name + u", outbound data type"_s);
         const bool hasTypes = inbound && outbound;
         Result<std::unique_ptr<FilterTransformer>> made = Error{};
         if (hasTypes) {
-            made = FilterTransformer::create(place, filter, transformer, *m_parts.scripts, m_services.dataTypes);
+            made = FilterTransformer::create(place, filter, transformer, *m_parts.scripts,
+                                             m_services.dataTypes);
             if (made)
                 return std::move(*made);
         }
-        const bool hasFaultyRule = m_report.elements({connector.metaDataId, ProblemPart::Filter}, place.name, checkElements(filter.rules, ElementList::Rules));
-        const bool hasFaultyStep = m_report.elements({connector.metaDataId, part}, place.name, checkElements(transformer.steps, ElementList::Steps));
+        const bool hasFaultyRule = m_report.elements(
+            {connector.metaDataId, ProblemPart::Filter}, place.name,
+            checkElements(filter.rules, ElementList::Rules));
+        const bool hasFaultyStep = m_report.elements(
+            {connector.metaDataId, part}, place.name,
+            checkElements(transformer.steps, ElementList::Steps));
         if (hasTypes && !hasFaultyRule && !hasFaultyStep)
             m_report.sentence(ProblemKind::Script, {connector.metaDataId, part}, made.error());
         return {};
@@ -165,23 +204,27 @@ private:
     {
         const ConnectorType *type = m_services.connectors.find(config.transportName, config.mode);
         if (!type) {
-            m_report.error(ProblemKind::ConnectorType, {config.metaDataId, ProblemPart::Properties}, where,
-                           QStringLiteral("there is no connector named \"%1\" in this version.").arg(config.transportName));
+            m_report.error(
+                ProblemKind::ConnectorType, {config.metaDataId, ProblemPart::Properties}, where,
+                u"there is no connector named \"%1\" in this version."_s.arg(config.transportName));
         }
         return type;
     }
 
     // Validates a connector's properties and compiles its scripts.
-    ScriptId settings(const ConnectorConfig &config, const ConnectorType &type, const std::optional<Error> &notMade, CodeContext context)
+    ScriptId settings(const ConnectorConfig &config, const ConnectorType &type,
+                      const std::optional<Error> &notMade, CodeContext context)
     {
-        const QString where = QStringLiteral("%1 (%2)").arg(describeConnector(config), config.transportName);
+        const QString where = u"%1 (%2)"_s.arg(describeConnector(config), config.transportName);
         if (notMade)
             m_report.connector(config, type, where, *notMade);
         m_report.properties(config, type, where);
         ScriptId script;
         for (const PropertySpec &spec : type.properties) {
             if (spec.kind == PropertyKind::Script)
-                script = compile({config.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)}, describeConnector(config), config.properties.string(spec.key), context);
+                script = compile(
+                    {config.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
+                    describeConnector(config), config.properties.string(spec.key), context);
         }
         return script;
     }
@@ -191,18 +234,24 @@ private:
         const ConnectorConfig &config = m_parts.config.source;
         const QString where = describeConnector(config);
         warnOfResponse();
-        if (auto inbound = m_services.dataTypes.create(config.transformer.inbound.name, config.transformer.inbound.properties); inbound) {
+        if (auto inbound = m_services.dataTypes.create(config.transformer.inbound.name,
+                                                       config.transformer.inbound.properties);
+            inbound) {
             m_parts.sourceInbound = std::move(*inbound);
             batching();
         }
-        m_parts.sourceFilterTransformer = stage(config, {where, CodeContext::SourceFilterTransformer}, ProblemPart::Transformer, config.filter, config.transformer);
+        m_parts.sourceFilterTransformer = stage(
+            config, {where, CodeContext::SourceFilterTransformer}, ProblemPart::Transformer,
+            config.filter, config.transformer);
         const ConnectorType *type = connectorType(config, where);
         if (!type)
             return;
         auto connector = type->createSource(m_parts.config, m_services.host);
         if (connector)
             m_parts.source = std::move(*connector);
-        m_parts.readerScript = settings(config, *type, connector ? std::nullopt : std::optional(connector.error()), CodeContext::SourceReceiver);
+        m_parts.readerScript = settings(config, *type,
+                                        connector ? std::nullopt : std::optional(connector.error()),
+                                        CodeContext::SourceReceiver);
     }
 
     void warnOfResponse()
@@ -211,22 +260,29 @@ private:
         const QString taken = responseSetting(m_parts.sourceSettings);
         if (taken == wanted)
             return;
-        m_report.warning(ProblemKind::Response, {sourceMetaDataId, ProblemPart::Properties, QStringLiteral("sourceConnectorProperties/responseVariable")},
-                         describeConnector(m_parts.config.source),
-                         QStringLiteral("the response \"%1\" is not possible with the source queue on, because the response is sent before processing; \"%2\" is used instead.").arg(wanted, taken));
+        m_report.warning(
+            ProblemKind::Response,
+            {sourceMetaDataId, ProblemPart::Properties,
+             u"sourceConnectorProperties/responseVariable"_s},
+            describeConnector(m_parts.config.source),
+            u"the response \"%1\" is not possible with the source queue on, because "
+            "the response is sent before processing; \"%2\" is used instead."_s.arg(wanted, taken));
     }
 
     void batching()
     {
         if (!m_parts.sourceSettings.processBatch)
             return;
-        const QString where = QStringLiteral("Source, Process Batch");
+        const QString where = u"Source, Process Batch"_s;
         const ProblemLocation place{sourceMetaDataId, ProblemPart::DataTypes};
         const DataTypeConfig &inbound = m_parts.config.source.transformer.inbound;
         const DataTypeInfo *type = m_services.dataTypes.find(inbound.name);
         if (!type->batchFormat) {
-            m_report.error(ProblemKind::Batch, {sourceMetaDataId, ProblemPart::Properties, QStringLiteral("sourceConnectorProperties/processBatch")}, where,
-                           QStringLiteral("the data type %1 cannot be split into messages.").arg(type->label));
+            m_report.error(ProblemKind::Batch,
+                           {sourceMetaDataId, ProblemPart::Properties,
+                            u"sourceConnectorProperties/processBatch"_s},
+                           where,
+                           u"the data type %1 cannot be split into messages."_s.arg(type->label));
             return;
         }
         auto format = type->batchFormat(inbound.properties);
@@ -236,11 +292,12 @@ private:
         }
         Batching batching{std::move(*format), {}};
         if (!batching.format.createSplitter) {
-            const auto script = m_parts.scripts->compileScript(QStringLiteral("Batch script"), batching.format.script, CodeContext::Batch);
+            const auto script = m_parts.scripts->compileScript(
+                u"Batch script"_s, batching.format.script, CodeContext::Batch);
             if (!script)
-                m_report.script(place, QStringLiteral("Batch script"), batching.format.script, script.error());
+                m_report.script(place, u"Batch script"_s, batching.format.script, script.error());
             else if (!script->valid())
-                m_report.error(ProblemKind::Batch, place, where, QStringLiteral("no batch script was set."));
+                m_report.error(ProblemKind::Batch, place, where, u"no batch script was set."_s);
             else
                 batching.script = *script;
         }
@@ -253,7 +310,8 @@ private:
             Chain chain;
             chain.id = places.front().chainId;
             for (const ChainPosition &place : places) {
-                std::unique_ptr<Destination> destination = makeDestination(*m_parts.config.connector(place.metaDataId), place);
+                std::unique_ptr<Destination> destination = makeDestination(
+                    *m_parts.config.connector(place.metaDataId), place);
                 if (!destination) {
                     assert(m_report.hasError()); // Otherwise the channel would run without it.
                     continue;
@@ -265,41 +323,52 @@ private:
         }
     }
 
-    std::unique_ptr<FilterTransformer> responseStage(const ConnectorConfig &config, const QString &where)
+    std::unique_ptr<FilterTransformer> responseStage(const ConnectorConfig &config,
+                                                     const QString &where)
     {
-        const FilterTransformer::Origin place{QStringLiteral("Response of ") + where, CodeContext::ResponseTransformer};
+        const FilterTransformer::Origin place{u"Response of "_s + where,
+                                              CodeContext::ResponseTransformer};
         if (config.responseTransformer)
-            return stage(config, place, ProblemPart::ResponseTransformer, {}, *config.responseTransformer);
+            return stage(config, place, ProblemPart::ResponseTransformer, {},
+                         *config.responseTransformer);
         // By default the response has the outbound data type, whose errors were already reported
         // for the transformer.
         const DataTypeConfig &type = config.transformer.outbound;
-        auto made = FilterTransformer::create(place, {}, {{}, type, type, {}, {}}, *m_parts.scripts, m_services.dataTypes);
+        auto made = FilterTransformer::create(place, {}, {{}, type, type, {}, {}}, *m_parts.scripts,
+                                              m_services.dataTypes);
         if (made)
             return std::move(*made);
         if (m_services.dataTypes.create(type.name, type.properties))
-            m_report.sentence(ProblemKind::Script, {config.metaDataId, ProblemPart::ResponseTransformer}, made.error());
+            m_report.sentence(ProblemKind::Script,
+                              {config.metaDataId, ProblemPart::ResponseTransformer}, made.error());
         return {};
     }
 
     // Returns null after reporting an error.
-    std::unique_ptr<Destination> makeDestination(const ConnectorConfig &config, const ChainPosition &place)
+    std::unique_ptr<Destination> makeDestination(const ConnectorConfig &config,
+                                                 const ChainPosition &place)
     {
         const QString where = describeConnector(config);
         Destination::Compiled compiled;
         compiled.place = place;
-        compiled.filterTransformer = stage(config, {where, CodeContext::DestinationFilterTransformer}, ProblemPart::Transformer, config.filter, config.transformer);
+        compiled.filterTransformer = stage(
+            config, {where, CodeContext::DestinationFilterTransformer}, ProblemPart::Transformer,
+            config.filter, config.transformer);
         compiled.responseTransformer = responseStage(config, where);
         const ConnectorType *type = connectorType(config, where);
         if (!type)
             return {};
         auto connector = type->createDestination(m_parts.config, config, m_services.host);
-        compiled.writerScript = settings(config, *type, connector ? std::nullopt : std::optional(connector.error()), CodeContext::DestinationDispatcher);
+        compiled.writerScript = settings(
+            config, *type, connector ? std::nullopt : std::optional(connector.error()),
+            CodeContext::DestinationDispatcher);
         if (!connector || !compiled.filterTransformer || !compiled.responseTransformer)
             return {};
         compiled.connector = std::move(*connector);
 
-        const QString threadPlace = QStringLiteral("%1, %2 (%3)").arg(m_parts.threadSuffix, config.name).arg(config.metaDataId);
-        compiled.threadName = QStringLiteral("%1 Process Thread on %2").arg(type->threadWord, threadPlace);
+        const QString threadPlace =
+            u"%1, %2 (%3)"_s.arg(m_parts.threadSuffix, config.name).arg(config.metaDataId);
+        compiled.threadName = u"%1 Process Thread on %2"_s.arg(type->threadWord, threadPlace);
         const auto settings = DestinationSettings::from(config.properties);
         if (settings.queueEnabled) {
             compiled.queue = std::make_shared<DestinationQueue>(DestinationQueue::Options{
@@ -316,7 +385,8 @@ private:
 
 } // namespace
 
-ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap)
+ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &services,
+                          SharedMap &globalChannelMap)
 {
     return Builder(config, services, globalChannelMap).build();
 }
@@ -324,8 +394,8 @@ ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &se
 QString describeConnector(const ConnectorConfig &connector)
 {
     if (connector.isSource())
-        return QStringLiteral("Source");
-    return QStringLiteral("Destination %1 \"%2\"").arg(connector.metaDataId).arg(connector.name);
+        return u"Source"_s;
+    return u"Destination %1 \"%2\""_s.arg(connector.metaDataId).arg(connector.name);
 }
 
 } // namespace millrace

@@ -16,7 +16,8 @@ struct ChannelBuild
 /// Validates `config`, compiles its scripts and creates its connectors and data types. Collects all
 /// problems instead of stopping at the first. Nothing is started or stored, so validation calls
 /// this too and discards the compiled channel. Can be called from any thread.
-ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap);
+ChannelBuild buildChannel(const ChannelConfig &config, const ChannelServices &services,
+                          SharedMap &globalChannelMap);
 
 /// Returns the name used for a connector in error messages: `Source` or `Destination 1 "Lab"`.
 QString describeConnector(const ConnectorConfig &connector);

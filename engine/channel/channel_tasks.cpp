@@ -42,7 +42,8 @@ void ChannelTasks::work()
 {
     std::unique_lock lock(m_mutex);
     for (;;) {
-        m_changed.wait_for(lock, taskThreadIdleTime, [this] { return m_closing || !m_tasks.empty(); });
+        m_changed.wait_for(lock, taskThreadIdleTime,
+                           [this] { return m_closing || !m_tasks.empty(); });
         if (m_tasks.empty()) {
             m_running = false;
             return;

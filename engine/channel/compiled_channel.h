@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/channel/attachment/attachment_handler.h"
-#include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/filter_transformer.h"
+#include "engine/channel/spi/connector_registry.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/channel_config.h"
 #include "engine/script/script_pool.h"

@@ -7,15 +7,20 @@ namespace millrace {
 
 bool defersContentRemoval(const CompiledChannel &parts)
 {
-    return std::any_of(parts.destinations.begin(), parts.destinations.end(), [](const auto &destination) { return destination->queue() != nullptr; });
+    return std::any_of(parts.destinations.begin(), parts.destinations.end(),
+                       [](const auto &destination) { return destination->queue() != nullptr; });
 }
 
-void submitRemoval(const CompiledChannel &parts, const ProcessingContext &processing, PendingCommits &pending)
+void submitRemoval(const CompiledChannel &parts, const ProcessingContext &processing,
+                   PendingCommits &pending)
 {
     const ChannelConfig &config = parts.config;
     WriteBatch batch(config.id, parts.storage, Transaction::Removal);
     if (config.removeContentOnCompletion) {
-        batch.removeContent(processing.messageId, config.removeOnlyFilteredOnCompletion ? WriteBatch::RemovalScope::FilteredOnly : WriteBatch::RemovalScope::All,
+        batch.removeContent(processing.messageId,
+                            config.removeOnlyFilteredOnCompletion
+                                ? WriteBatch::RemovalScope::FilteredOnly
+                                : WriteBatch::RemovalScope::All,
                             WriteBatch::RemovalWhen::Complete);
     }
     if (config.removeAttachmentsOnCompletion)

@@ -14,6 +14,7 @@ namespace millrace {
 /// Returns whether content is removed by submitRemoval() instead of in the message's final commit.
 bool defersContentRemoval(const CompiledChannel &parts);
 /// Submits the removal if the channel is configured for it. Store errors surface through `pending`.
-void submitRemoval(const CompiledChannel &parts, const ProcessingContext &processing, PendingCommits &pending);
+void submitRemoval(const CompiledChannel &parts, const ProcessingContext &processing,
+                   PendingCommits &pending);
 
 } // namespace millrace

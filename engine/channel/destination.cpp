@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/destination.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/compiled_channel.h"
@@ -9,11 +10,10 @@
 
 namespace millrace {
 
-Destination::Destination(const ConnectorConfig &config, const ConnectorType &type, Compiled compiled)
-    : m_config(config)
-    , m_settings(DestinationSettings::from(config.properties))
-    , m_propertiesClass(config.properties.attribute("class"))
-    , m_compiled(std::move(compiled))
+Destination::Destination(const ConnectorConfig &config, const ConnectorType &type,
+                         Compiled compiled)
+    : m_config(config), m_settings(DestinationSettings::from(config.properties)),
+      m_propertiesClass(config.properties.attribute("class")), m_compiled(std::move(compiled))
 {
     for (const PropertySpec &spec : type.properties) {
         if (spec.use != PropertyUse::Template)
@@ -27,7 +27,8 @@ Destination::Destination(const ConnectorConfig &config, const ConnectorType &typ
 }
 
 // In a table such as the HTTP headers, both names and values are templates.
-void Destination::addTemplates(const QByteArray &path, const PropertyTree &element, std::vector<size_t> &children)
+void Destination::addTemplates(const QByteArray &path, const PropertyTree &element,
+                               std::vector<size_t> &children)
 {
     for (size_t i = 0; i < element.children.size(); ++i) {
         children.push_back(i);
@@ -56,7 +57,9 @@ Result<void> Destination::startQueue(const CompiledChannel &parts, std::stop_tok
 {
     if (!m_compiled.queue)
         return {};
-    const auto attempt = [this, &parts, halted](ConnectorMessage &message) { return attemptQueued(parts, *this, message, halted); };
+    const auto attempt = [this, &parts, halted](ConnectorMessage &message) {
+        return attemptQueued(parts, *this, message, halted);
+    };
     return m_compiled.queue->start(*parts.store, attempt, halted);
 }
 
@@ -81,7 +84,8 @@ bool Destination::isStarted() const
 
 bool Destination::sendsDirectly() const
 {
-    return !m_compiled.queue || (m_settings.sendFirst && m_compiled.queue->isEmpty() && isStarted());
+    return !m_compiled.queue
+        || (m_settings.sendFirst && m_compiled.queue->isEmpty() && isStarted());
 }
 
 Destination::DirectSend::DirectSend(Destination &destination) : m_destination(destination)
@@ -105,7 +109,8 @@ bool Destination::waitForRetry(std::stop_token halted)
 {
     std::unique_lock lock(m_mutex);
     const auto isStopped = [this] { return m_compiled.queue && !m_isStarted; };
-    m_changed.wait_for(lock, halted, std::chrono::milliseconds(m_settings.retryIntervalMillis), isStopped);
+    m_changed.wait_for(lock, halted, std::chrono::milliseconds(m_settings.retryIntervalMillis),
+                       isStopped);
     return !isStopped() && !halted.stop_requested();
 }
 
@@ -124,7 +129,8 @@ PropertyTree Destination::outgoingProperties(const TemplateScope &scope) const
 QByteArray Destination::toSent(PropertyTree properties) const
 {
     properties.name = m_propertiesClass;
-    std::erase_if(properties.attributes, [](const auto &attribute) { return attribute.first == "class"; });
+    std::erase_if(properties.attributes,
+                  [](const auto &attribute) { return attribute.first == "class"; });
     return writeProperties(properties);
 }
 
@@ -132,17 +138,23 @@ Result<PropertyTree> Destination::fromSent(const QByteArray &sent) const
 {
     auto properties = readXml(sent);
     if (!properties)
-        return Error{ErrorCode::Invalid, QStringLiteral("The stored Sent content can't be read: ") + properties.error().message};
+        return Error{ErrorCode::Invalid,
+                     u"The stored Sent content can't be read: "_s + properties.error().message};
     if (properties->name != m_propertiesClass) {
-        return Error{ErrorCode::Invalid, QStringLiteral("Mismatched connector properties: the message was queued for another type of connector.\nFound: %1\nExpected: %2")
-                                             .arg(QString::fromUtf8(properties->name), QString::fromUtf8(m_propertiesClass))};
+        return Error{
+            ErrorCode::Invalid,
+            u"Mismatched connector properties: the message was queued for another "
+            "type of connector.\nFound: %1\nExpected: %2"_s.arg(
+                QString::fromUtf8(properties->name), QString::fromUtf8(m_propertiesClass))};
     }
     properties->name = m_config.properties.name;
     properties->attributes.emplace_back("class", m_propertiesClass);
     return std::move(*properties);
 }
 
-std::optional<PropertyTree> Destination::withAttachments(const CompiledChannel &parts, const ConnectorMessage &message, const PropertyTree &properties) const
+std::optional<PropertyTree> Destination::withAttachments(const CompiledChannel &parts,
+                                                         const ConnectorMessage &message,
+                                                         const PropertyTree &properties) const
 {
     std::optional<PropertyTree> replaced;
     Reattacher reattacher(parts, message);
@@ -150,10 +162,13 @@ std::optional<PropertyTree> Destination::withAttachments(const CompiledChannel &
         const QByteArray text = properties.value(path);
         if (!hasAttachmentTokens(text))
             continue;
-        auto content = reattacher.replaceTokens(text, m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens);
+        auto content = reattacher.replaceTokens(
+            text, m_settings.reattachAttachments ? Reattach::Contents : Reattach::AbsoluteTokens);
         if (!content) { // As in OIE, the send proceeds without them.
-            Log::error("channel", QStringLiteral("Attachments can't be reattached: ") + content.error().message,
-                       {{"channel", parts.config.name}, {"connector", m_config.name}, {"message", QString::number(message.messageId)}});
+            Log::error("channel", u"Attachments can't be reattached: "_s + content.error().message,
+                       {{"channel", parts.config.name},
+                        {"connector", m_config.name},
+                        {"message", QString::number(message.messageId)}});
             content = QByteArray();
         }
         if (!replaced)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/spi/connector_registry.h"
-#include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/filter_transformer.h"
+#include "engine/channel/queue/destination_queue.h"
+#include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/spi/template_text.h"
 
 #include <chrono>
@@ -90,7 +90,9 @@ public:
     Result<PropertyTree> fromSent(const QByteArray &sent) const;
     /// Returns `properties` with attachment tokens expanded for sending, or nothing if there are no
     /// tokens. A failure to read attachments is logged.
-    std::optional<PropertyTree> withAttachments(const CompiledChannel &parts, const ConnectorMessage &message, const PropertyTree &properties) const;
+    std::optional<PropertyTree> withAttachments(const CompiledChannel &parts,
+                                                const ConnectorMessage &message,
+                                                const PropertyTree &properties) const;
 
 private:
     const ConnectorConfig m_config;
@@ -104,7 +106,8 @@ private:
         std::vector<size_t> children;
         TemplateText text;
     };
-    void addTemplates(const QByteArray &path, const PropertyTree &element, std::vector<size_t> &children);
+    void addTemplates(const QByteArray &path, const PropertyTree &element,
+                      std::vector<size_t> &children);
 
     std::vector<QByteArray> m_templatePaths; ///< Properties that allow templates.
     std::vector<Template> m_templates; ///< Texts in them that contain references.

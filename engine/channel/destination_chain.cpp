@@ -7,7 +7,9 @@
 
 namespace millrace {
 
-ConnectorMessage nextConnectorMessage(const ConnectorMessage &before, const ConnectorMessage &source, const Destination &destination)
+ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
+                                      const ConnectorMessage &source,
+                                      const Destination &destination)
 {
     ConnectorMessage message;
     message.messageId = source.messageId;
@@ -25,21 +27,26 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before, const Conn
     return message;
 }
 
-void runChain(const CompiledChannel &parts, const ConnectorMessage &source, ChainRun &run, const ProcessingContext &processing, PendingCommits &pending)
+void runChain(const CompiledChannel &parts, const ConnectorMessage &source, ChainRun &run,
+              const ProcessingContext &processing, PendingCommits &pending)
 {
     for (size_t i = 0; i < run.destinations.size(); ++i) {
         if (processing.stop.stop_requested()) {
             run.complete = false; // Halted; recovery continues from the last commit.
             return;
         }
-        auto processed = DestinationProcessor(parts, *run.destinations[i], run.messages[i], processing, pending).process();
+        auto processed = DestinationProcessor(parts, *run.destinations[i], run.messages[i],
+                                              processing, pending)
+                             .process();
         if (processed.outcome == DestinationProcessor::Outcome::Lost) {
             run.complete = false;
             return;
         }
-        const bool goesOn = processed.outcome == DestinationProcessor::Outcome::Done && i + 1 < run.destinations.size();
+        const bool goesOn = processed.outcome == DestinationProcessor::Outcome::Done
+            && i + 1 < run.destinations.size();
         if (goesOn) {
-            ConnectorMessage next = nextConnectorMessage(run.messages[i], source, *run.destinations[i + 1]);
+            ConnectorMessage next = nextConnectorMessage(run.messages[i], source,
+                                                         *run.destinations[i + 1]);
             processed.last->insertConnectorMessage(next);
             processed.last->storeMaps(next);
             run.messages.push_back(std::move(next));

@@ -18,12 +18,15 @@ struct ChainRun
 };
 
 /// Creates the connector message for `destination`, with copies of the maps of `before`.
-ConnectorMessage nextConnectorMessage(const ConnectorMessage &before, const ConnectorMessage &source, const Destination &destination);
+ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
+                                      const ConnectorMessage &source,
+                                      const Destination &destination);
 
 /// Processes `run.messages.back()` and the remaining destinations in order on the calling thread.
 /// On entry `pending` holds the commits that the first send depends on; on return, those not yet
 /// awaited. Send and script failures are recorded in the messages; interruptions clear
 /// `run.complete`.
-void runChain(const CompiledChannel &parts, const ConnectorMessage &source, ChainRun &run, const ProcessingContext &processing, PendingCommits &pending);
+void runChain(const CompiledChannel &parts, const ConnectorMessage &source, ChainRun &run,
+              const ProcessingContext &processing, PendingCommits &pending);
 
 } // namespace millrace

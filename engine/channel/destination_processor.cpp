@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/destination_processor.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/content_removal.h"
@@ -23,13 +24,15 @@ QString responseKey(MetaDataId metaDataId)
 // to be changed.
 QString normalizeStatus(Response &response, bool queueEnabled)
 {
-    const bool allowed = response.status == MessageStatus::Sent || response.status == MessageStatus::Error
-                         || response.status == MessageStatus::Queued;
+    const bool allowed = response.status == MessageStatus::Sent
+        || response.status == MessageStatus::Error || response.status == MessageStatus::Queued;
     QString reason;
     if (!allowed)
-        reason = QStringLiteral("Invalid response status: %1. Status updated to ERROR.").arg(statusName(response.status));
+        reason = u"Invalid response status: %1. Status updated to ERROR."_s.arg(
+            statusName(response.status));
     else if (response.status == MessageStatus::Queued && !queueEnabled)
-        reason = QStringLiteral("The status is QUEUED, but queueing is off for this destination. Status updated to ERROR.");
+        reason = u"The status is QUEUED, but queueing is off for this destination. "
+                 "Status updated to ERROR."_s;
     if (!reason.isEmpty())
         response.status = MessageStatus::Error;
     return reason;
@@ -37,16 +40,13 @@ QString normalizeStatus(Response &response, bool queueEnabled)
 
 } // namespace
 
-DestinationProcessor::DestinationProcessor(const CompiledChannel &parts, Destination &destination, ConnectorMessage &message, const ProcessingContext &processing, PendingCommits &pending)
-    : m_parts(parts)
-    , m_destination(destination)
-    , m_settings(destination.settings())
-    , m_message(message)
-    , m_processing(processing)
-    , m_pending(pending)
-    , m_stored(message.status)
-{
-}
+DestinationProcessor::DestinationProcessor(const CompiledChannel &parts, Destination &destination,
+                                           ConnectorMessage &message,
+                                           const ProcessingContext &processing,
+                                           PendingCommits &pending)
+    : m_parts(parts), m_destination(destination), m_settings(destination.settings()),
+      m_message(message), m_processing(processing), m_pending(pending), m_stored(message.status)
+{}
 
 DestinationProcessor::Processed DestinationProcessor::process()
 {
@@ -98,9 +98,12 @@ DestinationProcessor::Processed DestinationProcessor::retry()
         if (verdict != FilterTransformer::Verdict::Accepted)
             return endWithoutSend(verdict);
     } else if (!m_message.sent) {
-        return endUnsendable(QStringLiteral("Queued message has not yet been transformed, and \"Include Filter/Transformer\" is off."));
+        return endUnsendable(u"Queued message has not yet been transformed, and "
+                             "\"Include Filter/Transformer\" is off."_s);
     }
-    Result<PropertyTree> properties = m_settings.regenerateTemplate ? Result<PropertyTree>(build()) : m_destination.fromSent(m_message.sent->data);
+    Result<PropertyTree> properties = m_settings.regenerateTemplate
+        ? Result<PropertyTree>(build())
+        : m_destination.fromSent(m_message.sent->data);
     if (!properties)
         return endUnsendable(properties.error().message);
 
@@ -135,7 +138,9 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
     outgoing.properties = m_withAttachments ? &*m_withAttachments : &properties;
     outgoing.message = &m_message;
     outgoing.heldChannels = m_processing.heldChannels;
-    outgoing.sharedMapValue = [maps = sharedMaps(m_parts)](const QString &key) { return maps.shared(key); };
+    outgoing.sharedMapValue = [maps = sharedMaps(m_parts)](const QString &key) {
+        return maps.shared(key);
+    };
     if (!m_destination.writerScript().valid())
         return outgoing;
     outgoing.runScript = [this] {
@@ -144,7 +149,11 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
         if (!outcome.failure)
             return outcome.value->response;
         const QString transport = m_destination.config().transportName;
-        return Response{MessageStatus::Error, {}, QStringLiteral("Error evaluating %1").arg(transport), outcome.failure->text(transport), ResponseCheck::None};
+        return Response{MessageStatus::Error,
+                        {},
+                        u"Error evaluating %1"_s.arg(transport),
+                        outcome.failure->text(transport),
+                        ResponseCheck::None};
     };
     return outgoing;
 }
@@ -156,7 +165,8 @@ Response DestinationProcessor::send(const PropertyTree &properties)
     const ThreadName name(m_destination.threadName());
     for (int left = m_settings.retryCount;; --left) {
         Response response = attempt(message);
-        if (response.status == MessageStatus::Sent || left <= 0 || !m_destination.waitForRetry(m_processing.stop))
+        if (response.status == MessageStatus::Sent || left <= 0
+            || !m_destination.waitForRetry(m_processing.stop))
             return response;
     }
 }
@@ -173,11 +183,15 @@ Response DestinationProcessor::attempt(const OutgoingMessage &outgoing)
         response = m_destination.responseTransformer().inbound().validateResponse(
             std::move(response), m_message.encoded ? m_message.encoded->data : QByteArray(),
             [this](const QString &key) {
-                return m_message.connectorMap.contains(key) ? m_message.connectorMap.value(key) : m_message.channelMap.value(key);
+                return m_message.connectorMap.contains(key) ? m_message.connectorMap.value(key)
+                                                            : m_message.channelMap.value(key);
             },
-            [&scope](const QString &text) { return QString::fromUtf8(TemplateText(text.toUtf8()).render(scope)); });
+            [&scope](const QString &text) {
+                return QString::fromUtf8(TemplateText(text.toUtf8()).render(scope));
+            });
         if (response.status != MessageStatus::Sent)
-            publishError(m_parts, m_message, ErrorEventType::ResponseValidation, response.error.isEmpty() ? response.statusMessage : response.error);
+            publishError(m_parts, m_message, ErrorEventType::ResponseValidation,
+                         response.error.isEmpty() ? response.statusMessage : response.error);
     }
     normalizeStatus(response, m_settings.queueEnabled);
     m_message.responseDate = QDateTime::currentMSecsSinceEpoch();
@@ -188,8 +202,10 @@ Response DestinationProcessor::attempt(const OutgoingMessage &outgoing)
 DestinationProcessor::Processed DestinationProcessor::queueUnsent()
 {
     m_message.status = MessageStatus::Queued;
-    m_message.responseMap.insert(responseKey(m_message.metaDataId),
-                                 Response{MessageStatus::Queued, {}, QStringLiteral("Message queued successfully"), {}, ResponseCheck::None});
+    m_message.responseMap.insert(
+        responseKey(m_message.metaDataId),
+        Response{
+            MessageStatus::Queued, {}, u"Message queued successfully"_s, {}, ResponseCheck::None});
     WriteBatch batch = newBatch();
     storeBuilt(batch);
     batch.storeMaps(m_message);
@@ -198,13 +214,16 @@ DestinationProcessor::Processed DestinationProcessor::queueUnsent()
     return {Outcome::Done, std::move(batch)};
 }
 
-DestinationProcessor::Processed DestinationProcessor::endWithoutSend(FilterTransformer::Verdict verdict)
+DestinationProcessor::Processed DestinationProcessor::endWithoutSend(
+    FilterTransformer::Verdict verdict)
 {
     const bool rejected = verdict == FilterTransformer::Verdict::Rejected;
     m_message.status = rejected ? MessageStatus::Filtered : MessageStatus::Error;
-    const QString reason = rejected ? QStringLiteral("Message has been filtered")
-                                    : QStringLiteral("Error converting message or evaluating filter/transformer");
-    m_message.responseMap.insert(responseKey(m_message.metaDataId), Response{m_message.status, {}, reason, {}, ResponseCheck::None});
+    const QString reason = rejected
+        ? u"Message has been filtered"_s
+        : u"Error converting message or evaluating filter/transformer"_s;
+    m_message.responseMap.insert(responseKey(m_message.metaDataId),
+                                 Response{m_message.status, {}, reason, {}, ResponseCheck::None});
     if (!rejected)
         logFailure(m_parts, m_message, m_message.processingError);
 
@@ -236,12 +255,14 @@ DestinationProcessor::Processed DestinationProcessor::endSent(Response response)
     WriteBatch batch = newBatch();
     storeBuilt(batch);
     batch.updateSend(m_message);
-    batch.storeContent(m_message, ContentType::Response, response.toStored(), m_message.responseDataType);
+    batch.storeContent(m_message, ContentType::Response, response.toStored(),
+                       m_message.responseDataType);
     if (m_destination.responseTransformer().isActiveFor(response)) {
         m_message.status = MessageStatus::Pending;
         batch.storeMaps(m_message);
         batch.updateStatus(m_message, std::exchange(m_stored, MessageStatus::Pending));
-        batch.setTransaction(m_stage == Stage::Queue ? Transaction::QueuedPending : Transaction::Pending);
+        batch.setTransaction(m_stage == Stage::Queue ? Transaction::QueuedPending
+                                                     : Transaction::Pending);
         m_pending.submit(std::move(batch), m_processing.durability);
         batch = newBatch();
     }
@@ -253,7 +274,8 @@ DestinationProcessor::Processed DestinationProcessor::finishPending()
 {
     if (!m_message.response) { // sent while the channel's storage mode kept no responses
         m_message.status = MessageStatus::Error;
-        m_message.responseError = QStringLiteral("The message was sent, but its response was not stored and cannot be processed.");
+        m_message.responseError =
+            u"The message was sent, but its response was not stored and cannot be processed."_s;
         logFailure(m_parts, m_message, m_message.responseError);
         WriteBatch batch = newBatch();
         batch.storeErrors(m_message);
@@ -261,12 +283,14 @@ DestinationProcessor::Processed DestinationProcessor::finishPending()
         return {Outcome::Done, std::move(batch)};
     }
     Response response = *m_message.response;
-    normalizeStatus(response, m_settings.queueEnabled); // queueing may have been switched off meanwhile
+    normalizeStatus(response,
+                    m_settings.queueEnabled); // queueing may have been switched off meanwhile
     return endTransformed(std::move(response), newBatch());
 }
 
 // Runs the response transformer, if active, and stores the final status.
-DestinationProcessor::Processed DestinationProcessor::endTransformed(Response response, WriteBatch batch)
+DestinationProcessor::Processed DestinationProcessor::endTransformed(Response response,
+                                                                     WriteBatch batch)
 {
     const FilterTransformer &transformer = m_destination.responseTransformer();
     const QString sendError = response.error;
@@ -282,9 +306,13 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
     }
 
     if (m_message.responseTransformed)
-        batch.storeContent(m_message, ContentType::ResponseTransformed, m_message.responseTransformed->data, m_message.responseTransformed->dataType);
+        batch.storeContent(m_message, ContentType::ResponseTransformed,
+                           m_message.responseTransformed->data,
+                           m_message.responseTransformed->dataType);
     if (m_message.processedResponse)
-        batch.storeContent(m_message, ContentType::ProcessedResponse, m_message.processedResponse->toStored(), m_message.processedResponseDataType);
+        batch.storeContent(m_message, ContentType::ProcessedResponse,
+                           m_message.processedResponse->toStored(),
+                           m_message.processedResponseDataType);
     if (verdict == FilterTransformer::Verdict::Failed) {
         m_message.processingError = sendError; // Maps and columns keep their previous values.
     } else {
@@ -313,7 +341,8 @@ void DestinationProcessor::logOutcome(const Response &response) const
     }
     if (m_message.status == MessageStatus::Error)
         logFailure(m_parts, m_message, error);
-    else if (m_message.status == MessageStatus::Queued && (m_stage == Stage::Chain || m_message.sendAttempts == 1))
+    else if (m_message.status == MessageStatus::Queued
+             && (m_stage == Stage::Chain || m_message.sendAttempts == 1))
         logQueued(m_parts, m_message, error);
 }
 
@@ -321,13 +350,15 @@ FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &res
 {
     const ConnectorMessage before = m_message; // To restore the maps if the transformer fails.
     ScriptContext context = scriptContext(m_parts, m_message, m_processing, m_pending);
-    if (m_destination.responseTransformer().runOnResponse(m_message, response, context) == FilterTransformer::Verdict::Failed) {
+    if (m_destination.responseTransformer().runOnResponse(m_message, response, context)
+        == FilterTransformer::Verdict::Failed) {
         m_message.connectorMap = before.connectorMap;
         m_message.channelMap = before.channelMap;
         m_message.responseMap = before.responseMap;
         return FilterTransformer::Verdict::Failed;
     }
-    if (const QString reason = normalizeStatus(response, m_settings.queueEnabled); !reason.isEmpty())
+    if (const QString reason = normalizeStatus(response, m_settings.queueEnabled);
+        !reason.isEmpty())
         m_message.responseError = reason;
     m_message.processedResponse = response;
     m_message.processedResponseDataType = m_destination.responseTransformer().outbound().name();
@@ -336,7 +367,8 @@ FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &res
 
 WriteBatch DestinationProcessor::newBatch() const
 {
-    return WriteBatch(m_parts.config.id, m_parts.storage, m_stage == Stage::Queue ? Transaction::Queued : Transaction::Destination);
+    return WriteBatch(m_parts.config.id, m_parts.storage,
+                      m_stage == Stage::Queue ? Transaction::Queued : Transaction::Destination);
 }
 
 void DestinationProcessor::storeBuilt(WriteBatch &batch) const
@@ -344,20 +376,26 @@ void DestinationProcessor::storeBuilt(WriteBatch &batch) const
     if (m_isTransformed) {
         batch.storeMetaData(m_message);
         if (m_message.transformed)
-            batch.storeContent(m_message, ContentType::Transformed, m_message.transformed->data, m_message.transformed->dataType);
+            batch.storeContent(m_message, ContentType::Transformed, m_message.transformed->data,
+                               m_message.transformed->dataType);
         if (m_message.encoded)
-            batch.storeContent(m_message, ContentType::Encoded, m_message.encoded->data, m_message.encoded->dataType);
+            batch.storeContent(m_message, ContentType::Encoded, m_message.encoded->data,
+                               m_message.encoded->dataType);
     }
     if (m_isBuilt)
         batch.storeContent(m_message, ContentType::Sent, m_message.sent->data);
 }
 
-void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin) const
+void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch,
+                                                DestinationQueue::Origin origin) const
 {
-    batch.whenCommitted([queue = m_destination.queue(), message = m_message, origin] { queue->add(message, origin); });
+    batch.whenCommitted([queue = m_destination.queue(), message = m_message, origin] {
+        queue->add(message, origin);
+    });
 }
 
-DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination, ConnectorMessage &message, std::stop_token halted)
+DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination,
+                                        ConnectorMessage &message, std::stop_token halted)
 {
     ProcessingContext processing; // no permits are held here
     processing.messageId = message.messageId;
@@ -373,12 +411,16 @@ DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destinatio
     if (processed.outcome == DestinationProcessor::Outcome::Lost)
         return DestinationQueue::Outcome::Halted;
     if (settled)
-        return message.status == MessageStatus::Queued ? DestinationQueue::Outcome::Queued : DestinationQueue::Outcome::Ended;
+        return message.status == MessageStatus::Queued ? DestinationQueue::Outcome::Queued
+                                                       : DestinationQueue::Outcome::Ended;
     const bool isGone = settled.error().code == ErrorCode::NotFound;
     Log::write(isGone ? LogLevel::Info : LogLevel::Error, "channel",
-               isGone ? QStringLiteral("A queued message was deleted while it was being sent") : QStringLiteral("The result of a queued message could not be stored"),
-               {{"channel", parts.config.name}, {"message", QString::number(processing.messageId)},
-                {"connector", QString::number(message.metaDataId)}, {"reason", settled.error().message}});
+               isGone ? u"A queued message was deleted while it was being sent"_s
+                      : u"The result of a queued message could not be stored"_s,
+               {{"channel", parts.config.name},
+                {"message", QString::number(processing.messageId)},
+                {"connector", QString::number(message.metaDataId)},
+                {"reason", settled.error().message}});
     return isGone ? DestinationQueue::Outcome::Gone : DestinationQueue::Outcome::Failed;
 }
 

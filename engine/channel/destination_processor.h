@@ -18,7 +18,9 @@ class DestinationProcessor
 {
 public:
     /// The commits in `pending` are awaited before anything is sent.
-    DestinationProcessor(const CompiledChannel &parts, Destination &destination, ConnectorMessage &message, const ProcessingContext &processing, PendingCommits &pending);
+    DestinationProcessor(const CompiledChannel &parts, Destination &destination,
+                         ConnectorMessage &message, const ProcessingContext &processing,
+                         PendingCommits &pending);
 
     /// Whether the chain continues after this destination.
     enum class Outcome {
@@ -58,7 +60,11 @@ private:
     WriteBatch newBatch() const;
     void storeBuilt(WriteBatch &batch) const;
     void enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin) const;
-    bool transformsInQueue() const { return m_settings.queueEnabled && m_settings.regenerateTemplate && m_settings.includeFilterTransformer; }
+    bool transformsInQueue() const
+    {
+        return m_settings.queueEnabled && m_settings.regenerateTemplate
+            && m_settings.includeFilterTransformer;
+    }
     bool halted() const { return m_processing.stop.stop_requested(); }
 
     const CompiledChannel &m_parts;
@@ -76,6 +82,7 @@ private:
 
 /// Makes one attempt to send a queued message and commits the result, removing the content if that
 /// completes the message. Called by queue threads.
-DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination, ConnectorMessage &message, std::stop_token halted);
+DestinationQueue::Outcome attemptQueued(const CompiledChannel &parts, Destination &destination,
+                                        ConnectorMessage &message, std::stop_token halted);
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/error_events.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/events/event_bus.h"
 #include "engine/model/error_text.h"
@@ -22,16 +23,20 @@ ErrorEvent errorEvent(const CompiledChannel &parts, ErrorEventType type, const Q
     return event;
 }
 
-void logLine(LogLevel level, const QString &text, const CompiledChannel &parts, const ConnectorMessage &message, const QString &error)
+void logLine(LogLevel level, const QString &text, const CompiledChannel &parts,
+             const ConnectorMessage &message, const QString &error)
 {
     Log::write(level, "channel", text,
-               {{"channel", parts.config.name}, {"message", QString::number(message.messageId)}, {"connector", message.connectorName},
+               {{"channel", parts.config.name},
+                {"message", QString::number(message.messageId)},
+                {"connector", message.connectorName},
                 {"reason", errorSummary(error)}});
 }
 
 } // namespace
 
-void publishError(const CompiledChannel &parts, const ConnectorMessage &message, ErrorEventType type, const QString &error)
+void publishError(const CompiledChannel &parts, const ConnectorMessage &message,
+                  ErrorEventType type, const QString &error)
 {
     if (!parts.events)
         return;
@@ -59,19 +64,20 @@ void publishSourceError(const CompiledChannel &parts, const QString &error)
         return;
     ErrorEvent event = errorEvent(parts, ErrorEventType::SourceConnector, error);
     event.metaDataId = sourceMetaDataId;
-    event.connectorName = QStringLiteral("Source");
+    event.connectorName = u"Source"_s;
     event.connectorType = parts.config.source.transportName;
     parts.events->publish(std::move(event));
 }
 
 void logFailure(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error)
 {
-    logLine(LogLevel::Error, QStringLiteral("A message failed"), parts, message, error);
+    logLine(LogLevel::Error, u"A message failed"_s, parts, message, error);
 }
 
 void logQueued(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error)
 {
-    logLine(LogLevel::Warning, QStringLiteral("A message could not be sent and remains queued"), parts, message, error);
+    logLine(LogLevel::Warning, u"A message could not be sent and remains queued"_s, parts, message,
+            error);
 }
 
 } // namespace millrace

@@ -11,7 +11,8 @@
 namespace millrace {
 
 /// Publishes an error in processing `message`.
-void publishError(const CompiledChannel &parts, const ConnectorMessage &message, ErrorEventType type, const QString &error);
+void publishError(const CompiledChannel &parts, const ConnectorMessage &message,
+                  ErrorEventType type, const QString &error);
 /// Publishes an error of the channel itself, such as a failed deploy script.
 void publishError(const CompiledChannel &parts, ErrorEventType type, const QString &error);
 /// Publishes a source connector error that belongs to no stored message.
@@ -19,7 +20,8 @@ void publishSourceError(const CompiledChannel &parts, const QString &error);
 
 /// Logs that a message ended in ERROR or that its postprocessor failed. Call once per message, not
 /// per attempt.
-void logFailure(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error);
+void logFailure(const CompiledChannel &parts, const ConnectorMessage &message,
+                const QString &error);
 /// Logs that a message could not be sent and will be retried from the queue.
 void logQueued(const CompiledChannel &parts, const ConnectorMessage &message, const QString &error);
 

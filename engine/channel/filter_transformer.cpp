@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/filter_transformer.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace {
 
 namespace {
@@ -18,29 +20,33 @@ MessageForm formOf(SerializationKind kind)
 // Formats the error in OIE's layout.
 QString serializerError(const DataType &type, const Error &error)
 {
-    return QStringLiteral("%1 serializer error\nERROR MESSAGE: %2").arg(type.name(), error.message);
+    return u"%1 serializer error\nERROR MESSAGE: %2"_s.arg(type.name(), error.message);
 }
 
 } // namespace
 
-Result<std::unique_ptr<FilterTransformer>> FilterTransformer::create(const Origin &place, const FilterConfig &filter,
-                                                                     const TransformerConfig &transformer, ScriptPool &scripts,
-                                                                     const DataTypeRegistry &dataTypes)
+Result<std::unique_ptr<FilterTransformer>> FilterTransformer::create(
+    const Origin &place, const FilterConfig &filter, const TransformerConfig &transformer,
+    ScriptPool &scripts, const DataTypeRegistry &dataTypes)
 {
     std::unique_ptr<FilterTransformer> self(new FilterTransformer);
     self->m_scripts = &scripts;
     auto inbound = dataTypes.create(transformer.inbound.name, transformer.inbound.properties);
     if (!inbound)
-        return Error{inbound.error().code, QStringLiteral("%1, inbound data type: %2").arg(place.name, inbound.error().message)};
+        return Error{inbound.error().code,
+                     u"%1, inbound data type: %2"_s.arg(place.name, inbound.error().message)};
     auto outbound = dataTypes.create(transformer.outbound.name, transformer.outbound.properties);
     if (!outbound)
-        return Error{outbound.error().code, QStringLiteral("%1, outbound data type: %2").arg(place.name, outbound.error().message)};
+        return Error{outbound.error().code,
+                     u"%1, outbound data type: %2"_s.arg(place.name, outbound.error().message)};
     self->m_inbound = std::move(*inbound);
     self->m_outbound = std::move(*outbound);
 
     const bool hasTemplate = !transformer.outboundTemplate.trimmed().isEmpty();
-    self->m_active = filter.hasEnabledRule() || transformer.hasEnabledStep() || self->m_inbound->name() != self->m_outbound->name()
-                     || self->m_inbound->needsSerialization() || self->m_outbound->needsDeserialization() || hasTemplate;
+    self->m_active = filter.hasEnabledRule() || transformer.hasEnabledStep()
+        || self->m_inbound->name() != self->m_outbound->name()
+        || self->m_inbound->needsSerialization() || self->m_outbound->needsDeserialization()
+        || hasTemplate;
     if (!self->m_active)
         return self;
 
@@ -60,7 +66,9 @@ Result<std::unique_ptr<FilterTransformer>> FilterTransformer::create(const Origi
     if (hasTemplate) {
         auto serialized = self->m_outbound->serialize(transformer.outboundTemplate);
         if (!serialized)
-            return Error{ErrorCode::Invalid, QStringLiteral("%1, outbound template: %2").arg(place.name, serialized.error().message)};
+            return Error{
+                ErrorCode::Invalid,
+                u"%1, outbound template: %2"_s.arg(place.name, serialized.error().message)};
         self->m_outboundTemplate = std::move(*serialized);
     }
     return self;
@@ -76,9 +84,12 @@ FilterTransformerInput FilterTransformer::inputFor(QByteArray serialized) const
     return input;
 }
 
-FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, ScriptContext &context) const
+FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
+                                                  ScriptContext &context) const
 {
-    const QByteArray content = message.processedRaw ? message.processedRaw->data : message.raw ? message.raw->data : QByteArray();
+    const QByteArray content = message.processedRaw ? message.processedRaw->data
+        : message.raw                               ? message.raw->data
+                                                    : QByteArray();
 
     const MessageMetaData metaData = m_inbound->metaData(content);
     const auto put = [&message](const char *key, const std::optional<QString> &value) {
@@ -90,7 +101,9 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
     put("mirth_version", metaData.version);
 
     if (!m_active) {
-        message.encoded = Content{m_inbound->adjustWithoutSerializing(content, *m_outbound).value_or(content), m_outbound->name()};
+        message.encoded = Content{
+            m_inbound->adjustWithoutSerializing(content, *m_outbound).value_or(content),
+            m_outbound->name()};
         return Verdict::Accepted;
     }
 
@@ -102,18 +115,22 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
     }
     // Raw messages have no serialized form.
     if (m_inbound->serializationKind() != SerializationKind::Raw)
-        message.transformed = Content{*serialized, serializationKindName(m_inbound->serializationKind())};
+        message.transformed = Content{*serialized,
+                                      serializationKindName(m_inbound->serializationKind())};
 
-    auto outcome = m_scripts->runFilterTransformer(m_script, context, inputFor(std::move(*serialized)));
+    auto outcome = m_scripts->runFilterTransformer(m_script, context,
+                                                   inputFor(std::move(*serialized)));
     if (outcome.failure) {
         const bool inFilter = outcome.failure->inFilter;
-        message.processingError = outcome.failure->text(inFilter ? QStringLiteral("Filter") : QStringLiteral("Transformer"));
+        message.processingError = outcome.failure->text(inFilter ? u"Filter"_s : u"Transformer"_s);
         if (outcome.failure->kind != ScriptFailure::Kind::Stopped)
-            context.reportError(inFilter ? ErrorEventType::Filter : ErrorEventType::Transformer, message.processingError);
+            context.reportError(inFilter ? ErrorEventType::Filter : ErrorEventType::Transformer,
+                                message.processingError);
         return Verdict::Failed;
     }
     // A rejected message keeps the last form it reached.
-    message.transformed = Content{outcome.value->message, serializationKindName(m_outbound->serializationKind())};
+    message.transformed = Content{outcome.value->message,
+                                  serializationKindName(m_outbound->serializationKind())};
     if (!outcome.value->accepted)
         return Verdict::Rejected;
     auto encoded = m_outbound->deserialize(outcome.value->message);
@@ -128,10 +145,14 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
 
 bool FilterTransformer::isActiveFor(const Response &response) const
 {
-    return m_active && (!response.message.isEmpty() || m_inbound->serializationKind() == SerializationKind::Raw);
+    return m_active
+        && (!response.message.isEmpty()
+            || m_inbound->serializationKind() == SerializationKind::Raw);
 }
 
-FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &message, Response &response, ScriptContext &context) const
+FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &message,
+                                                            Response &response,
+                                                            ScriptContext &context) const
 {
     const auto fail = [&](const QString &text) {
         message.responseError = text;
@@ -143,7 +164,8 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     if (!serialized)
         return fail(serializerError(*m_inbound, serialized.error()));
     if (m_inbound->serializationKind() != SerializationKind::Raw)
-        message.responseTransformed = Content{*serialized, serializationKindName(m_inbound->serializationKind())};
+        message.responseTransformed = Content{
+            *serialized, serializationKindName(m_inbound->serializationKind())};
 
     FilterTransformerInput input = inputFor(std::move(*serialized));
     QString statusText;
@@ -151,20 +173,22 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     input.responseStatusText = &statusText;
     auto outcome = m_scripts->runFilterTransformer(m_script, context, input);
     if (outcome.failure) {
-        const QString text = outcome.failure->text(QStringLiteral("Response Transformer"));
+        const QString text = outcome.failure->text(u"Response Transformer"_s);
         if (outcome.failure->kind != ScriptFailure::Kind::Stopped)
             context.reportError(ErrorEventType::ResponseTransformer, text);
         return fail(text);
     }
 
-    message.responseTransformed = Content{outcome.value->message, serializationKindName(m_outbound->serializationKind())};
+    message.responseTransformed = Content{outcome.value->message,
+                                          serializationKindName(m_outbound->serializationKind())};
     auto encoded = m_outbound->deserialize(outcome.value->message);
     if (!encoded)
         return fail(serializerError(*m_outbound, encoded.error()));
     response.message = std::move(*encoded);
     if (!statusText.isEmpty()) {
         response.status = MessageStatus::Error;
-        message.responseError = QStringLiteral("Invalid response status: %1. Status updated to ERROR.").arg(statusText);
+        message.responseError = u"Invalid response status: %1. Status updated to ERROR."_s.arg(
+            statusText);
     }
     return Verdict::Accepted;
 }

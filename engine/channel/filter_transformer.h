@@ -25,8 +25,10 @@ public:
     };
     /// Compiles the rules and steps into `scripts`, which must outlive the result. Fails with
     /// Invalid for a syntax error (giving its location) or an unusable data type.
-    static Result<std::unique_ptr<FilterTransformer>> create(const Origin &place, const FilterConfig &filter,
-                                                             const TransformerConfig &transformer, ScriptPool &scripts,
+    static Result<std::unique_ptr<FilterTransformer>> create(const Origin &place,
+                                                             const FilterConfig &filter,
+                                                             const TransformerConfig &transformer,
+                                                             ScriptPool &scripts,
                                                              const DataTypeRegistry &dataTypes);
 
     /// Rejected means filtered out. Failed means that a script or a serializer failed.
@@ -42,7 +44,8 @@ public:
     bool isActiveFor(const Response &response) const;
     /// Transforms `response` and sets `responseTransformed` and `processedResponse`. On failure,
     /// sets `responseError` and the response status ERROR. Requires isActiveFor().
-    Verdict runOnResponse(ConnectorMessage &message, Response &response, ScriptContext &context) const;
+    Verdict runOnResponse(ConnectorMessage &message, Response &response,
+                          ScriptContext &context) const;
     /// Returns the response text as normalized by the data type when no script runs, or nothing if
     /// it is unchanged.
     std::optional<QByteArray> adjustResponse(const Response &response) const;

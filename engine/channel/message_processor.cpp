@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/message_processor.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
+#include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/error_events.h"
-#include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/processing_scripts.h"
 #include "engine/channel/script_contexts.h"
@@ -36,7 +37,8 @@ void merge(ValueMap &into, const ValueMap &from)
 
 } // namespace
 
-MessageProcessor::MessageProcessor(const CompiledChannel &parts, WorkerPool &pool, std::stop_token stop)
+MessageProcessor::MessageProcessor(const CompiledChannel &parts, WorkerPool &pool,
+                                   std::stop_token stop)
     : m_parts(parts), m_pool(pool), m_pending(*parts.store)
 {
     m_processing.stop = std::move(stop);
@@ -54,8 +56,9 @@ Result<void> MessageProcessor::run(RawMessage raw)
     if (m_finished)
         reply();
     else
-        Log::warning("channel", QStringLiteral("A message was not finished and remains in its last committed state"),
-                     {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
+        Log::warning(
+            "channel", u"A message was not finished and remains in its last committed state"_s,
+            {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
     return m_pending.waitForAll(); // Everything must be stored before replying.
 }
 
@@ -93,9 +96,11 @@ Result<void> MessageProcessor::finishPending(const Message &processed)
     takeStored(processed);
     resumeChains({}); // The chains have ended, so no further destination is started.
     if (m_runs.empty())
-        return Error{ErrorCode::NotFound, QStringLiteral("the destination of its pending response no longer exists")};
+        return Error{ErrorCode::NotFound,
+                     u"the destination of its pending response no longer exists"_s};
     runChains();
-    m_finished = std::all_of(m_runs.begin(), m_runs.end(), [](const ChainRun &run) { return run.complete; });
+    m_finished = std::all_of(m_runs.begin(), m_runs.end(),
+                             [](const ChainRun &run) { return run.complete; });
     submitRemoval(m_parts, m_processing, m_pending); // This may have completed the message.
     return waitForFinalCommits();
 }
@@ -103,10 +108,11 @@ Result<void> MessageProcessor::finishPending(const Message &processed)
 Result<void> MessageProcessor::create(RawMessage raw)
 {
     // Disabled mode stores nothing, so it allocates no message IDs.
-    const bool overwrites = raw.reprocessing && raw.reprocessing->target == Reprocessing::Target::Overwrite;
-    auto id = overwrites               ? Result<MessageId>(raw.reprocessing->messageId)
-        : m_parts.storage.enabled      ? m_parts.store->nextMessageId(m_parts.config.id)
-                                       : Result<MessageId>(1);
+    const bool overwrites = raw.reprocessing
+        && raw.reprocessing->target == Reprocessing::Target::Overwrite;
+    auto id = overwrites          ? Result<MessageId>(raw.reprocessing->messageId)
+        : m_parts.storage.enabled ? m_parts.store->nextMessageId(m_parts.config.id)
+                                  : Result<MessageId>(1);
     if (!id)
         return id.error();
     m_reprocessing = raw.reprocessing;
@@ -118,7 +124,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     m_source.messageId = *id;
     m_source.channelId = m_parts.config.id;
     m_source.channelName = m_parts.config.name;
-    m_source.connectorName = QStringLiteral("Source");
+    m_source.connectorName = u"Source"_s;
     m_source.receivedDate = QDateTime::currentMSecsSinceEpoch();
     m_source.sourceMap = std::move(raw.sourceMap);
     if (raw.batch) {
@@ -131,7 +137,9 @@ Result<void> MessageProcessor::create(RawMessage raw)
     std::vector<MetaDataId> destinations;
     for (const auto &destination : m_parts.destinations) {
         const MetaDataId md = destination->place().metaDataId;
-        if (!raw.destinationIds || std::find(raw.destinationIds->begin(), raw.destinationIds->end(), md) != raw.destinationIds->end())
+        if (!raw.destinationIds
+            || std::find(raw.destinationIds->begin(), raw.destinationIds->end(), md)
+                != raw.destinationIds->end())
             destinations.push_back(md);
     }
     m_source.sourceMap.insert(MapKey::destinationSet, idsToValue(destinations));
@@ -151,7 +159,9 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
     if (m_reprocessing && m_reprocessing->target == Reprocessing::Target::Overwrite)
         batch.reopenMessage(m_source.messageId, m_chosenDestinations);
     else
-        batch.insertMessage(m_source.messageId, m_source.receivedDate, m_reprocessing ? std::optional(m_reprocessing->messageId) : std::nullopt);
+        batch.insertMessage(m_source.messageId, m_source.receivedDate,
+                            m_reprocessing ? std::optional(m_reprocessing->messageId)
+                                           : std::nullopt);
     batch.insertConnectorMessage(m_source);
     batch.storeSourceMap(m_source);
     for (Attachment &attachment : m_attachments)
@@ -161,14 +171,16 @@ void MessageProcessor::storeReceived(const WhenStored &whenStored)
         batch.storeErrors(m_source, ErrorKind::Response);
     if (whenStored)
         batch.whenCommitted([whenStored, source = m_source] { whenStored(source); });
-    m_pending.submit(std::move(batch), m_parts.storage.rawDurable ? Durability::Durable : Durability::Relaxed);
+    m_pending.submit(std::move(batch),
+                     m_parts.storage.rawDurable ? Durability::Durable : Durability::Relaxed);
 }
 
 // Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
 Result<void> MessageProcessor::processToTheEnd()
 {
     if (!m_source.raw)
-        failSource(QStringLiteral("The message cannot be processed: the channel's storage mode kept no raw message when it was received."));
+        failSource(u"The message cannot be processed: the channel's storage mode "
+                   "kept no raw message when it was received."_s);
     else if (runPreprocessor())
         processSource();
     if (m_source.status == MessageStatus::Transformed && !halted()) {
@@ -190,14 +202,17 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     auto extracted = m_parts.attachmentHandler->extract(raw, m_source, context);
     if (!extracted) {
         if (!halted()) {
-            publishError(m_parts, m_source, ErrorEventType::AttachmentHandler, extracted.error().message);
-            Log::error("channel", QStringLiteral("A message was rejected because its attachments could not be extracted"),
+            publishError(m_parts, m_source, ErrorEventType::AttachmentHandler,
+                         extracted.error().message);
+            Log::error("channel",
+                       u"A message was rejected because its attachments could not be extracted"_s,
                        {{"channel", m_parts.config.name}, {"reason", extracted.error().message}});
         }
         return extracted.error();
     }
     m_source.raw = Content{std::move(extracted->content), m_parts.sourceInbound->name()};
-    std::move(extracted->attachments.begin(), extracted->attachments.end(), std::back_inserter(m_attachments));
+    std::move(extracted->attachments.begin(), extracted->attachments.end(),
+              std::back_inserter(m_attachments));
     return {};
 }
 
@@ -218,7 +233,7 @@ bool MessageProcessor::runPreprocessor()
     if (halted())
         return false;
     m_source = before; // As in OIE, a failed preprocessor's map changes are discarded.
-    failSource(outcome.failure->text(QStringLiteral("Preprocessor")));
+    failSource(outcome.failure->text(u"Preprocessor"_s));
     return false;
 }
 
@@ -257,11 +272,14 @@ void MessageProcessor::processSource()
     if (m_parts.storage.storeMaps)
         batch.storeSourceMap(m_source); // the destination set may have changed
     if (m_source.processedRaw)
-        batch.storeContent(m_source, ContentType::ProcessedRaw, m_source.processedRaw->data, m_source.processedRaw->dataType);
+        batch.storeContent(m_source, ContentType::ProcessedRaw, m_source.processedRaw->data,
+                           m_source.processedRaw->dataType);
     if (m_source.transformed)
-        batch.storeContent(m_source, ContentType::Transformed, m_source.transformed->data, m_source.transformed->dataType);
+        batch.storeContent(m_source, ContentType::Transformed, m_source.transformed->data,
+                           m_source.transformed->dataType);
     if (m_source.encoded)
-        batch.storeContent(m_source, ContentType::Encoded, m_source.encoded->data, m_source.encoded->dataType);
+        batch.storeContent(m_source, ContentType::Encoded, m_source.encoded->data,
+                           m_source.encoded->dataType);
     batch.storeErrors(m_source, ErrorKind::Processing);
 
     if (m_source.status == MessageStatus::Transformed) {
@@ -274,7 +292,8 @@ void MessageProcessor::processSource()
             }
             if (run.destinations.empty())
                 continue;
-            run.messages.push_back(nextConnectorMessage(m_source, m_source, *run.destinations.front()));
+            run.messages.push_back(
+                nextConnectorMessage(m_source, m_source, *run.destinations.front()));
             batch.insertConnectorMessage(run.messages.back());
             batch.storeMaps(run.messages.back());
             m_runs.push_back(std::move(run));
@@ -308,7 +327,9 @@ void MessageProcessor::resumeChains(const std::vector<MetaDataId> &enabled)
         for (const Chain &chain : m_parts.chains) {
             for (Destination *destination : chain.destinations) {
                 const MetaDataId md = destination->place().metaDataId;
-                const bool follows = !run.destinations.empty() && std::find(enabled.begin(), enabled.end(), md) != enabled.end() && begun.insert(md).second;
+                const bool follows = !run.destinations.empty()
+                    && std::find(enabled.begin(), enabled.end(), md) != enabled.end()
+                    && begun.insert(md).second;
                 if (md == message.metaDataId || follows)
                     run.destinations.push_back(destination);
             }
@@ -318,7 +339,8 @@ void MessageProcessor::resumeChains(const std::vector<MetaDataId> &enabled)
         return run;
     };
     for (ConnectorMessage &message : stored) {
-        const bool isOpen = message.status == MessageStatus::Received || message.status == MessageStatus::Pending;
+        const bool isOpen = message.status == MessageStatus::Received
+            || message.status == MessageStatus::Pending;
         ChainRun run = isOpen ? chainFrom(message) : ChainRun{};
         if (run.destinations.empty()) { // Finished, or its destination no longer exists.
             m_ended.push_back(std::move(message));
@@ -338,7 +360,8 @@ void MessageProcessor::runChains()
     std::vector<std::future<void>> running;
     for (size_t i = 0; i + 1 < m_runs.size(); ++i) {
         auto started = m_pool.run([this, &run = m_runs[i], &mine = pending[i], number = i + 1] {
-            const ThreadName name(QStringLiteral("Destination Chain Thread %1 on %2").arg(number).arg(m_parts.threadSuffix));
+            const ThreadName name(
+                u"Destination Chain Thread %1 on %2"_s.arg(number).arg(m_parts.threadSuffix));
             runChain(m_parts, m_source, run, m_processing, mine);
         });
         if (started.valid())
@@ -357,7 +380,8 @@ void MessageProcessor::runChains()
 // chain was interrupted.
 void MessageProcessor::finish()
 {
-    const bool complete = std::all_of(m_runs.begin(), m_runs.end(), [](const ChainRun &run) { return run.complete; });
+    const bool complete = std::all_of(m_runs.begin(), m_runs.end(),
+                                      [](const ChainRun &run) { return run.complete; });
     if (!complete || halted())
         return;
     ConnectorMessage merged = mergedMessage();
@@ -371,7 +395,7 @@ void MessageProcessor::finish()
         if (halted())
             return;
         if (outcome.failure) {
-            m_source.postprocessorError = outcome.failure->text(QStringLiteral("Postprocessor"));
+            m_source.postprocessorError = outcome.failure->text(u"Postprocessor"_s);
             logFailure(m_parts, m_source, m_source.postprocessorError);
         } else if (*outcome.value) {
             merged.responseMap.insert(MapKey::postprocessor, **outcome.value);
@@ -388,13 +412,17 @@ void MessageProcessor::finish()
     const ChannelConfig &config = m_parts.config;
     const auto destinations = destinationMessages();
     const bool completed = isCompleted(m_source.status)
-                           && std::all_of(destinations.begin(), destinations.end(), [](const ConnectorMessage *m) { return isCompleted(m->status); });
+        && std::all_of(destinations.begin(), destinations.end(),
+                       [](const ConnectorMessage *m) { return isCompleted(m->status); });
     // The Metadata and Disabled modes have no content to remove.
     if (completed && m_parts.storage.storeRaw && !defersContentRemoval(m_parts)) {
         if (config.removeContentOnCompletion) {
-            batch.removeContent(m_source.messageId, config.removeOnlyFilteredOnCompletion ? WriteBatch::RemovalScope::FilteredOnly
-                                                                                          : WriteBatch::RemovalScope::All);
-            m_contentRemoved = !config.removeOnlyFilteredOnCompletion || m_source.status == MessageStatus::Filtered;
+            batch.removeContent(m_source.messageId,
+                                config.removeOnlyFilteredOnCompletion
+                                    ? WriteBatch::RemovalScope::FilteredOnly
+                                    : WriteBatch::RemovalScope::All);
+            m_contentRemoved = !config.removeOnlyFilteredOnCompletion
+                || m_source.status == MessageStatus::Filtered;
         }
         if (config.removeAttachmentsOnCompletion)
             batch.removeAttachments(m_source.messageId);
@@ -451,8 +479,8 @@ Result<void> MessageProcessor::waitForFinalCommits()
     if (m_finished)
         return {};
     if (halted())
-        return Error{ErrorCode::Stopped, QStringLiteral("the channel was halted")};
-    return Error{ErrorCode::Io, QStringLiteral("a destination chain could not store its results")};
+        return Error{ErrorCode::Stopped, u"the channel was halted"_s};
+    return Error{ErrorCode::Io, u"a destination chain could not store its results"_s};
 }
 
 std::vector<const ConnectorMessage *> MessageProcessor::destinationMessages() const
@@ -464,9 +492,10 @@ std::vector<const ConnectorMessage *> MessageProcessor::destinationMessages() co
         for (const ConnectorMessage &message : run.messages)
             messages.push_back(&message);
     }
-    std::sort(messages.begin(), messages.end(), [](const ConnectorMessage *a, const ConnectorMessage *b) {
-        return std::pair(a->chainId, a->orderId) < std::pair(b->chainId, b->orderId);
-    });
+    std::sort(messages.begin(), messages.end(),
+              [](const ConnectorMessage *a, const ConnectorMessage *b) {
+                  return std::pair(a->chainId, a->orderId) < std::pair(b->chainId, b->orderId);
+              });
     return messages;
 }
 
@@ -493,7 +522,9 @@ Message MessageProcessor::wholeMessage() const
     for (const ConnectorMessage *destination : destinationMessages())
         message.connectorMessages.push_back(*destination);
     std::sort(message.connectorMessages.begin(), message.connectorMessages.end(),
-              [](const ConnectorMessage &a, const ConnectorMessage &b) { return a.metaDataId < b.metaDataId; });
+              [](const ConnectorMessage &a, const ConnectorMessage &b) {
+                  return a.metaDataId < b.metaDataId;
+              });
     return message;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/metadata_columns.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 
 #include <QDateTime>
@@ -18,7 +19,8 @@ constexpr double numberLimit = 1e16;
 std::optional<Value> castNumber(const Value &value)
 {
     bool ok = false;
-    const double number = value.get<double>() ? *value.get<double>() : value.toText().trimmed().toDouble(&ok);
+    const double number = value.get<double>() ? *value.get<double>()
+                                              : value.toText().trimmed().toDouble(&ok);
     if ((!ok && !value.get<double>()) || !(number < numberLimit))
         return std::nullopt;
     return Value(number);
@@ -43,10 +45,26 @@ std::optional<Value> castBoolean(const Value &value)
 // The timestamp formats that OIE accepts, except those with zone names, in Qt's syntax. Most
 // specific first.
 constexpr std::array timestampPatterns{
-    "yyyy-MM-dd HH:mm:ss.zzz", "yyyy-MM-dd HH:mm:ss:zzz", "yyyy-MM-dd HH:mm:ss", "yyyy-MM-dd HH:mm",
-    "dd-MMM-yyyy HH:mm:ss.zzz", "dd-MMM-yyyy HH:mm:ss:zzz", "dd-MMM-yyyy HH:mm:ss",
-    "yyyy-MM-dd", "yyyy MM dd", "yyyy.MM.dd", "MM-dd-yyyy", "MM dd yyyy", "MM.dd.yyyy",
-    "yyyyMMddHHmmsszzz", "yyyyMMddHHmmss", "yyyyMMddHHmm", "yyyyMMdd", "MMddyyyy", "HH:mm:ss", "hh:mm AP",
+    "yyyy-MM-dd HH:mm:ss.zzz",
+    "yyyy-MM-dd HH:mm:ss:zzz",
+    "yyyy-MM-dd HH:mm:ss",
+    "yyyy-MM-dd HH:mm",
+    "dd-MMM-yyyy HH:mm:ss.zzz",
+    "dd-MMM-yyyy HH:mm:ss:zzz",
+    "dd-MMM-yyyy HH:mm:ss",
+    "yyyy-MM-dd",
+    "yyyy MM dd",
+    "yyyy.MM.dd",
+    "MM-dd-yyyy",
+    "MM dd yyyy",
+    "MM.dd.yyyy",
+    "yyyyMMddHHmmsszzz",
+    "yyyyMMddHHmmss",
+    "yyyyMMddHHmm",
+    "yyyyMMdd",
+    "MMddyyyy",
+    "HH:mm:ss",
+    "hh:mm AP",
 };
 
 std::optional<Value> castTimestamp(const Value &value)
@@ -95,7 +113,8 @@ void castMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataCo
     }
 }
 
-void fillMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataColumn> &columns, const ScriptMaps &maps)
+void fillMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataColumn> &columns,
+                         const ScriptMaps &maps)
 {
     for (const MetaDataColumn &column : columns) {
         if (column.mappingName.isEmpty())
@@ -106,9 +125,13 @@ void fillMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataCo
         if (auto cast = castMetaData(value, column.type)) {
             message.metaData.insert(column.name, *cast);
         } else {
-            Log::warning("channel", QStringLiteral("A custom metadata value does not match its column's type and is not stored"),
-                         {{"channel", message.channelName}, {"message", QString::number(message.messageId)},
-                          {"connector", message.connectorName}, {"column", column.name}});
+            Log::warning(
+                "channel",
+                u"A custom metadata value does not match its column's type and is not stored"_s,
+                {{"channel", message.channelName},
+                 {"message", QString::number(message.messageId)},
+                 {"connector", message.connectorName},
+                 {"column", column.name}});
         }
     }
 }

@@ -15,7 +15,8 @@ namespace millrace {
 /// Looks up each column's variable in the connector, channel, source, global channel, global and
 /// configuration maps, in that order. A value that cannot be converted is skipped with a logged
 /// warning. Null does not erase an earlier value.
-void fillMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataColumn> &columns, const ScriptMaps &maps);
+void fillMetaDataColumns(ConnectorMessage &message, const std::vector<MetaDataColumn> &columns,
+                         const ScriptMaps &maps);
 
 /// Converts `value` to text of at most 255 characters, a number below 10^16, a Boolean or a
 /// timestamp. Returns nothing if that is not possible.

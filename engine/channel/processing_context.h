@@ -17,7 +17,9 @@ namespace millrace {
 class PendingCommits
 {
 public:
-    explicit PendingCommits(MessageStore &store) : m_store(store), m_series(std::make_shared<BatchSeries>()) {}
+    explicit PendingCommits(MessageStore &store)
+        : m_store(store), m_series(std::make_shared<BatchSeries>())
+    {}
     /// Returns an empty instance in the same BatchSeries, so that a chain's commits fail once one
     /// of the message's has failed.
     PendingCommits forChain() const
@@ -51,7 +53,10 @@ public:
     }
     const std::vector<CommitTicket> &tickets() const { return m_tickets; }
     /// Also tracks the commits of `other`.
-    void add(const PendingCommits &other) { m_tickets.insert(m_tickets.end(), other.m_tickets.begin(), other.m_tickets.end()); }
+    void add(const PendingCommits &other)
+    {
+        m_tickets.insert(m_tickets.end(), other.m_tickets.begin(), other.m_tickets.end());
+    }
 
 private:
     MessageStore &m_store;

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/processing_scripts.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace {
 
 namespace {
 
-void report(const ScriptContext &context, const ScriptFailure &failure, ErrorEventType type, const QString &word)
+void report(const ScriptContext &context, const ScriptFailure &failure, ErrorEventType type,
+            const QString &word)
 {
     if (failure.kind != ScriptFailure::Kind::Stopped)
         context.reportError(type, failure.text(word));
@@ -13,7 +16,9 @@ void report(const ScriptContext &context, const ScriptFailure &failure, ErrorEve
 
 } // namespace
 
-ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &parts, ScriptContext &context, const QByteArray &message)
+ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &parts,
+                                                          ScriptContext &context,
+                                                          const QByteArray &message)
 {
     std::optional<QByteArray> result;
     for (const ScriptId script : {parts.globalPreprocessor, parts.preprocessor}) {
@@ -21,7 +26,8 @@ ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel 
             continue;
         auto outcome = parts.scripts->runPreprocessor(script, context, result.value_or(message));
         if (outcome.failure) {
-            report(context, *outcome.failure, ErrorEventType::PreprocessorScript, QStringLiteral("Preprocessor"));
+            report(context, *outcome.failure, ErrorEventType::PreprocessorScript,
+                   u"Preprocessor"_s);
             return outcome;
         }
         if (*outcome.value)
@@ -30,7 +36,8 @@ ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel 
     return {std::move(result), std::nullopt};
 }
 
-ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &parts, ScriptContext &context)
+ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &parts,
+                                                         ScriptContext &context)
 {
     std::optional<Response> result;
     for (const ScriptId script : {parts.postprocessor, parts.globalPostprocessor}) {
@@ -41,7 +48,8 @@ ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &
         auto outcome = parts.scripts->runPostprocessor(script, context);
         context.postprocessorResponse = nullptr;
         if (outcome.failure) {
-            report(context, *outcome.failure, ErrorEventType::PostprocessorScript, QStringLiteral("Postprocessor"));
+            report(context, *outcome.failure, ErrorEventType::PostprocessorScript,
+                   u"Postprocessor"_s);
             return outcome;
         }
         if (*outcome.value)

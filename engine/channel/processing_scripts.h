@@ -11,10 +11,13 @@ namespace millrace {
 
 /// Runs the global preprocessor, then the channel's on its result. The value is the new message, or
 /// nothing if neither returned one.
-ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &parts, ScriptContext &context, const QByteArray &message);
+ScriptOutcome<std::optional<QByteArray>> runPreprocessors(const CompiledChannel &parts,
+                                                          ScriptContext &context,
+                                                          const QByteArray &message);
 
 /// Runs the channel's postprocessor, then the global one, which receives the first result as
 /// `response` and may replace it.
-ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &parts, ScriptContext &context);
+ScriptOutcome<std::optional<Response>> runPostprocessors(const CompiledChannel &parts,
+                                                         ScriptContext &context);
 
 } // namespace millrace

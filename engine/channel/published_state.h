@@ -16,13 +16,15 @@ class PublishedState
 public:
     /// Starts as Stopped. `events` is not owned and may be null.
     PublishedState(EventBus *events, ChannelId channelId, QString channelName)
-        : m_events(events), m_channelId(std::move(channelId)), m_channelName(std::move(channelName)) {}
+        : m_events(events), m_channelId(std::move(channelId)), m_channelName(std::move(channelName))
+    {}
 
     operator ChannelState() const { return m_state; }
     PublishedState &operator=(ChannelState state)
     {
         if (m_state.exchange(state) != state && m_events)
-            m_events->publish(DeployedStateEvent{QDateTime::currentMSecsSinceEpoch(), m_channelId, m_channelName, state});
+            m_events->publish(DeployedStateEvent{QDateTime::currentMSecsSinceEpoch(), m_channelId,
+                                                 m_channelName, state});
         return *this;
     }
 

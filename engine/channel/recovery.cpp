@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/recovery.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/message_processor.h"
 
@@ -17,8 +18,14 @@ namespace {
 constexpr int unfinishedPage = 10, pendingPage = 10, receivedPage = 100;
 constexpr MessageId nothing = std::numeric_limits<MessageId>::max();
 
-MessageId idOf(MessageId id) { return id; }
-MessageId idOf(const ConnectorMessage &message) { return message.messageId; }
+MessageId idOf(MessageId id)
+{
+    return id;
+}
+MessageId idOf(const ConnectorMessage &message)
+{
+    return message.messageId;
+}
 
 // Iterates over items in message ID order, a page at a time.
 template<typename Item>
@@ -26,7 +33,9 @@ class Cursor
 {
 public:
     using Page = std::function<Result<std::vector<Item>>(MessageId after, int limit)>;
-    Cursor(Page page, int firstLimit, int limit) : m_page(std::move(page)), m_limit(firstLimit), m_nextLimit(limit) {}
+    Cursor(Page page, int firstLimit, int limit)
+        : m_page(std::move(page)), m_limit(firstLimit), m_nextLimit(limit)
+    {}
 
     // Moves to the first item with an ID greater than `after`.
     Result<void> advance(MessageId after)
@@ -39,7 +48,8 @@ public:
         if (!page)
             return page.error();
         m_limit = m_nextLimit;
-        m_items.assign(std::make_move_iterator(page->begin()), std::make_move_iterator(page->end()));
+        m_items.assign(std::make_move_iterator(page->begin()),
+                       std::make_move_iterator(page->end()));
         m_exhausted = m_items.empty();
         return {};
     }
@@ -59,18 +69,25 @@ class Recovery
 {
 public:
     // Recovers messages up to the id `upTo`.
-    Recovery(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted, std::unique_ptr<MessageReader> reader, MessageId upTo)
-        : m_parts(parts)
-        , m_pool(pool)
-        , m_halted(std::move(halted))
-        , m_reader(std::move(reader))
-        , m_upTo(upTo)
-        // With the source queue on only the first is looked at, unless older messages come after it.
-        , m_received([this](MessageId after, int limit) { return receivedAfter(after, limit); }, 1, receivedPage)
-        , m_unfinished([this](MessageId after, int limit) { return m_reader->unfinishedIds(m_parts.config.id, after, m_upTo, limit); },
-                       unfinishedPage, unfinishedPage)
-        , m_pending([this](MessageId after, int limit) { return m_reader->pendingIds(m_parts.config.id, after, m_upTo, limit); },
-                    pendingPage, pendingPage)
+    Recovery(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted,
+             std::unique_ptr<MessageReader> reader, MessageId upTo)
+        : m_parts(parts), m_pool(pool), m_halted(std::move(halted)), m_reader(std::move(reader)),
+          m_upTo(upTo)
+          // With the source queue on only the first is looked at, unless older messages come after
+          // it.
+          ,
+          m_received([this](MessageId after, int limit) { return receivedAfter(after, limit); }, 1,
+                     receivedPage),
+          m_unfinished(
+              [this](MessageId after, int limit) {
+                  return m_reader->unfinishedIds(m_parts.config.id, after, m_upTo, limit);
+              },
+              unfinishedPage, unfinishedPage),
+          m_pending(
+              [this](MessageId after, int limit) {
+                  return m_reader->pendingIds(m_parts.config.id, after, m_upTo, limit);
+              },
+              pendingPage, pendingPage)
     {}
 
     Result<void> run()
@@ -78,25 +95,32 @@ public:
         MessageId last = 0;
         for (;;) {
             if (m_halted.stop_requested())
-                return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" was halted during message recovery").arg(m_parts.config.name)};
+                return Error{ErrorCode::Stopped,
+                             u"Channel \"%1\" was halted during message recovery"_s.arg(
+                                 m_parts.config.name)};
             if (auto advanced = advance(last); !advanced)
                 return advanced;
             const bool olderOnesAreDone = m_unfinished.isExhausted() && m_pending.isExhausted();
-            const bool queueGoesOn = !m_parts.sourceSettings.respondAfterProcessing && olderOnesAreDone;
+            const bool queueGoesOn = !m_parts.sourceSettings.respondAfterProcessing
+                && olderOnesAreDone;
             const MessageId received = queueGoesOn ? nothing : m_received.id();
             last = std::min({received, m_unfinished.id(), m_pending.id()});
             if (last == nothing)
                 break;
             if (!m_parts.storage.messageRecovery) {
-                Log::info("channel", QStringLiteral("There are unfinished messages, but the storage mode does not recover them"),
+                Log::info("channel",
+                          u"There are unfinished messages, but the storage mode does "
+                          "not recover them"_s,
                           {{"channel", m_parts.config.name}, {"message", QString::number(last)}});
                 return {};
             }
             recover(last);
         }
         if (m_attempted > 0) {
-            Log::info("channel", QStringLiteral("Messages were recovered"),
-                      {{"channel", m_parts.config.name}, {"attempted", QString::number(m_attempted)}, {"recovered", QString::number(m_recovered)}});
+            Log::info("channel", u"Messages were recovered"_s,
+                      {{"channel", m_parts.config.name},
+                       {"attempted", QString::number(m_attempted)},
+                       {"recovered", QString::number(m_recovered)}});
         }
         return {};
     }
@@ -141,13 +165,14 @@ private:
         if (done)
             ++m_recovered;
         else if (!m_halted.stop_requested())
-            Log::error("channel", QStringLiteral("A message could not be recovered: ") + done.error().message,
+            Log::error("channel", u"A message could not be recovered: "_s + done.error().message,
                        {{"channel", m_parts.config.name}, {"message", QString::number(id)}});
     }
 
     Result<void> respond(MessageProcessor &path)
     {
-        const Delivery delivery = m_parts.source->respondToRecovered(*path.response(), path.source(), m_halted);
+        const Delivery delivery = m_parts.source->respondToRecovered(*path.response(),
+                                                                     path.source(), m_halted);
         return path.storeDelivery(delivery).waitForAll();
     }
 
@@ -157,8 +182,8 @@ private:
     const std::unique_ptr<MessageReader> m_reader;
     const MessageId m_upTo;
     Cursor<ConnectorMessage> m_received; // (a) RECEIVED at the source
-    Cursor<MessageId> m_unfinished;      // (b) not processed, the source done
-    Cursor<MessageId> m_pending;         // (c) with a PENDING destination
+    Cursor<MessageId> m_unfinished; // (b) not processed, the source done
+    Cursor<MessageId> m_pending; // (c) with a PENDING destination
     int m_attempted = 0;
     int m_recovered = 0;
 };

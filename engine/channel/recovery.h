@@ -13,6 +13,7 @@ namespace millrace {
 ///
 /// A message that cannot be recovered is logged and skipped. Fails with Stopped if halted, or Io if
 /// the store cannot be read; the remaining messages wait for the next start.
-Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool, std::stop_token halted);
+Result<void> recoverMessages(const CompiledChannel &parts, WorkerPool &pool,
+                             std::stop_token halted);
 
 } // namespace millrace

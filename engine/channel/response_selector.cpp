@@ -10,15 +10,19 @@ namespace millrace {
 namespace {
 
 const QLatin1String none("None"), beforeProcessing("Auto-generate (Before processing)"),
-    afterSourceTransformer("Auto-generate (After source transformer)"), destinationsCompleted("Auto-generate (Destinations completed)");
+    afterSourceTransformer("Auto-generate (After source transformer)"),
+    destinationsCompleted("Auto-generate (Destinations completed)");
 
 // Every selected chain gets a connector message in the source's commit, so a chain can be missing
 // only if no destination ran at all.
-MessageStatus destinationsStatus(const CompiledChannel &parts, const ConnectorMessage &source, const std::vector<const ConnectorMessage *> &destinations)
+MessageStatus destinationsStatus(const CompiledChannel &parts, const ConnectorMessage &source,
+                                 const std::vector<const ConnectorMessage *> &destinations)
 {
     if (parts.destinations.empty())
-        return source.status == MessageStatus::Transformed ? MessageStatus::Sent : MessageStatus::Error;
-    constexpr std::array precedence{MessageStatus::Error, MessageStatus::Queued, MessageStatus::Sent, MessageStatus::Filtered};
+        return source.status == MessageStatus::Transformed ? MessageStatus::Sent
+                                                           : MessageStatus::Error;
+    constexpr std::array precedence{MessageStatus::Error, MessageStatus::Queued,
+                                    MessageStatus::Sent, MessageStatus::Filtered};
     for (const MessageStatus status : precedence) {
         for (const ConnectorMessage *destination : destinations) {
             if (destination->status == status)
@@ -34,11 +38,13 @@ QString responseSetting(const SourceSettings &settings)
 {
     if (settings.respondAfterProcessing)
         return settings.responseVariable;
-    return settings.responseVariable.startsWith(QLatin1String("Auto-generate")) ? beforeProcessing : none;
+    return settings.responseVariable.startsWith(QLatin1String("Auto-generate")) ? beforeProcessing
+                                                                                : none;
 }
 
-Result<std::optional<Response>> selectResponse(const CompiledChannel &parts, const ConnectorMessage &source,
-                                               const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged)
+Result<std::optional<Response>> selectResponse(
+    const CompiledChannel &parts, const ConnectorMessage &source,
+    const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged)
 {
     const QString setting = responseSetting(parts.sourceSettings);
     if (setting.isEmpty() || setting == none)
@@ -63,7 +69,8 @@ Result<std::optional<Response>> selectResponse(const CompiledChannel &parts, con
         return std::optional<Response>();
     if (const Response *response = found->response())
         return std::optional<Response>(*response);
-    return std::optional<Response>(Response{MessageStatus::Sent, found->toText().toUtf8(), {}, {}, ResponseCheck::None});
+    return std::optional<Response>(
+        Response{MessageStatus::Sent, found->toText().toUtf8(), {}, {}, ResponseCheck::None});
 }
 
 } // namespace millrace

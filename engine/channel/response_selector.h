@@ -16,7 +16,8 @@ QString responseSetting(const SourceSettings &settings);
 /// Returns the response, or nothing if none is to be sent. `source` holds the merged response map,
 /// and `merged` the maps for acknowledgment templates. Fails if the data type cannot generate the
 /// acknowledgment.
-Result<std::optional<Response>> selectResponse(const CompiledChannel &parts, const ConnectorMessage &source,
-                                               const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged);
+Result<std::optional<Response>> selectResponse(
+    const CompiledChannel &parts, const ConnectorMessage &source,
+    const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged);
 
 } // namespace millrace

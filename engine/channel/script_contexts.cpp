@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/script_contexts.h"
 
-#include "engine/channel/error_events.h"
+#include "engine/base/literals.h"
 #include "engine/channel/attachment/script_attachments.h"
+#include "engine/channel/error_events.h"
 #include "engine/channel/spi/template_text.h"
 
 namespace millrace {
@@ -18,7 +19,7 @@ Response route(ConnectorHost &host, const QString &target, bool byId, RawMessage
 {
     const ChannelId id = byId ? target : host.channelIdByName(target);
     if (id.isEmpty())
-        return failed({ErrorCode::NotFound, QStringLiteral("There is no channel named \"%1\"").arg(target)});
+        return failed({ErrorCode::NotFound, u"There is no channel named \"%1\""_s.arg(target)});
     const auto outcome = host.routeMessage(id, std::move(message));
     return outcome ? outcome->value_or(Response{}) : failed(outcome.error());
 }
@@ -43,11 +44,14 @@ ScriptContext scriptContext(const CompiledChannel &parts)
     context.destinations = parts.destinationNames;
     context.services = parts.scriptServices;
     context.attachments = std::make_shared<ChannelAttachments>(parts, nullptr);
-    context.report = [&parts](ErrorEventType type, const QString &error) { publishError(parts, type, error); };
+    context.report = [&parts](ErrorEventType type, const QString &error) {
+        publishError(parts, type, error);
+    };
     return context;
 }
 
-ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message, const ProcessingContext &processing, PendingCommits &pending)
+ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message,
+                            const ProcessingContext &processing, PendingCommits &pending)
 {
     ScriptContext context = scriptContext(parts);
     context.maps.source = &message.sourceMap;
@@ -57,10 +61,15 @@ ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &mess
     context.connectorMessage = &message;
     context.heldChannels = processing.heldChannels;
     context.attachments = std::make_shared<ChannelAttachments>(parts, &pending);
-    context.report = [&parts, &message](ErrorEventType type, const QString &error) { publishError(parts, message, type, error); };
-    context.replacer = [maps = context.maps, &message](const QByteArray &text) { return TemplateText(text).render({&message, maps}); };
+    context.report = [&parts, &message](ErrorEventType type, const QString &error) {
+        publishError(parts, message, type, error);
+    };
+    context.replacer = [maps = context.maps, &message](const QByteArray &text) {
+        return TemplateText(text).render({&message, maps});
+    };
     ConnectorHost *host = parts.host;
-    context.router = [host, &pending, &processing](const QString &target, bool byId, RawMessage raw) {
+    context.router = [host, &pending, &processing](const QString &target, bool byId,
+                                                   RawMessage raw) {
         if (const auto settled = pending.waitForAll(); !settled)
             return failed(settled.error());
         raw.heldChannels = processing.heldChannels;
@@ -73,7 +82,9 @@ ScriptContext readerScriptContext(const CompiledChannel &parts)
 {
     ScriptContext context = scriptContext(parts);
     ConnectorHost *host = parts.host;
-    context.router = [host](const QString &target, bool byId, RawMessage message) { return route(*host, target, byId, std::move(message)); };
+    context.router = [host](const QString &target, bool byId, RawMessage message) {
+        return route(*host, target, byId, std::move(message));
+    };
     return context;
 }
 

@@ -13,7 +13,8 @@ namespace millrace {
 
 /// Returns the context for a script that works on `message`. Its `router` waits for `pending`
 /// first, because routing is an external effect.
-ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message, const ProcessingContext &processing, PendingCommits &pending);
+ScriptContext scriptContext(const CompiledChannel &parts, ConnectorMessage &message,
+                            const ProcessingContext &processing, PendingCommits &pending);
 /// Returns the context for a source connector's script, which has no message yet.
 ScriptContext readerScriptContext(const CompiledChannel &parts);
 /// Returns the context for the deploy and undeploy scripts.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/script_data_types.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
 
@@ -12,10 +13,13 @@ namespace {
 
 QByteArray prefixOf(ScriptDataTypes::Direction direction)
 {
-    return direction == ScriptDataTypes::Direction::Serialization ? "serializationProperties/" : "deserializationProperties/";
+    return direction == ScriptDataTypes::Direction::Serialization ? "serializationProperties/"
+                                                                  : "deserializationProperties/";
 }
 
-Result<std::unique_ptr<DataType>> typeWith(const DataTypeRegistry &registry, const QString &dataType, ScriptDataTypes::Direction direction,
+Result<std::unique_ptr<DataType>> typeWith(const DataTypeRegistry &registry,
+                                           const QString &dataType,
+                                           ScriptDataTypes::Direction direction,
                                            const TextPairs &properties)
 {
     PropertyTree tree;
@@ -35,12 +39,15 @@ TextPairs RegistryDataTypes::defaults(const QString &dataType, Direction directi
     const QByteArray prefix = prefixOf(direction);
     for (const PropertySpec &spec : type->properties) {
         if (spec.key.startsWith(prefix))
-            result.emplace_back(QString::fromUtf8(spec.key.mid(prefix.size())), QString::fromUtf8(spec.defaultValue));
+            result.emplace_back(QString::fromUtf8(spec.key.mid(prefix.size())),
+                                QString::fromUtf8(spec.defaultValue));
     }
     return result;
 }
 
-Result<std::optional<QByteArray>> RegistryDataTypes::toXml(const QString &dataType, const TextPairs &properties, const QByteArray &message) const
+Result<std::optional<QByteArray>> RegistryDataTypes::toXml(const QString &dataType,
+                                                           const TextPairs &properties,
+                                                           const QByteArray &message) const
 {
     const auto type = typeWith(m_registry, dataType, Direction::Serialization, properties);
     if (!type)
@@ -48,10 +55,13 @@ Result<std::optional<QByteArray>> RegistryDataTypes::toXml(const QString &dataTy
     if ((*type)->serializationKind() != SerializationKind::Xml)
         return std::optional<QByteArray>();
     auto xml = (*type)->serialize(message);
-    return xml ? Result<std::optional<QByteArray>>(std::optional(std::move(*xml))) : Result<std::optional<QByteArray>>(xml.error());
+    return xml ? Result<std::optional<QByteArray>>(std::optional(std::move(*xml)))
+               : Result<std::optional<QByteArray>>(xml.error());
 }
 
-Result<std::optional<QByteArray>> RegistryDataTypes::fromXml(const QString &dataType, const TextPairs &properties, const QByteArray &xml) const
+Result<std::optional<QByteArray>> RegistryDataTypes::fromXml(const QString &dataType,
+                                                             const TextPairs &properties,
+                                                             const QByteArray &xml) const
 {
     const auto type = typeWith(m_registry, dataType, Direction::Deserialization, properties);
     if (!type)
@@ -59,10 +69,12 @@ Result<std::optional<QByteArray>> RegistryDataTypes::fromXml(const QString &data
     if ((*type)->serializationKind() != SerializationKind::Xml)
         return std::optional<QByteArray>();
     auto message = (*type)->deserialize(xml);
-    return message ? Result<std::optional<QByteArray>>(std::optional(std::move(*message))) : Result<std::optional<QByteArray>>(message.error());
+    return message ? Result<std::optional<QByteArray>>(std::optional(std::move(*message)))
+                   : Result<std::optional<QByteArray>>(message.error());
 }
 
-Result<QByteArray> RegistryDataTypes::withPixelData(const QByteArray &dicom, std::vector<QByteArray> pieces) const
+Result<QByteArray> RegistryDataTypes::withPixelData(const QByteArray &dicom,
+                                                    std::vector<QByteArray> pieces) const
 {
     const auto header = dicomFromBase64(dicom);
     if (!header)
@@ -84,9 +96,10 @@ TextPairs RegistryDataTypes::metaData(const QString &dataType, const QByteArray 
     if (!type)
         return result;
     const MessageMetaData data = (*type)->describe(message);
-    const std::pair<QString, const std::optional<QString> &> all[] = {{QStringLiteral("mirth_source"), data.source},
-                                                                      {QStringLiteral("mirth_type"), data.type},
-                                                                      {QStringLiteral("mirth_version"), data.version}};
+    const std::pair<QString, const std::optional<QString> &> all[] = {
+        {u"mirth_source"_s, data.source},
+        {u"mirth_type"_s, data.type},
+        {u"mirth_version"_s, data.version}};
     for (const auto &[name, value] : all) {
         if (value)
             result.emplace_back(name, *value);
@@ -94,17 +107,21 @@ TextPairs RegistryDataTypes::metaData(const QString &dataType, const QByteArray 
     return result;
 }
 
-Result<QByteArray> RegistryDataTypes::acknowledge(const QByteArray &message, const Acknowledgement &answer) const
+Result<QByteArray> RegistryDataTypes::acknowledge(const QByteArray &message,
+                                                  const Acknowledgement &answer) const
 {
     if (answer.dataType != QLatin1String("HL7V2"))
-        return Error{ErrorCode::Invalid, QStringLiteral("Acknowledgments can be generated for HL7V2, not for %1").arg(answer.dataType)};
+        return Error{
+            ErrorCode::Invalid,
+            u"Acknowledgments can be generated for HL7V2, not for %1"_s.arg(answer.dataType)};
     AcknowledgementContent content;
     content.code = answer.code;
     content.text = answer.text;
     content.error = answer.error;
     if (!answer.dateFormat.isEmpty())
         content.dateFormat = answer.dateFormat;
-    return makeAcknowledgement(message, Er7ReadOptions(), content, QDateTime::currentMSecsSinceEpoch());
+    return makeAcknowledgement(message, Er7ReadOptions(), content,
+                               QDateTime::currentMSecsSinceEpoch());
 }
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/script_splitter.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/script_contexts.h"
 
 namespace millrace {
@@ -15,7 +16,7 @@ Result<std::optional<QByteArray>> ScriptSplitter::next()
     if (m_reader.failure()) // Even if the script caught the exception.
         return *m_reader.failure();
     if (outcome.failure)
-        return Error{ErrorCode::Script, outcome.failure->text(QStringLiteral("Batch script"))};
+        return Error{ErrorCode::Script, outcome.failure->text(u"Batch script"_s)};
     if (!*outcome.value || (*outcome.value)->isEmpty())
         return std::optional<QByteArray>();
     return std::move(*outcome.value);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/channel_reader.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_parts.h"
@@ -27,13 +28,15 @@ QString text(const QByteArray &utf8)
     return QString::fromUtf8(utf8);
 }
 
-// The version an element is written in. Before 3.0 it was a child element, and in 3.0.0 itself there was none.
+// The version an element is written in. Before 3.0 it was a child element, and in 3.0.0 itself
+// there was none.
 QVersionNumber versionOf(const PropertyTree &element)
 {
     QByteArray version = element.attribute("version");
     if (version.isEmpty())
         version = element.value("version");
-    return version.isEmpty() ? QVersionNumber(3, 0, 0) : QVersionNumber::fromString(text(version.trimmed()));
+    return version.isEmpty() ? QVersionNumber(3, 0, 0)
+                             : QVersionNumber::fromString(text(version.trimmed()));
 }
 
 // Returns the first element whose version is too old, or null. Elements written by third-party
@@ -113,7 +116,8 @@ QByteArray templateText(const PropertyTree &transformer, const char *name)
         return element->text;
     QByteArray encoded = element->text;
     encoded.removeIf([](char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r'; });
-    const auto decoded = QByteArray::fromBase64Encoding(encoded, QByteArray::Base64Encoding | QByteArray::AbortOnBase64DecodingErrors);
+    const auto decoded = QByteArray::fromBase64Encoding(
+        encoded, QByteArray::Base64Encoding | QByteArray::AbortOnBase64DecodingErrors);
     return decoded ? *decoded : element->text;
 }
 
@@ -144,7 +148,9 @@ PruningSettings readPruning(const PropertyTree &tree)
 {
     const auto days = [&tree](const char *name) -> std::optional<int> {
         const qint64 number = tree.number(name, -1);
-        return number < 0 ? std::nullopt : std::optional(int(std::min<qint64>(number, std::numeric_limits<int>::max())));
+        return number < 0
+            ? std::nullopt
+            : std::optional(int(std::min<qint64>(number, std::numeric_limits<int>::max())));
     };
     PruningSettings pruning;
     pruning.metadataDays = days("pruneMetaDataDays");
@@ -164,11 +170,16 @@ private:
     void readConnectors(const PropertyTree &document);
     void readProperties(const PropertyTree &properties);
     void readAttachmentHandler(const PropertyTree &tree);
-    ConnectorConfig readConnector(const PropertyTree &tree, ConnectorMode mode, MetaDataId defaultId);
+    ConnectorConfig readConnector(const PropertyTree &tree, ConnectorMode mode,
+                                  MetaDataId defaultId);
     TransformerConfig readTransformer(const PropertyTree *tree, const QString &where);
-    DataTypeConfig readDataType(const PropertyTree &transformer, const char *typeName, const char *propertiesName, const QString &where);
+    DataTypeConfig readDataType(const PropertyTree &transformer, const char *typeName,
+                                const char *propertiesName, const QString &where);
     std::optional<Error> checkMetaDataIds() const;
-    void warn(const QString &problem) { m_warnings += QStringLiteral("Channel \"%1\": %2").arg(m_channel.name, problem); }
+    void warn(const QString &problem)
+    {
+        m_warnings += u"Channel \"%1\": %2"_s.arg(m_channel.name, problem);
+    }
     // Returns a required child, or null after adding a warning.
     const PropertyTree *wanted(const PropertyTree &tree, const char *name, const QString &where);
 
@@ -187,12 +198,13 @@ Result<ReadChannel> ChannelReader::read(PropertyTree document)
     m_channel.enabled = document.flag("exportData/metadata/enabled", true);
     if (const PropertyTree *pruning = document.find("exportData/metadata/pruningSettings"))
         m_channel.pruning = readPruning(*pruning);
-    m_channel.scripts = {document.string("preprocessingScript"), document.string("postprocessingScript"), document.string("deployScript"),
+    m_channel.scripts = {document.string("preprocessingScript"),
+                         document.string("postprocessingScript"), document.string("deployScript"),
                          document.string("undeployScript")};
     readConnectors(document);
     if (const auto error = checkMetaDataIds())
         return *error;
-    if (const PropertyTree *properties = wanted(document, "properties", QStringLiteral("the channel")))
+    if (const PropertyTree *properties = wanted(document, "properties", u"the channel"_s))
         readProperties(*properties);
     m_channel.dependencyIds = readDependencyIds(document, "exportData/dependencyIds");
     m_channel.dependentIds = readDependencyIds(document, "exportData/dependentIds");
@@ -202,48 +214,56 @@ Result<ReadChannel> ChannelReader::read(PropertyTree document)
 
 std::optional<Error> ChannelReader::check(const PropertyTree &document)
 {
-    const QString named = m_channel.name.isEmpty() ? QStringLiteral("The channel") : QStringLiteral("Channel \"%1\"").arg(m_channel.name);
+    const QString named = m_channel.name.isEmpty() ? u"The channel"_s
+                                                   : u"Channel \"%1\""_s.arg(m_channel.name);
     const QVersionNumber version = versionOf(document);
     const auto outdated = [&](const QString &what, const QVersionNumber &its) {
-        return invalid(QStringLiteral("%1 is of version %2. Files from before %3 can't be read yet: import the file into version %3 or later of "
-                                      "the program that wrote it, and export it again")
-                           .arg(what, its.toString(), oldestReadable.toString()));
+        return invalid(u"%1 is of version %2. Files from before %3 can't be read "
+                       "yet: import the file into version %3 or later of "
+                       "the program that wrote it, and export it again"_s.arg(
+                           what, its.toString(), oldestReadable.toString()));
     };
     if (version < oldestReadable)
         return outdated(named, version);
     if (const PropertyTree *element = firstOutdated(document))
-        return outdated(QStringLiteral("%1 has an element <%2> that").arg(named, text(element->name)), versionOf(*element));
+        return outdated(u"%1 has an element <%2> that"_s.arg(named, text(element->name)),
+                        versionOf(*element));
     if (m_channel.id.isEmpty())
-        return invalid(QStringLiteral("%1 has no <id>").arg(named));
+        return invalid(u"%1 has no <id>"_s.arg(named));
     if (m_channel.name.isEmpty())
-        return invalid(QStringLiteral("The channel with the id \"%1\" has no <name>").arg(m_channel.id));
+        return invalid(u"The channel with the id \"%1\" has no <name>"_s.arg(m_channel.id));
     if (!document.child("sourceConnector"))
-        return invalid(QStringLiteral("%1 has no <sourceConnector>").arg(named));
+        return invalid(u"%1 has no <sourceConnector>"_s.arg(named));
     if (QVersionNumber(version.majorVersion(), version.minorVersion()) > newestKnown)
-        warn(QStringLiteral("its version %1 is newer than %2, the latest supported; it is read as that version")
+        warn(u"its version %1 is newer than %2, the latest supported; it is read as that version"_s
                  .arg(version.toString(), newestKnown.toString()));
     return std::nullopt;
 }
 
-const PropertyTree *ChannelReader::wanted(const PropertyTree &tree, const char *name, const QString &where)
+const PropertyTree *ChannelReader::wanted(const PropertyTree &tree, const char *name,
+                                          const QString &where)
 {
     const PropertyTree *child = tree.child(name);
     if (!child)
-        warn(QStringLiteral("<%1> is missing in %2; using defaults").arg(QLatin1String(name), where));
+        warn(u"<%1> is missing in %2; using defaults"_s.arg(QLatin1String(name), where));
     return child;
 }
 
 void ChannelReader::readConnectors(const PropertyTree &document)
 {
-    m_channel.source = readConnector(*document.child("sourceConnector"), ConnectorMode::Source, sourceMetaDataId);
+    m_channel.source = readConnector(*document.child("sourceConnector"), ConnectorMode::Source,
+                                     sourceMetaDataId);
     MetaDataId next = 1;
-    if (const PropertyTree *connectors = wanted(document, "destinationConnectors", QStringLiteral("the channel"))) {
+    if (const PropertyTree *connectors = wanted(document, "destinationConnectors",
+                                                u"the channel"_s)) {
         for (const PropertyTree &connector : connectors->children) {
-            m_channel.destinations.push_back(readConnector(connector, ConnectorMode::Destination, next));
+            m_channel.destinations.push_back(
+                readConnector(connector, ConnectorMode::Destination, next));
             next = std::max(next, m_channel.destinations.back().metaDataId + 1);
         }
     }
-    m_channel.nextMetaDataId = MetaDataId(std::clamp<qint64>(document.number("nextMetaDataId", next), next, std::numeric_limits<MetaDataId>::max()));
+    m_channel.nextMetaDataId = MetaDataId(std::clamp<qint64>(
+        document.number("nextMetaDataId", next), next, std::numeric_limits<MetaDataId>::max()));
 }
 
 std::optional<Error> ChannelReader::checkMetaDataIds() const
@@ -251,24 +271,28 @@ std::optional<Error> ChannelReader::checkMetaDataIds() const
     std::set<MetaDataId> seen{sourceMetaDataId};
     for (const ConnectorConfig &destination : m_channel.destinations) {
         if (!seen.insert(destination.metaDataId).second || destination.metaDataId < 0) {
-            return invalid(QStringLiteral("Channel \"%1\": the metaDataId %2 of destination \"%3\" is not unique")
-                               .arg(m_channel.name)
-                               .arg(destination.metaDataId)
-                               .arg(destination.name));
+            return invalid(
+                u"Channel \"%1\": the metaDataId %2 of destination \"%3\" is not unique"_s
+                    .arg(m_channel.name)
+                    .arg(destination.metaDataId)
+                    .arg(destination.name));
         }
     }
     return std::nullopt;
 }
 
-ConnectorConfig ChannelReader::readConnector(const PropertyTree &tree, ConnectorMode mode, MetaDataId defaultId)
+ConnectorConfig ChannelReader::readConnector(const PropertyTree &tree, ConnectorMode mode,
+                                             MetaDataId defaultId)
 {
     ConnectorConfig connector;
     connector.mode = mode;
-    connector.metaDataId = connector.isSource() ? sourceMetaDataId : readMetaDataId(tree, defaultId);
-    connector.name = tree.trimmed("name", connector.isSource() ? QStringLiteral("sourceConnector") : QString());
+    connector.metaDataId = connector.isSource() ? sourceMetaDataId
+                                                : readMetaDataId(tree, defaultId);
+    connector.name = tree.trimmed("name", connector.isSource() ? u"sourceConnector"_s : QString());
     if (connector.name.isEmpty() && !connector.isSource())
-        connector.name = QStringLiteral("Destination %1").arg(connector.metaDataId);
-    const QString where = connector.isSource() ? QStringLiteral("the source connector") : QStringLiteral("destination \"%1\"").arg(connector.name);
+        connector.name = u"Destination %1"_s.arg(connector.metaDataId);
+    const QString where = connector.isSource() ? u"the source connector"_s
+                                               : u"destination \"%1\""_s.arg(connector.name);
     connector.enabled = tree.flag("enabled", true);
     connector.waitForPrevious = tree.flag("waitForPrevious", true);
     if (const PropertyTree *properties = wanted(tree, "properties", where))
@@ -276,15 +300,19 @@ ConnectorConfig ChannelReader::readConnector(const PropertyTree &tree, Connector
     connector.transportName = tree.trimmed("transportName");
     if (connector.transportName.isEmpty()) {
         connector.transportName = transportOf(connector.properties.attribute("class"));
-        warn(QStringLiteral("<transportName> is missing in %1; inferred \"%2\" from its properties").arg(where, connector.transportName));
+        warn(u"<transportName> is missing in %1; inferred \"%2\" from its properties"_s.arg(
+            where, connector.transportName));
     }
-    connector.transformer = readTransformer(wanted(tree, "transformer", where), QStringLiteral("the transformer of ") + where);
+    connector.transformer = readTransformer(wanted(tree, "transformer", where),
+                                            u"the transformer of "_s + where);
     if (!connector.isSource()) {
         // Without a response transformer, responses are validated with the outbound data type.
         if (const PropertyTree *response = wanted(tree, "responseTransformer", where))
-            connector.responseTransformer = readTransformer(response, QStringLiteral("the response transformer of ") + where);
+            connector.responseTransformer = readTransformer(
+                response, u"the response transformer of "_s + where);
         else
-            connector.responseTransformer = TransformerConfig{{}, connector.transformer.outbound, connector.transformer.outbound, {}, {}};
+            connector.responseTransformer = TransformerConfig{
+                {}, connector.transformer.outbound, connector.transformer.outbound, {}, {}};
     }
     if (const PropertyTree *filter = wanted(tree, "filter", where))
         connector.filter.rules = readElements(*filter);
@@ -304,7 +332,8 @@ TransformerConfig ChannelReader::readTransformer(const PropertyTree *tree, const
     return transformer;
 }
 
-DataTypeConfig ChannelReader::readDataType(const PropertyTree &transformer, const char *typeName, const char *propertiesName, const QString &where)
+DataTypeConfig ChannelReader::readDataType(const PropertyTree &transformer, const char *typeName,
+                                           const char *propertiesName, const QString &where)
 {
     DataTypeConfig dataType;
     dataType.name = transformer.trimmed(typeName);
@@ -312,8 +341,9 @@ DataTypeConfig ChannelReader::readDataType(const PropertyTree &transformer, cons
         dataType.properties = *properties;
     if (dataType.name.isEmpty()) {
         const QString known = dataTypeOf(dataType.properties.attribute("class"));
-        dataType.name = known.isEmpty() ? QStringLiteral("RAW") : known;
-        warn(QStringLiteral("<%1> is missing in %2; using %3").arg(QLatin1String(typeName), where, dataType.name));
+        dataType.name = known.isEmpty() ? u"RAW"_s : known;
+        warn(u"<%1> is missing in %2; using %3"_s.arg(QLatin1String(typeName), where,
+                                                      dataType.name));
     }
     return dataType;
 }
@@ -321,12 +351,14 @@ DataTypeConfig ChannelReader::readDataType(const PropertyTree &transformer, cons
 void ChannelReader::readAttachmentHandler(const PropertyTree &tree)
 {
     AttachmentHandlerConfig &handler = m_channel.attachmentHandler;
-    handler.type = tree.trimmed("type", QStringLiteral("None"));
+    handler.type = tree.trimmed("type", u"None"_s);
     handler.className = tree.trimmed("className");
     const PropertyTree *properties = tree.child("properties");
-    for (const PropertyTree &entry : properties ? properties->children : std::vector<PropertyTree>()) {
+    for (const PropertyTree &entry :
+         properties ? properties->children : std::vector<PropertyTree>()) {
         if (entry.children.size() == 2) // <string> key, <string> value
-            handler.properties.insert(QString::fromUtf8(entry.children[0].text).trimmed(), QString::fromUtf8(entry.children[1].text));
+            handler.properties.insert(QString::fromUtf8(entry.children[0].text).trimmed(),
+                                      QString::fromUtf8(entry.children[1].text));
     }
 }
 
@@ -335,31 +367,34 @@ void ChannelReader::readProperties(const PropertyTree &properties)
     m_channel.clearGlobalChannelMap = properties.flag("clearGlobalChannelMap", true);
     m_channel.storeAttachments = properties.flag("storeAttachments", true);
     m_channel.removeContentOnCompletion = properties.flag("removeContentOnCompletion", false);
-    m_channel.removeOnlyFilteredOnCompletion = properties.flag("removeOnlyFilteredOnCompletion", false);
-    m_channel.removeAttachmentsOnCompletion = properties.flag("removeAttachmentsOnCompletion", false);
+    m_channel.removeOnlyFilteredOnCompletion = properties.flag("removeOnlyFilteredOnCompletion",
+                                                               false);
+    m_channel.removeAttachmentsOnCompletion = properties.flag("removeAttachmentsOnCompletion",
+                                                              false);
     if (const PropertyTree *attachments = properties.child("attachmentProperties"))
         readAttachmentHandler(*attachments);
 
-    const QString mode = properties.trimmed("messageStorageMode", QStringLiteral("DEVELOPMENT"));
+    const QString mode = properties.trimmed("messageStorageMode", u"DEVELOPMENT"_s);
     if (const auto storageMode = storageModeFromName(mode))
         m_channel.storageMode = *storageMode;
     else
-        warn(QStringLiteral("the message storage mode \"%1\" is unknown; using DEVELOPMENT").arg(mode));
+        warn(u"the message storage mode \"%1\" is unknown; using DEVELOPMENT"_s.arg(mode));
 
-    const QString state = properties.trimmed("initialState", QStringLiteral("STARTED"));
+    const QString state = properties.trimmed("initialState", u"STARTED"_s);
     if (state == QLatin1String("PAUSED"))
         m_channel.initialState = InitialState::Paused;
     else if (state == QLatin1String("STOPPED"))
         m_channel.initialState = InitialState::Stopped;
     else if (state != QLatin1String("STARTED"))
-        warn(QStringLiteral("the initial state \"%1\" is unknown; using STARTED").arg(state));
+        warn(u"the initial state \"%1\" is unknown; using STARTED"_s.arg(state));
 
     const PropertyTree *columns = properties.child("metaDataColumns");
     for (const PropertyTree &tree : columns ? columns->children : std::vector<PropertyTree>()) {
         MetaDataColumn column = readMetaDataColumn(tree);
-        const QString type = tree.trimmed("type", QStringLiteral("STRING"));
+        const QString type = tree.trimmed("type", u"STRING"_s);
         if (!metaDataColumnTypeFromName(type.toLatin1()))
-            warn(QStringLiteral("the type \"%1\" of metadata column %2 is unknown; using STRING").arg(type, column.name));
+            warn(u"the type \"%1\" of metadata column %2 is unknown; using STRING"_s.arg(
+                type, column.name));
         m_channel.metaDataColumns.push_back(std::move(column));
     }
 }
@@ -382,8 +417,9 @@ private:
     bool take(Result<T> item, std::vector<T> &items, const QString &what);
     bool isEmpty() const
     {
-        return m_file.channels.empty() && m_file.alerts.empty() && m_file.groups.empty() && m_file.tags.empty() && m_file.libraries.empty()
-               && !m_file.configurationMap && !m_file.globalScripts;
+        return m_file.channels.empty() && m_file.alerts.empty() && m_file.groups.empty()
+            && m_file.tags.empty() && m_file.libraries.empty() && !m_file.configurationMap
+            && !m_file.globalScripts;
     }
 
     ImportFile m_file;
@@ -392,7 +428,8 @@ private:
 
 Result<ImportFile> FileReader::read(const PropertyTree &root)
 {
-    static const std::set<QByteArray> items{"channelGroup", "alertModel", "channelTag", "codeTemplateLibrary"};
+    static const std::set<QByteArray> items{"channelGroup", "alertModel", "channelTag",
+                                            "codeTemplateLibrary"};
     static const std::set<QByteArray> lists{"list", "channelTags", "codeTemplateLibraries"};
     if (root.name == "channel")
         return readOneChannel(root);
@@ -405,16 +442,19 @@ Result<ImportFile> FileReader::read(const PropertyTree &root)
     } else if (root.name == "map" || root.name == "configurationMap") {
         readMap(root);
     } else if (root.name == "com.webreach.mirth.model.Channel") {
-        return invalid(QStringLiteral("The file is a channel of version 1.x; files from before %1 can't be read yet").arg(oldestReadable.toString()));
+        return invalid(
+            u"The file is a channel of version 1.x; files from before %1 can't be read yet"_s.arg(
+                oldestReadable.toString()));
     } else {
-        return invalid(QStringLiteral("The root element is <%1>, but it must be <channel>, <channelGroup>, <list>, <serverConfiguration>, "
-                                      "<codeTemplateLibrary>, <alertModel> or <map> (global scripts, or a configuration map)")
-                           .arg(text(root.name)));
+        return invalid(u"The root element is <%1>, but it must be <channel>, "
+                       "<channelGroup>, <list>, <serverConfiguration>, "
+                       "<codeTemplateLibrary>, <alertModel> or <map> (global "
+                       "scripts, or a configuration map)"_s.arg(text(root.name)));
     }
     if (isEmpty() && m_firstError)
         return *m_firstError;
     if (isEmpty())
-        return invalid(QStringLiteral("There is nothing in the file that can be imported"));
+        return invalid(u"There is nothing in the file that can be imported"_s);
     return std::move(m_file);
 }
 
@@ -436,7 +476,7 @@ bool FileReader::take(Result<T> item, std::vector<T> &items, const QString &what
         items.push_back(std::move(*item));
         return true;
     }
-    m_file.warnings += QStringLiteral("%1 was skipped. %2").arg(what, item.error().message);
+    m_file.warnings += u"%1 was skipped. %2"_s.arg(what, item.error().message);
     if (!m_firstError)
         m_firstError = item.error();
     return false;
@@ -449,14 +489,14 @@ void FileReader::readItem(const PropertyTree &tree)
     } else if (tree.name == "channelGroup") {
         readGroup(tree);
     } else if (tree.name == "channelTag") {
-        take(readChannelTag(tree), m_file.tags, QStringLiteral("A tag"));
+        take(readChannelTag(tree), m_file.tags, u"A tag"_s);
     } else if (tree.name == "codeTemplateLibrary") {
-        take(readCodeTemplateLibrary(tree), m_file.libraries, QStringLiteral("A code template library"));
+        take(readCodeTemplateLibrary(tree), m_file.libraries, u"A code template library"_s);
     } else if (tree.name == "alertModel") {
-        if (take(readAlert(tree), m_file.alerts, QStringLiteral("An alert")))
+        if (take(readAlert(tree), m_file.alerts, u"An alert"_s))
             m_file.warnings += alertProblems(m_file.alerts.back());
     } else {
-        m_file.warnings += QStringLiteral("<%1> is not a channel and was skipped").arg(text(tree.name));
+        m_file.warnings += u"<%1> is not a channel and was skipped"_s.arg(text(tree.name));
     }
 }
 
@@ -469,21 +509,25 @@ void FileReader::readList(const PropertyTree &list)
 void FileReader::readChannelOf(const PropertyTree &tree)
 {
     if (!tree.child("sourceConnector")) {
-        m_file.warnings += QStringLiteral("The channel with the id \"%1\" is referenced but not included in the file; it was skipped").arg(tree.trimmed("id"));
+        m_file.warnings += u"The channel with the id \"%1\" is referenced but not "
+                           "included in the file; it was skipped"_s.arg(tree.trimmed("id"));
         return;
     }
     Result<ReadChannel> read = readChannel(tree);
     const QStringList warnings = read ? read->warnings : QStringList();
-    if (take(read ? Result<ChannelConfig>(std::move(read->channel)) : Result<ChannelConfig>(read.error()), m_file.channels, QStringLiteral("A channel")))
+    if (take(read ? Result<ChannelConfig>(std::move(read->channel))
+                  : Result<ChannelConfig>(read.error()),
+             m_file.channels, u"A channel"_s))
         m_file.warnings += warnings;
 }
 
 // A group export embeds its channels, while a backup only refers to them.
 void FileReader::readGroup(const PropertyTree &tree)
 {
-    take(readChannelGroup(tree), m_file.groups, QStringLiteral("A channel group"));
+    take(readChannelGroup(tree), m_file.groups, u"A channel group"_s);
     const PropertyTree *channels = tree.child("channels");
-    for (const PropertyTree &channel : channels ? channels->children : std::vector<PropertyTree>()) {
+    for (const PropertyTree &channel :
+         channels ? channels->children : std::vector<PropertyTree>()) {
         if (channel.child("sourceConnector"))
             readItem(channel);
     }
@@ -498,21 +542,31 @@ void FileReader::readMap(const PropertyTree &map)
 
 void FileReader::readConfiguration(const PropertyTree &configuration)
 {
-    static const std::set<QByteArray> taken{"date", "channels", "channelGroups", "channelTags", "alerts", "codeTemplateLibraries",
-                                            "globalScripts", "channelDependencies", "configurationMap"};
-    for (const char *list : {"channelGroups", "channels", "channelTags", "alerts", "codeTemplateLibraries"}) {
+    static const std::set<QByteArray> taken{"date",
+                                            "channels",
+                                            "channelGroups",
+                                            "channelTags",
+                                            "alerts",
+                                            "codeTemplateLibraries",
+                                            "globalScripts",
+                                            "channelDependencies",
+                                            "configurationMap"};
+    for (const char *list :
+         {"channelGroups", "channels", "channelTags", "alerts", "codeTemplateLibraries"}) {
         if (const PropertyTree *found = configuration.child(list))
             readList(*found);
     }
-    if (const PropertyTree *scripts = configuration.child("globalScripts"); scripts && !scripts->children.empty()) {
+    if (const PropertyTree *scripts = configuration.child("globalScripts");
+        scripts && !scripts->children.empty()) {
         m_file.globalScripts = readGlobalScripts(*scripts);
         if (!m_file.globalScripts)
-            m_file.warnings += QStringLiteral("The global scripts can't be read and were skipped");
+            m_file.warnings += u"The global scripts can't be read and were skipped"_s;
     }
-    if (const PropertyTree *map = configuration.child("configurationMap"); map && !map->children.empty()) {
+    if (const PropertyTree *map = configuration.child("configurationMap");
+        map && !map->children.empty()) {
         m_file.configurationMap = readConfigurationMap(*map);
         if (!m_file.configurationMap)
-            m_file.warnings += QStringLiteral("The configuration map can't be read and was skipped");
+            m_file.warnings += u"The configuration map can't be read and was skipped"_s;
     }
     if (const PropertyTree *dependencies = configuration.child("channelDependencies"))
         readChannelDependencies(*dependencies, m_file.channels);
@@ -527,12 +581,15 @@ void FileReader::readConfiguration(const PropertyTree &configuration)
         m_file.settings = readMillraceSettings(*plugins);
     QStringList leftOut;
     for (const PropertyTree &part : configuration.children) {
-        const bool isOwn = m_file.settings && (part.name == "pluginProperties" || part.name == "serverSettings");
+        const bool isOwn = m_file.settings
+            && (part.name == "pluginProperties" || part.name == "serverSettings");
         if (!taken.contains(part.name) && !isOwn && !part.children.empty())
             leftOut += text(part.name);
     }
     if (!leftOut.isEmpty())
-        m_file.warnings += QStringLiteral("These parts of the server configuration are not supported yet: %1").arg(leftOut.join(QLatin1String(", ")));
+        m_file.warnings +=
+            u"These parts of the server configuration are not supported yet: %1"_s.arg(
+                leftOut.join(QLatin1String(", ")));
 }
 
 } // namespace

@@ -19,8 +19,11 @@ std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginP
             continue;
         std::map<QString, QString> values;
         for (const PropertyTree &property : plugin.children[1].children)
-            values.emplace(QString::fromUtf8(property.attribute("name")), QString::fromUtf8(property.text));
-        const auto pruner = [&values](const char *name) { return values[QLatin1String(prunerPrefix) + QLatin1String(name)]; };
+            values.emplace(QString::fromUtf8(property.attribute("name")),
+                           QString::fromUtf8(property.text));
+        const auto pruner = [&values](const char *name) {
+            return values[QLatin1String(prunerPrefix) + QLatin1String(name)];
+        };
         MillraceSettings settings;
         settings.workspace = settingsFrom(values);
         settings.pruner.enabled = pruner("enabled") == QLatin1String("true");
@@ -57,7 +60,8 @@ PropertyTree writeMillraceSettings(const MillraceSettings &settings)
     for (const auto &[name, value] : values)
         add(QLatin1String(prunerPrefix) + QLatin1String(name), value);
     PropertyTree plugins = element("pluginProperties");
-    plugins.children.push_back({"entry", {}, {}, {element("string", productName), std::move(properties)}});
+    plugins.children.push_back(
+        {"entry", {}, {}, {element("string", productName), std::move(properties)}});
     return plugins;
 }
 

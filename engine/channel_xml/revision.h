@@ -17,7 +17,8 @@ namespace millrace {
 /// it has none.
 inline int readRevision(const PropertyTree &document, int defaultValue)
 {
-    return int(std::clamp<qint64>(document.number("revision", defaultValue), 0, std::numeric_limits<int>::max()));
+    return int(std::clamp<qint64>(document.number("revision", defaultValue), 0,
+                                  std::numeric_limits<int>::max()));
 }
 
 /// Returns `revision` + 1, or INT_MAX if that would overflow.

@@ -26,7 +26,8 @@ PropertyTree list(const QByteArray &name, const std::vector<T> &items, Write wri
 PropertyTree globalScripts(const ChannelScripts &scripts)
 {
     PropertyTree map = element("globalScripts");
-    map.children = {entry("Undeploy", scripts.undeploy), entry("Postprocessor", scripts.postprocessing), entry("Deploy", scripts.deploy),
+    map.children = {entry("Undeploy", scripts.undeploy),
+                    entry("Postprocessor", scripts.postprocessing), entry("Deploy", scripts.deploy),
                     entry("Preprocessor", scripts.preprocessing)};
     return map;
 }
@@ -57,15 +58,19 @@ QByteArray writeServerConfiguration(const ImportFile &workspace, const QString &
     PropertyTree root{"serverConfiguration", {{"version", writtenVersion}}, {}, {}};
     root.children.push_back(element("date", date.toUtf8()));
     root.children.push_back(list("channelGroups", workspace.groups, writeChannelGroup));
-    root.children.push_back(list("channels", workspace.channels, [](const ChannelConfig &channel) { return channel.document; }));
+    root.children.push_back(list("channels", workspace.channels,
+                                 [](const ChannelConfig &channel) { return channel.document; }));
     root.children.push_back(list("channelTags", workspace.tags, writeChannelTag));
-    root.children.push_back(list("alerts", workspace.alerts, [](const Alert &alert) { return alert.document; }));
-    root.children.push_back(list("codeTemplateLibraries", workspace.libraries, writeCodeTemplateLibrary));
+    root.children.push_back(
+        list("alerts", workspace.alerts, [](const Alert &alert) { return alert.document; }));
+    root.children.push_back(
+        list("codeTemplateLibraries", workspace.libraries, writeCodeTemplateLibrary));
     PropertyTree settings{"serverSettings", {{"version", writtenVersion}}, {}, {}};
     if (workspace.clearGlobalMap)
         settings.set("clearGlobalMap", flagText(*workspace.clearGlobalMap));
     if (workspace.newChannelColumns)
-        settings.children.push_back(list("defaultMetaDataColumns", *workspace.newChannelColumns, writeMetaDataColumn));
+        settings.children.push_back(
+            list("defaultMetaDataColumns", *workspace.newChannelColumns, writeMetaDataColumn));
     if (!settings.children.empty())
         root.children.push_back(std::move(settings));
     if (workspace.globalScripts)
@@ -73,7 +78,8 @@ QByteArray writeServerConfiguration(const ImportFile &workspace, const QString &
     if (workspace.settings)
         root.children.push_back(writeMillraceSettings(*workspace.settings));
     root.children.push_back(dependencies(workspace.channels));
-    root.children.push_back(writeConfigurationMap("configurationMap", workspace.configurationMap.value_or(ConfigurationMap())));
+    root.children.push_back(writeConfigurationMap(
+        "configurationMap", workspace.configurationMap.value_or(ConfigurationMap())));
     return writeProperties(root);
 }
 

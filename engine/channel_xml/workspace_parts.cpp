@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/workspace_parts.h"
 
-#include "engine/channel_xml/elements.h"
+#include "engine/base/literals.h"
 #include "engine/channel_xml/channel_writer.h"
+#include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/xml_tree.h"
 
 namespace millrace {
@@ -43,7 +44,8 @@ AlertChannels readAlertChannels(const PropertyTree &tree)
     channels.disabled = readIdSet(tree, "disabledChannels");
     for (const PropertyTree &entry : childrenOf(tree, "partialChannels")) {
         if (entry.children.size() == 2) // <string> the channel's id, <alertConnectors>
-            channels.partial.emplace(trimmedText(entry.children[0]), readConnectors(entry.children[1]));
+            channels.partial.emplace(trimmedText(entry.children[0]),
+                                     readConnectors(entry.children[1]));
     }
     return channels;
 }
@@ -71,7 +73,7 @@ Result<Alert> readAlert(PropertyTree document)
     alert.id = document.trimmed("id");
     alert.name = document.trimmed("name");
     if (alert.id.isEmpty() || alert.name.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("An alert has no <id> or no <name>")};
+        return Error{ErrorCode::Invalid, u"An alert has no <id> or no <name>"_s};
     alert.enabled = document.flag("enabled", false);
     if (const PropertyTree *trigger = document.child("trigger"))
         alert.trigger = readTrigger(*trigger);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/workspace_xml.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/xml_tree.h"
@@ -59,7 +60,8 @@ QByteArray typeName(CodeTemplateType type)
 
 PropertyTree writeCodeTemplate(const CodeTemplate &codeTemplate)
 {
-    PropertyTree tree = codeTemplate.document.name.isEmpty() ? versionedElement("codeTemplate") : codeTemplate.document;
+    PropertyTree tree = codeTemplate.document.name.isEmpty() ? versionedElement("codeTemplate")
+                                                             : codeTemplate.document;
     tree.set("id", codeTemplate.id.toUtf8());
     tree.set("name", codeTemplate.name.toUtf8());
     tree.set("revision", QByteArray::number(codeTemplate.revision));
@@ -70,12 +72,14 @@ PropertyTree writeCodeTemplate(const CodeTemplate &codeTemplate)
         contexts.children.push_back(element("contextType", codeContextName(context)));
     if (!tree.child("properties")) {
         PropertyTree properties = element("properties");
-        properties.attributes = {{"class", "com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties"}};
+        properties.attributes = {
+            {"class", "com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties"}};
         tree.children.push_back(std::move(properties));
     }
     // A plugin's template type is read as drag-and-drop code and must be written back unchanged.
-    if (const QByteArray known = tree.value("properties/type").trimmed();
-        known.isEmpty() || known == "FUNCTION" || known == "COMPILED_CODE" || codeTemplate.type != CodeTemplateType::DragAndDropCode)
+    if (const QByteArray known = tree.value("properties/type").trimmed(); known.isEmpty()
+        || known == "FUNCTION" || known == "COMPILED_CODE"
+        || codeTemplate.type != CodeTemplateType::DragAndDropCode)
         tree.set("properties/type", typeName(codeTemplate.type));
     tree.set("properties/code", codeTemplate.code);
     return tree;
@@ -91,26 +95,28 @@ StoredList<T> readAll(const QByteArray &xml, Result<T> (*readOne)(PropertyTree))
     };
     Result<PropertyTree> root = readXml(xml);
     if (!root) {
-        isLeft({unreadDocument, {{"encoding", "base64"}}, xml.toBase64(), {}}, root.error().message);
+        isLeft({unreadDocument, {{"encoding", "base64"}}, xml.toBase64(), {}},
+               root.error().message);
         return list;
     }
     for (size_t i = 0; i < root->children.size(); ++i) {
         PropertyTree &tree = root->children[i];
         if (tree.name == unreadDocument) {
-            isLeft(std::move(tree), QStringLiteral("An earlier document is not valid XML"));
+            isLeft(std::move(tree), u"An earlier document is not valid XML"_s);
             continue;
         }
         Result<T> item = readOne(tree);
         if (item)
             list.items.push_back(std::move(*item));
         else
-            isLeft(std::move(tree), QStringLiteral("Element %1: %2").arg(i + 1).arg(item.error().message));
+            isLeft(std::move(tree), u"Element %1: %2"_s.arg(i + 1).arg(item.error().message));
     }
     return list;
 }
 
 template<typename T>
-QByteArray writeAll(const QByteArray &name, const StoredList<T> &stored, PropertyTree (*writeOne)(const T &))
+QByteArray writeAll(const QByteArray &name, const StoredList<T> &stored,
+                    PropertyTree (*writeOne)(const T &))
 {
     PropertyTree list = element(name);
     for (const T &item : stored.items)
@@ -121,10 +127,12 @@ QByteArray writeAll(const QByteArray &name, const StoredList<T> &stored, Propert
 
 Result<ConfigurationEntry> readConfigurationEntry(PropertyTree entry)
 {
-    if (entry.name != "entry" || entry.children.size() != 2 || entry.children[1].name != configurationProperty)
-        return invalid(QStringLiteral("Not a configuration map entry"));
+    if (entry.name != "entry" || entry.children.size() != 2
+        || entry.children[1].name != configurationProperty)
+        return invalid(u"Not a configuration map entry"_s);
     const PropertyTree &property = entry.children[1];
-    return ConfigurationEntry{QString::fromUtf8(entry.children[0].text), property.string("value"), property.string("comment")};
+    return ConfigurationEntry{QString::fromUtf8(entry.children[0].text), property.string("value"),
+                              property.string("comment")};
 }
 
 PropertyTree writeConfigurationEntry(const ConfigurationEntry &entry)
@@ -138,7 +146,8 @@ PropertyTree writeConfigurationEntry(const ConfigurationEntry &entry)
 void removeChild(PropertyTree *parent, QByteArrayView name)
 {
     if (parent)
-        std::erase_if(parent->children, [name](const PropertyTree &child) { return child.name == name; });
+        std::erase_if(parent->children,
+                      [name](const PropertyTree &child) { return child.name == name; });
 }
 
 } // namespace
@@ -149,7 +158,7 @@ Result<ChannelGroup> readChannelGroup(PropertyTree document)
     group.id = document.trimmed("id");
     group.name = document.trimmed("name");
     if (group.id.isEmpty() || group.name.isEmpty())
-        return invalid(QStringLiteral("A channel group has no <id> or no <name>"));
+        return invalid(u"A channel group has no <id> or no <name>"_s);
     group.description = document.string("description");
     group.revision = readRevision(document, 1);
     for (const PropertyTree &channel : childrenOf(document, "channels")) {
@@ -163,7 +172,8 @@ Result<ChannelGroup> readChannelGroup(PropertyTree document)
 
 PropertyTree writeChannelGroup(const ChannelGroup &group)
 {
-    PropertyTree tree = group.document.name.isEmpty() ? versionedElement("channelGroup") : group.document;
+    PropertyTree tree = group.document.name.isEmpty() ? versionedElement("channelGroup")
+                                                      : group.document;
     tree.set("id", group.id.toUtf8());
     tree.set("name", group.name.toUtf8());
     tree.set("revision", QByteArray::number(group.revision));
@@ -184,10 +194,13 @@ Result<ChannelTag> readChannelTag(const PropertyTree &tree)
     tag.id = tree.trimmed("id");
     tag.name = tree.trimmed("name");
     if (tag.id.isEmpty() || tag.name.isEmpty())
-        return invalid(QStringLiteral("A tag has no <id> or no <name>"));
+        return invalid(u"A tag has no <id> or no <name>"_s);
     tag.channels = readIds<std::set<ChannelId>>(tree, "channelIds");
-    const auto part = [&tree](const char *path, int defaultValue) { return std::clamp(int(tree.number(path, defaultValue)), 0, 255); };
-    tag.colour = {part("backgroundColor/red", 0), part("backgroundColor/green", 0), part("backgroundColor/blue", 0), part("backgroundColor/alpha", 255)};
+    const auto part = [&tree](const char *path, int defaultValue) {
+        return std::clamp(int(tree.number(path, defaultValue)), 0, 255);
+    };
+    tag.colour = {part("backgroundColor/red", 0), part("backgroundColor/green", 0),
+                  part("backgroundColor/blue", 0), part("backgroundColor/alpha", 255)};
     return tag;
 }
 
@@ -197,7 +210,10 @@ PropertyTree writeChannelTag(const ChannelTag &tag)
     tree.set("id", tag.id.toUtf8());
     tree.set("name", tag.name.toUtf8());
     writeIds(tree, "channelIds", tag.channels);
-    const std::pair<const char *, int> parts[] = {{"red", tag.colour.red}, {"green", tag.colour.green}, {"blue", tag.colour.blue}, {"alpha", tag.colour.alpha}};
+    const std::pair<const char *, int> parts[] = {{"red", tag.colour.red},
+                                                  {"green", tag.colour.green},
+                                                  {"blue", tag.colour.blue},
+                                                  {"alpha", tag.colour.alpha}};
     for (const auto &[name, value] : parts)
         tree.set(QByteArray("backgroundColor/") + name, QByteArray::number(value));
     return tree;
@@ -208,7 +224,7 @@ Result<CodeTemplate> readCodeTemplate(PropertyTree document)
     CodeTemplate codeTemplate;
     codeTemplate.id = document.trimmed("id");
     if (codeTemplate.id.isEmpty())
-        return invalid(QStringLiteral("A code template has no <id>"));
+        return invalid(u"A code template has no <id>"_s);
     codeTemplate.name = document.string("name");
     codeTemplate.revision = readRevision(document, 1);
     for (const PropertyTree &item : childrenOf(document, "contextSet/delegate")) {
@@ -216,9 +232,9 @@ Result<CodeTemplate> readCodeTemplate(PropertyTree document)
             codeTemplate.contexts.insert(*context);
     }
     const QByteArray type = document.value("properties/type", "FUNCTION").trimmed();
-    codeTemplate.type = type == "FUNCTION"      ? CodeTemplateType::Function
-                        : type == "COMPILED_CODE" ? CodeTemplateType::CompiledCode
-                                                  : CodeTemplateType::DragAndDropCode;
+    codeTemplate.type = type == "FUNCTION" ? CodeTemplateType::Function
+        : type == "COMPILED_CODE"          ? CodeTemplateType::CompiledCode
+                                           : CodeTemplateType::DragAndDropCode;
     codeTemplate.code = document.value("properties/code");
     codeTemplate.document = std::move(document);
     return codeTemplate;
@@ -230,7 +246,7 @@ Result<CodeTemplateLibrary> readCodeTemplateLibrary(PropertyTree document)
     library.id = document.trimmed("id");
     library.name = document.string("name");
     if (library.id.isEmpty() || library.name.trimmed().isEmpty())
-        return invalid(QStringLiteral("A code template library has no <id> or no <name>"));
+        return invalid(u"A code template library has no <id> or no <name>"_s);
     library.description = document.string("description");
     library.revision = readRevision(document, 1);
     library.includeNewChannels = document.flag("includeNewChannels", false);
@@ -239,7 +255,8 @@ Result<CodeTemplateLibrary> readCodeTemplateLibrary(PropertyTree document)
     for (const PropertyTree &tree : childrenOf(document, "codeTemplates")) {
         Result<CodeTemplate> codeTemplate = readCodeTemplate(tree);
         if (!codeTemplate)
-            return invalid(QStringLiteral("The code template library \"%1\": %2").arg(library.name, codeTemplate.error().message));
+            return invalid(u"The code template library \"%1\": %2"_s.arg(
+                library.name, codeTemplate.error().message));
         library.templates.push_back(std::move(*codeTemplate));
     }
     removeChild(&document, "codeTemplates");
@@ -249,7 +266,8 @@ Result<CodeTemplateLibrary> readCodeTemplateLibrary(PropertyTree document)
 
 PropertyTree writeCodeTemplateLibrary(const CodeTemplateLibrary &library)
 {
-    PropertyTree tree = library.document.name.isEmpty() ? versionedElement("codeTemplateLibrary") : library.document;
+    PropertyTree tree = library.document.name.isEmpty() ? versionedElement("codeTemplateLibrary")
+                                                        : library.document;
     tree.set("id", library.id.toUtf8());
     tree.set("name", library.name.toUtf8());
     tree.set("revision", QByteArray::number(library.revision));
@@ -265,7 +283,9 @@ PropertyTree writeCodeTemplateLibrary(const CodeTemplateLibrary &library)
 
 MetaDataColumn readMetaDataColumn(const PropertyTree &tree)
 {
-    return {tree.trimmed("name").toUpper(), metaDataColumnTypeFromName(tree.value("type").trimmed()).value_or(MetaDataColumnType::String),
+    return {tree.trimmed("name").toUpper(),
+            metaDataColumnTypeFromName(tree.value("type").trimmed())
+                .value_or(MetaDataColumnType::String),
             tree.trimmed("mappingName")};
 }
 
@@ -301,7 +321,8 @@ PropertyTree writeConfigurationMap(const QByteArray &elementName, const Configur
 namespace {
 
 // Removes the list items for which `take` returns true.
-void takeOut(PropertyTree &parent, const QByteArray &listName, const std::function<bool(const PropertyTree &)> &take)
+void takeOut(PropertyTree &parent, const QByteArray &listName,
+             const std::function<bool(const PropertyTree &)> &take)
 {
     for (PropertyTree &list : parent.children) {
         if (list.name != listName)
@@ -313,7 +334,9 @@ void takeOut(PropertyTree &parent, const QByteArray &listName, const std::functi
         }
         list.children = std::move(left);
     }
-    std::erase_if(parent.children, [&listName](const PropertyTree &child) { return child.name == listName && child.children.empty(); });
+    std::erase_if(parent.children, [&listName](const PropertyTree &child) {
+        return child.name == listName && child.children.empty();
+    });
 }
 
 } // namespace
@@ -325,7 +348,8 @@ BundledParts takeBundledParts(ChannelConfig &channel)
     if (!exportData)
         return parts;
     const auto isLeft = [&](const Error &error) {
-        parts.unread += QStringLiteral("Channel \"%1\": this stays in its file and is not used. %2").arg(channel.name, error.message);
+        parts.unread += u"Channel \"%1\": this stays in its file and is not used. %2"_s.arg(
+            channel.name, error.message);
         return false;
     };
     takeOut(*exportData, "codeTemplateLibraries", [&](const PropertyTree &tree) {
@@ -334,7 +358,8 @@ BundledParts takeBundledParts(ChannelConfig &channel)
             return isLeft(library.error());
         // A bundled library is enabled for its channel even if the channel was exported under
         // another ID. It must not affect other channels.
-        const bool isOff = library->disabledChannels.contains(channel.id) && !library->enabledChannels.contains(channel.id);
+        const bool isOff = library->disabledChannels.contains(channel.id)
+            && !library->enabledChannels.contains(channel.id);
         library->enabledChannels.clear();
         if (!isOff)
             library->setEnabledFor(channel.id, true);
@@ -352,7 +377,8 @@ BundledParts takeBundledParts(ChannelConfig &channel)
     return parts;
 }
 
-std::vector<CodeTemplateLibrary> withBundledLibraries(const ChannelConfig &channel, std::vector<CodeTemplateLibrary> libraries)
+std::vector<CodeTemplateLibrary> withBundledLibraries(const ChannelConfig &channel,
+                                                      std::vector<CodeTemplateLibrary> libraries)
 {
     if (channel.document.find("exportData/codeTemplateLibraries")) {
         ChannelConfig copy = channel;
@@ -361,7 +387,8 @@ std::vector<CodeTemplateLibrary> withBundledLibraries(const ChannelConfig &chann
     return libraries;
 }
 
-PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLibrary> libraries, std::vector<ChannelTag> tags)
+PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLibrary> libraries,
+                              std::vector<ChannelTag> tags)
 {
     const BundledParts own = takeBundledParts(channel); // Parts that could not be stored.
     mergeBundledLibraries(libraries, own.libraries);
@@ -382,7 +409,8 @@ PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLib
             document.children.push_back(element("exportData"));
         PropertyTree &exportData = *document.child("exportData");
         if (PropertyTree *unread = exportData.child(list->name))
-            std::move(list->children.begin(), list->children.end(), std::back_inserter(unread->children));
+            std::move(list->children.begin(), list->children.end(),
+                      std::back_inserter(unread->children));
         else
             exportData.children.push_back(std::move(*list));
     }

@@ -58,10 +58,12 @@ struct BundledParts
 BundledParts takeBundledParts(ChannelConfig &channel);
 /// Returns `libraries` merged with any that remain in the channel's document because they could not
 /// be stored.
-std::vector<CodeTemplateLibrary> withBundledLibraries(const ChannelConfig &channel, std::vector<CodeTemplateLibrary> libraries);
+std::vector<CodeTemplateLibrary> withBundledLibraries(const ChannelConfig &channel,
+                                                      std::vector<CodeTemplateLibrary> libraries);
 /// Returns the channel's document as OIE exports it, with the libraries enabled for it and its
 /// tags.
-PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLibrary> libraries, std::vector<ChannelTag> tags);
+PropertyTree withBundledParts(ChannelConfig channel, std::vector<CodeTemplateLibrary> libraries,
+                              std::vector<ChannelTag> tags);
 
 /// A workspace list that is stored as one XML document. Unreadable items survive a load and save.
 template<typename T>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/xml_tree.h"
 
+#include "engine/base/literals.h"
 #include "engine/xml/xml_reader.h"
 
 #include <QByteArrayList>
@@ -10,7 +11,8 @@ namespace millrace {
 
 namespace {
 
-constexpr size_t maxTreeDepth = 200; // channel files reach about 20; readers and writers of trees recurse
+constexpr size_t maxTreeDepth =
+    200; // channel files reach about 20; readers and writers of trees recurse
 
 class TreeReader
 {
@@ -22,7 +24,10 @@ public:
 private:
     void startElement();
     void endElement();
-    Error problem(const QString &detail) const { return m_xml.errorHere(QStringLiteral("The XML is not supported"), detail); }
+    Error problem(const QString &detail) const
+    {
+        return m_xml.errorHere(u"The XML is not supported"_s, detail);
+    }
 
     XmlReader m_xml;
     PropertyTree m_root;
@@ -35,7 +40,7 @@ Result<PropertyTree> TreeReader::read()
         switch (m_xml.next()) {
         case XmlReader::Token::Start:
             if (m_open.size() >= maxTreeDepth)
-                return problem(QStringLiteral("elements are nested deeper than %1").arg(maxTreeDepth));
+                return problem(u"elements are nested deeper than %1"_s.arg(maxTreeDepth));
             startElement();
             break;
         case XmlReader::Token::Text:
@@ -45,7 +50,8 @@ Result<PropertyTree> TreeReader::read()
             PropertyTree &element = m_open.back();
             if (!element.children.empty()) {
                 if (!element.text.trimmed().isEmpty())
-                    return problem(QStringLiteral("<%1> mixes text and elements").arg(QString::fromUtf8(element.name)));
+                    return problem(
+                        u"<%1> mixes text and elements"_s.arg(QString::fromUtf8(element.name)));
                 element.text.clear(); // the indent
             }
             endElement();
@@ -82,7 +88,8 @@ QByteArray declaredEncoding(const QByteArray &xml)
     const qsizetype end = xml.startsWith("<?xml") ? xml.indexOf("?>") : -1;
     const QByteArray declaration = xml.left(std::max<qsizetype>(end, 0));
     const qsizetype at = declaration.indexOf("encoding");
-    const QByteArrayList parts = at < 0 ? QByteArrayList() : declaration.mid(at).replace('\'', '"').split('"');
+    const QByteArrayList parts = at < 0 ? QByteArrayList()
+                                        : declaration.mid(at).replace('\'', '"').split('"');
     return parts.size() > 1 ? parts[1].toLower() : QByteArray("utf-8");
 }
 
@@ -91,14 +98,19 @@ Result<QByteArray> toUtf8(const QByteArray &xml)
     auto encoding = QStringConverter::encodingForData(xml); // by a byte order mark
     if (!encoding) {
         const QByteArray declared = declaredEncoding(xml);
-        encoding = declared == "us-ascii" ? QStringConverter::Utf8 : QStringConverter::encodingForName(declared.constData());
+        encoding = declared == "us-ascii" ? QStringConverter::Utf8
+                                          : QStringConverter::encodingForName(declared.constData());
         if (!encoding)
-            return Error{ErrorCode::Invalid, QStringLiteral("The file's encoding \"%1\" is not supported").arg(QString::fromLatin1(declared))};
+            return Error{ErrorCode::Invalid,
+                         u"The file's encoding \"%1\" is not supported"_s.arg(
+                             QString::fromLatin1(declared))};
     }
     QStringDecoder decoder(*encoding);
     const QString text = decoder.decode(xml);
     if (decoder.hasError())
-        return Error{ErrorCode::Invalid, QStringLiteral("The file is not in the encoding %1").arg(QLatin1String(QStringConverter::nameForEncoding(*encoding)))};
+        return Error{ErrorCode::Invalid,
+                     u"The file is not in the encoding %1"_s.arg(
+                         QLatin1String(QStringConverter::nameForEncoding(*encoding)))};
     return *encoding == QStringConverter::Utf8 ? xml : text.toUtf8();
 }
 

@@ -11,7 +11,8 @@ namespace millrace {
 /// Returns nothing if `text` is not valid Base64.
 inline std::optional<QByteArray> bytesFromBase64(const QByteArray &text)
 {
-    const auto decoded = QByteArray::fromBase64Encoding(text.simplified().replace(' ', ""), QByteArray::AbortOnBase64DecodingErrors);
+    const auto decoded = QByteArray::fromBase64Encoding(text.simplified().replace(' ', ""),
+                                                        QByteArray::AbortOnBase64DecodingErrors);
     return decoded ? std::optional(*decoded) : std::nullopt;
 }
 

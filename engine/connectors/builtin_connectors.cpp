@@ -31,7 +31,8 @@ ConnectorType destination(const char *transportName, const char *propertiesClass
 }
 
 template<typename Connector, typename Create>
-ConnectorType source(const char *transportName, const char *propertiesClass, const char *threadWord, Create create)
+ConnectorType source(const char *transportName, const char *propertiesClass, const char *threadWord,
+                     Create create)
 {
     ConnectorType type{.transportName = QString::fromLatin1(transportName),
                        .mode = ConnectorMode::Source,
@@ -53,22 +54,42 @@ ConnectorRegistry builtinConnectors(const ConnectorOptions &options)
     const auto createTcpListener = [options](const ChannelConfig &channel, ConnectorHost &host) {
         return TcpListener::create(channel, host, options.maxFrameBytes);
     };
-    const auto createTcpSender = [options](const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host) {
+    const auto createTcpSender = [options](const ChannelConfig &channel,
+                                           const ConnectorConfig &config, ConnectorHost &host) {
         return TcpSender::create(channel, config, host, options.maxFrameBytes);
     };
-    const auto createHttpSender = [options](const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host) {
+    const auto createHttpSender = [options](const ChannelConfig &channel,
+                                            const ConnectorConfig &config, ConnectorHost &host) {
         return HttpSender::create(channel, config, host, options.maxFrameBytes);
     };
     return ConnectorRegistry({
-        source<TcpListener>("TCP Listener", "com.mirth.connect.connectors.tcp.TcpReceiverProperties", "TCP Receiver", createTcpListener),
-        source<ChannelReader>("Channel Reader", "com.mirth.connect.connectors.vm.VmReceiverProperties", "Channel Reader", ChannelReader::create),
-        source<FileReader>("File Reader", "com.mirth.connect.connectors.file.FileReceiverProperties", "File Reader", FileReader::create),
-        source<JavaScriptReader>("JavaScript Reader", "com.mirth.connect.connectors.js.JavaScriptReceiverProperties", "JavaScript Reader", JavaScriptReader::create),
-        destination<ChannelWriter>("Channel Writer", "com.mirth.connect.connectors.vm.VmDispatcherProperties", ChannelWriter::create),
-        destination<FileWriter>("File Writer", "com.mirth.connect.connectors.file.FileDispatcherProperties", FileWriter::create),
-        destination<HttpSender>("HTTP Sender", "com.mirth.connect.connectors.http.HttpDispatcherProperties", createHttpSender),
-        destination<JavaScriptWriter>("JavaScript Writer", "com.mirth.connect.connectors.js.JavaScriptDispatcherProperties", JavaScriptWriter::create),
-        destination<TcpSender>("TCP Sender", "com.mirth.connect.connectors.tcp.TcpDispatcherProperties", createTcpSender),
+        source<TcpListener>("TCP Listener",
+                            "com.mirth.connect.connectors.tcp.TcpReceiverProperties",
+                            "TCP Receiver", createTcpListener),
+        source<ChannelReader>("Channel Reader",
+                              "com.mirth.connect.connectors.vm.VmReceiverProperties",
+                              "Channel Reader", ChannelReader::create),
+        source<FileReader>("File Reader",
+                           "com.mirth.connect.connectors.file.FileReceiverProperties",
+                           "File Reader", FileReader::create),
+        source<JavaScriptReader>("JavaScript Reader",
+                                 "com.mirth.connect.connectors.js.JavaScriptReceiverProperties",
+                                 "JavaScript Reader", JavaScriptReader::create),
+        destination<ChannelWriter>("Channel Writer",
+                                   "com.mirth.connect.connectors.vm.VmDispatcherProperties",
+                                   ChannelWriter::create),
+        destination<FileWriter>("File Writer",
+                                "com.mirth.connect.connectors.file.FileDispatcherProperties",
+                                FileWriter::create),
+        destination<HttpSender>("HTTP Sender",
+                                "com.mirth.connect.connectors.http.HttpDispatcherProperties",
+                                createHttpSender),
+        destination<JavaScriptWriter>(
+            "JavaScript Writer", "com.mirth.connect.connectors.js.JavaScriptDispatcherProperties",
+            JavaScriptWriter::create),
+        destination<TcpSender>("TCP Sender",
+                               "com.mirth.connect.connectors.tcp.TcpDispatcherProperties",
+                               createTcpSender),
     });
 }
 

@@ -37,18 +37,21 @@ PropertySpec charsetSpec();
 std::vector<PropertySpec> joinSpecs(std::initializer_list<std::vector<PropertySpec>> lists);
 
 /// Returns a validator that accepts integers in the inclusive range.
-std::function<std::optional<QString>(const QByteArray &)> numberBetween(qint64 minimum, qint64 maximum);
+std::function<std::optional<QString>(const QByteArray &)> numberBetween(qint64 minimum,
+                                                                        qint64 maximum);
 /// Returns an error message unless `text` is a port number or contains a variable.
 std::optional<QString> portOrTemplate(const QByteArray &text);
 /// Returns an error message if `text` is blank.
 std::optional<QString> notEmpty(const QByteArray &text);
 /// Reads an integer, or `defaultValue` if the property is missing or empty. Fails with Invalid,
 /// naming the property and the range.
-Result<qint64> readNumber(const PropertyTree &properties, QByteArrayView key, qint64 defaultValue, qint64 minimum, qint64 maximum);
+Result<qint64> readNumber(const PropertyTree &properties, QByteArrayView key, qint64 defaultValue,
+                          qint64 minimum, qint64 maximum);
 /// Reads a required port from 1 to 65535. Fails with Invalid, naming the property.
 Result<quint16> readPort(const PropertyTree &properties, QByteArrayView key);
 /// Returns the trimmed property, or an empty string if it contains '$' and so varies by message.
-QString fixedText(const PropertyTree &properties, QByteArrayView key, const QString &defaultValue = {});
+QString fixedText(const PropertyTree &properties, QByteArrayView key,
+                  const QString &defaultValue = {});
 /// Returns the property as a port, or 0 if it is not a literal port number.
 quint16 fixedPort(const PropertyTree &properties, QByteArrayView key);
 

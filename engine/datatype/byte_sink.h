@@ -13,7 +13,9 @@ namespace millrace {
 class ByteSink
 {
 public:
-    explicit ByteSink(qsizetype expectedSize) : m_bytes(std::max<qsizetype>(expectedSize, 64), Qt::Uninitialized), m_start(m_bytes.data()) {}
+    explicit ByteSink(qsizetype expectedSize)
+        : m_bytes(std::max<qsizetype>(expectedSize, 64), Qt::Uninitialized), m_start(m_bytes.data())
+    {}
 
     void append(QByteArrayView bytes)
     {

@@ -60,9 +60,11 @@ public:
     virtual Result<QByteArray> deserialize(const QByteArray &serialized) const = 0;
     /// Applies cheap adjustments, such as line break conversion, to a message that is not
     /// serialized. Returns nullopt if the content is to be used unchanged.
-    virtual std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content, const DataType &outbound) const
+    virtual std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content,
+                                                               const DataType &outbound) const
     {
-        (void)content; (void)outbound;
+        (void)content;
+        (void)outbound;
         return std::nullopt;
     }
     /// Returns the metadata that is put in the connector map before any script runs. Malformed
@@ -78,15 +80,20 @@ public:
     /// Generates the automatic response to `content`, whose source message has `status`. Returns
     /// nullopt if the sender asked for no response (MSH-15), or Invalid if none can be built. The
     /// default implementation returns the status with empty content.
-    virtual Result<std::optional<Response>> acknowledge(const QByteArray &content, MessageStatus status, const TemplateReplacer &replace) const;
+    virtual Result<std::optional<Response>> acknowledge(const QByteArray &content,
+                                                        MessageStatus status,
+                                                        const TemplateReplacer &replace) const;
 
     /// Validates a destination's response whose status is SENT and returns it, possibly with a new
     /// status, error and status message. `encoded` is the destination's Encoded content. `mapValue`
     /// looks up a variable in its connector and channel maps.
-    virtual Response validateResponse(Response response, const QByteArray &encoded, const std::function<Value(const QString &)> &mapValue,
+    virtual Response validateResponse(Response response, const QByteArray &encoded,
+                                      const std::function<Value(const QString &)> &mapValue,
                                       const TemplateReplacer &replace) const
     {
-        (void)encoded; (void)mapValue; (void)replace;
+        (void)encoded;
+        (void)mapValue;
+        (void)replace;
         return response;
     }
 };
@@ -116,7 +123,8 @@ public:
     const DataTypeInfo *find(const QString &name) const;
     const std::vector<DataTypeInfo> &all() const { return m_types; }
     /// Creates a data type. Fails with Invalid for an unknown name or an invalid property.
-    Result<std::unique_ptr<DataType>> create(const QString &name, const PropertyTree &properties) const;
+    Result<std::unique_ptr<DataType>> create(const QString &name,
+                                             const PropertyTree &properties) const;
 
 private:
     std::vector<DataTypeInfo> m_types;

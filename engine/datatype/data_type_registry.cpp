@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 
 #include "engine/datatype/delimited/delimited_data_type.h"
@@ -16,14 +17,15 @@ namespace millrace {
 QString serializationKindName(SerializationKind kind)
 {
     switch (kind) {
-    case SerializationKind::Xml: return QStringLiteral("XML");
-    case SerializationKind::Json: return QStringLiteral("JSON");
-    case SerializationKind::Raw: return QStringLiteral("RAW");
+    case SerializationKind::Xml: return u"XML"_s;
+    case SerializationKind::Json: return u"JSON"_s;
+    case SerializationKind::Raw: return u"RAW"_s;
     }
     return {};
 }
 
-Result<std::optional<Response>> DataType::acknowledge(const QByteArray &, MessageStatus status, const TemplateReplacer &) const
+Result<std::optional<Response>> DataType::acknowledge(const QByteArray &, MessageStatus status,
+                                                      const TemplateReplacer &) const
 {
     Response response;
     response.status = status;
@@ -31,14 +33,16 @@ Result<std::optional<Response>> DataType::acknowledge(const QByteArray &, Messag
 }
 
 DataTypeRegistry::DataTypeRegistry()
-    : m_types{Hl7v2DataType::info(), Hl7v3DataType::info(), XmlDataType::info(), JsonDataType::info(), DelimitedDataType::info(),
-              EdiDataType::info(), NcpdpDataType::info(), DicomDataType::info(), RawDataType::info()}
+    : m_types{Hl7v2DataType::info(), Hl7v3DataType::info(),     XmlDataType::info(),
+              JsonDataType::info(),  DelimitedDataType::info(), EdiDataType::info(),
+              NcpdpDataType::info(), DicomDataType::info(),     RawDataType::info()}
 {}
 
 const DataTypeInfo *DataTypeRegistry::find(const QString &name) const
 {
-    const bool isEdi = name == QLatin1String("EDI") || name == QLatin1String("X12"); // as versions before 3.0 wrote it
-    const QString current = isEdi ? QStringLiteral("EDI/X12") : name;
+    const bool isEdi = name == QLatin1String("EDI")
+        || name == QLatin1String("X12"); // as versions before 3.0 wrote it
+    const QString current = isEdi ? u"EDI/X12"_s : name;
     for (const DataTypeInfo &type : m_types) {
         if (type.name == current)
             return &type;
@@ -46,11 +50,12 @@ const DataTypeInfo *DataTypeRegistry::find(const QString &name) const
     return nullptr;
 }
 
-Result<std::unique_ptr<DataType>> DataTypeRegistry::create(const QString &name, const PropertyTree &properties) const
+Result<std::unique_ptr<DataType>> DataTypeRegistry::create(const QString &name,
+                                                           const PropertyTree &properties) const
 {
     if (const DataTypeInfo *type = find(name))
         return type->create(properties);
-    return Error{ErrorCode::Invalid, QStringLiteral("The data type \"%1\" is not known").arg(name)};
+    return Error{ErrorCode::Invalid, u"The data type \"%1\" is not known"_s.arg(name)};
 }
 
 } // namespace millrace

@@ -60,7 +60,8 @@ QByteArrayView characterAt(QByteArrayView text, qsizetype at)
     const auto first = uchar(text[at]);
     const qsizetype wanted = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc0 ? 2 : 1;
     qsizetype length = 1;
-    while (length < wanted && at + length < text.size() && (uchar(text[at + length]) & 0xc0) == 0x80)
+    while (length < wanted && at + length < text.size()
+           && (uchar(text[at + length]) & 0xc0) == 0x80)
         ++length;
     return text.sliced(at, length == wanted ? length : 1);
 }
@@ -111,9 +112,11 @@ qsizetype findAnyOf(QByteArrayView text, QByteArrayView characters)
         const qsizetype at = findDelimiter(text, characters);
         return at < 0 ? text.size() : at;
     }
-    const bool isAscii = std::all_of(characters.begin(), characters.end(), [](char c) { return uchar(c) < 0x80; });
+    const bool isAscii = std::all_of(characters.begin(), characters.end(),
+                                     [](char c) { return uchar(c) < 0x80; });
     if (isAscii)
-        return std::find_first_of(text.begin(), text.end(), characters.begin(), characters.end()) - text.begin();
+        return std::find_first_of(text.begin(), text.end(), characters.begin(), characters.end())
+            - text.begin();
     qsizetype at = 0;
     while (at < text.size() && characters.indexOf(characterAt(text, at)) < 0)
         at += characterAt(text, at).size();

@@ -56,7 +56,9 @@ qsizetype findAnyOf(QByteArrayView text, QByteArrayView characters);
 class PieceReader
 {
 public:
-    PieceReader(QByteArrayView text, QByteArrayView delimiter) : m_rest(text), m_delimiter(delimiter) {}
+    PieceReader(QByteArrayView text, QByteArrayView delimiter)
+        : m_rest(text), m_delimiter(delimiter)
+    {}
 
     /// Stores the next piece, or returns false if there is none. Text with n delimiters has n + 1
     /// pieces.

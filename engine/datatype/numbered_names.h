@@ -14,14 +14,21 @@ class ElementPath
 {
 public:
     /// Resets the name to `segmentId`.
-    void begin(QByteArrayView segmentId) { m_name.assign(segmentId.data(), size_t(segmentId.size())); }
-    operator QByteArrayView() const { return QByteArrayView(m_name.data(), qsizetype(m_name.size())); }
+    void begin(QByteArrayView segmentId)
+    {
+        m_name.assign(segmentId.data(), size_t(segmentId.size()));
+    }
+    operator QByteArrayView() const
+    {
+        return QByteArrayView(m_name.data(), qsizetype(m_name.size()));
+    }
 
     /// Appends a dot and a number, padded with zeros to `digits`, for the lifetime of this object.
     class Child
     {
     public:
-        Child(ElementPath &path, int number, int digits = 1) : m_path(path), m_parentSize(path.m_name.size())
+        Child(ElementPath &path, int number, int digits = 1)
+            : m_path(path), m_parentSize(path.m_name.size())
         {
             char text[12];
             const qsizetype size = std::to_chars(text, text + sizeof(text), number).ptr - text;

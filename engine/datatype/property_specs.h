@@ -5,6 +5,7 @@
 /// Builds the PropertySpec values that several data types share. The functions cannot fail and are
 /// thread-safe.
 
+#include "engine/base/literals.h"
 #include "engine/model/property_spec.h"
 
 #include <utility>
@@ -14,20 +15,32 @@ namespace millrace {
 /// Describes a Boolean property.
 inline PropertySpec flagSpec(QByteArray key, QByteArray defaultValue, QString label, QString help)
 {
-    return {.key = std::move(key), .kind = PropertyKind::Flag, .defaultValue = std::move(defaultValue), .label = std::move(label), .help = std::move(help)};
+    return {.key = std::move(key),
+            .kind = PropertyKind::Flag,
+            .defaultValue = std::move(defaultValue),
+            .label = std::move(label),
+            .help = std::move(help)};
 }
 
 /// Describes a text property.
-inline PropertySpec textSpec(QByteArray key, QByteArray defaultValue, QString label, QString help, PropertyUse use = PropertyUse::Literal)
+inline PropertySpec textSpec(QByteArray key, QByteArray defaultValue, QString label, QString help,
+                             PropertyUse use = PropertyUse::Literal)
 {
-    return {.key = std::move(key), .defaultValue = std::move(defaultValue), .label = std::move(label), .help = std::move(help), .use = use};
+    return {.key = std::move(key),
+            .defaultValue = std::move(defaultValue),
+            .label = std::move(label),
+            .help = std::move(help),
+            .use = use};
 }
 
 /// Describes the script that splits a batch.
 inline PropertySpec batchScriptSpec()
 {
-    return {.key = "batchProperties/batchScript", .kind = PropertyKind::Script, .defaultValue = "", .label = QStringLiteral("Batch script"),
-            .help = QStringLiteral("Returns the next message of the batch, or nothing at its end.")};
+    return {.key = "batchProperties/batchScript",
+            .kind = PropertyKind::Script,
+            .defaultValue = "",
+            .label = u"Batch script"_s,
+            .help = u"Returns the next message of the batch, or nothing at its end."_s};
 }
 
 /// Returns `spec`, made visible only while `splitType` is selected.

@@ -16,7 +16,8 @@ constexpr char32_t replacementCharacter = 0xfffd;
 constexpr std::array<bool, 256> isPlain = [] {
     std::array<bool, 256> plain{};
     for (int c = 0; c < 256; ++c)
-        plain[size_t(c)] = c != '&' && c != '<' && c != '>' && c != '"' && c != '\'' && c != '\n' && c != '\r' && c < 0x80;
+        plain[size_t(c)] = c != '&' && c != '<' && c != '>' && c != '"' && c != '\'' && c != '\n'
+            && c != '\r' && c < 0x80;
     return plain;
 }();
 
@@ -29,7 +30,8 @@ char32_t decode(QByteArrayView character)
     for (const char c : character.sliced(1))
         code = code << 6 | (uchar(c) & 0x3f);
     constexpr char32_t smallest[] = {0, 0, 0x80, 0x800, 0x10000};
-    const bool valid = code >= smallest[character.size()] && code <= 0x10ffff && (code & ~char32_t(0x7ff)) != 0xd800;
+    const bool valid = code >= smallest[character.size()] && code <= 0x10ffff
+        && (code & ~char32_t(0x7ff)) != 0xd800;
     return valid ? code : replacementCharacter;
 }
 

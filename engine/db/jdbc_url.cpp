@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/db/jdbc_url.h"
 
+#include "engine/base/literals.h"
+
 #include <QUrl>
 #include <QUrlQuery>
 
@@ -13,10 +15,13 @@ Result<JdbcUrl> parsePostgres(const QString &rest)
     JdbcUrl result;
     result.driver = JdbcUrl::Driver::PostgreSql;
     // Without host: jdbc:postgresql:name.
-    const QUrl url(rest.startsWith(QLatin1String("//")) ? QLatin1String("postgresql:") + rest : QLatin1String("postgresql://localhost/") + rest);
+    const QUrl url(rest.startsWith(QLatin1String("//"))
+                       ? QLatin1String("postgresql:") + rest
+                       : QLatin1String("postgresql://localhost/") + rest);
     if (!url.isValid() || url.path().size() < 2)
-        return Error{ErrorCode::Invalid, QStringLiteral("The URL names no database: jdbc:postgresql:%1").arg(rest)};
-    result.host = url.host().isEmpty() ? QStringLiteral("localhost") : url.host();
+        return Error{ErrorCode::Invalid,
+                     u"The URL names no database: jdbc:postgresql:%1"_s.arg(rest)};
+    result.host = url.host().isEmpty() ? u"localhost"_s : url.host();
     result.port = url.port(0);
     result.database = url.path().mid(1);
     for (const auto &[name, value] : QUrlQuery(url).queryItems(QUrl::FullyDecoded))
@@ -38,12 +43,14 @@ Result<JdbcUrl> JdbcUrl::parse(const QString &url, const QString &driverClass)
         if (result.database.startsWith(QLatin1String("file:")))
             result.database.remove(0, 5);
         if (result.database.isEmpty())
-            result.database = QStringLiteral(":memory:");
+            result.database = u":memory:"_s;
         return result;
     }
-    const QString driver = driverClass.isEmpty() ? QString() : QStringLiteral(" (driver %1)").arg(driverClass);
-    return Error{ErrorCode::Invalid, QStringLiteral("No suitable driver for %1%2: this version connects to SQLite (jdbc:sqlite:) and PostgreSQL (jdbc:postgresql:)")
-                                         .arg(url.section(QLatin1Char(':'), 0, 1), driver)};
+    const QString driver = driverClass.isEmpty() ? QString() : u" (driver %1)"_s.arg(driverClass);
+    return Error{ErrorCode::Invalid,
+                 u"No suitable driver for %1%2: this version connects to SQLite "
+                 "(jdbc:sqlite:) and PostgreSQL (jdbc:postgresql:)"_s.arg(
+                     url.section(QLatin1Char(':'), 0, 1), driver)};
 }
 
 void JdbcUrl::apply(const QString &name, const QString &value)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/db/postgres_connection.h"
 
+#include "engine/base/literals.h"
+
 #include <QSqlDriver>
 #include <QUuid>
 #include <QVariant>
@@ -16,13 +18,18 @@ namespace millrace {
 
 namespace {
 
-// The lock that one engine holds on the database; any number that no other program is likely to choose.
+// The lock that one engine holds on the database; any number that no other program is likely to
+// choose.
 constexpr const char *engineLockKey = "7308325170464157541";
 
 template<auto free>
 struct FreeWith
 {
-    template<typename T> void operator()(T *p) const { free(p); }
+    template<typename T>
+    void operator()(T *p) const
+    {
+        free(p);
+    }
 };
 using ResultPointer = std::unique_ptr<PGresult, FreeWith<PQclear>>;
 
@@ -31,7 +38,9 @@ PGconn *postgresHandle(const QSqlDatabase &database)
     const QVariant handle = database.driver()->handle();
     // The reported type name depends on the Qt version.
     const QByteArray type = handle.isValid() ? handle.typeName() : "";
-    return type == "PGconn*" || type == "pg_conn*" ? *static_cast<PGconn *const *>(handle.constData()) : nullptr;
+    return type == "PGconn*" || type == "pg_conn*"
+        ? *static_cast<PGconn *const *>(handle.constData())
+        : nullptr;
 }
 
 // Later lines of a server message may quote patient data.
@@ -44,17 +53,19 @@ QString firstLine(const char *text)
 // in libpq.
 bool endsConnection(const QByteArray &state)
 {
-    return state.isEmpty() || state.startsWith("08") || state == "57P01" || state == "57P02" || state == "57P03";
+    return state.isEmpty() || state.startsWith("08") || state == "57P01" || state == "57P02"
+        || state == "57P03";
 }
 
 Error databaseError(const QByteArray &state, const QString &text)
 {
     ErrorCode code = ErrorCode::Io;
-    if (state == "40001" || state == "40P01" || state == "55P03") // serialization failure, deadlock, lock not available
+    if (state == "40001" || state == "40P01"
+        || state == "55P03") // serialization failure, deadlock, lock not available
         code = ErrorCode::Busy;
     else if (state.startsWith("XX00")) // data or index corrupted
         code = ErrorCode::Corrupt;
-    return {code, QStringLiteral("database: %1").arg(text)};
+    return {code, u"database: %1"_s.arg(text)};
 }
 
 // Replaces ?1 with $1 outside quotes, and sets `parameters` to the highest number.
@@ -86,7 +97,9 @@ Result<std::map<QByteArray, QByteArray>> partsOf(const QString &address)
     using Options = std::unique_ptr<PQconninfoOption, FreeWith<PQconninfoFree>>;
     const Options options(PQconninfoParse(address.toUtf8().constData(), nullptr));
     if (!options)
-        return Error{ErrorCode::Invalid, QStringLiteral("the database's address is not of the form postgresql://user@host:port/database")};
+        return Error{
+            ErrorCode::Invalid,
+            u"the database's address is not of the form postgresql://user@host:port/database"_s};
     std::map<QByteArray, QByteArray> parts;
     for (const PQconninfoOption *option = options.get(); option->keyword; ++option) {
         if (option->val)
@@ -104,7 +117,8 @@ QString addressOf(std::map<QByteArray, QByteArray> parts)
         return value.isEmpty() ? QByteArray() : before + value.toPercentEncoding() + after;
     };
     const QByteArray host = parts["host"];
-    const bool isName = !host.contains('/') && !host.contains(':') && !host.contains(','); // else among the options, at the end
+    const bool isName = !host.contains('/') && !host.contains(':')
+        && !host.contains(','); // else among the options, at the end
     QByteArray address = "postgresql://" + take("user", "", "@");
     if (isName)
         address += take("host", "", "") + take("port", ":", "");
@@ -126,7 +140,8 @@ struct PostgresConnection::Values
     std::vector<int> sizes;
     std::vector<int> formats;
 
-    explicit Values(int count) : data(size_t(count)), sizes(size_t(count)), formats(size_t(count)) {}
+    explicit Values(int count) : data(size_t(count)), sizes(size_t(count)), formats(size_t(count))
+    {}
     int count() const { return int(data.size()); }
     void set(int parameter, const char *value, qsizetype size, bool isBytes)
     {
@@ -141,14 +156,17 @@ class PostgresStatement final : public SqlStatement
 {
 public:
     PostgresStatement(PostgresConnection &connection, QByteArray name, int parameters)
-        : m_connection(connection), m_name(std::move(name)), m_values(parameters), m_kept(size_t(parameters))
-    {
-    }
+        : m_connection(connection), m_name(std::move(name)), m_values(parameters),
+          m_kept(size_t(parameters))
+    {}
     ~PostgresStatement() override { m_connection.m_discarded.push_back(m_name); }
 
     void bind(int parameter, qint64 value) override { bindNumber(parameter, value); }
     void bind(int parameter, double value) override { bindNumber(parameter, value); }
-    void bindBytes(int parameter, const QByteArray &bytes) override { m_values.set(parameter, bytes.constData(), bytes.size(), true); }
+    void bindBytes(int parameter, const QByteArray &bytes) override
+    {
+        m_values.set(parameter, bytes.constData(), bytes.size(), true);
+    }
     void bindText(int parameter, const QByteArray &utf8) override
     {
         m_values.set(parameter, utf8.isNull() ? nullptr : utf8.constData(), 0, false);
@@ -162,14 +180,18 @@ public:
     void bindNull(int parameter) override { m_values.set(parameter, nullptr, 0, false); }
 
     Result<int> run() override { return m_connection.runPrepared(m_name, m_values); }
-    Result<void> post(std::optional<ExpectedRow> expected) override { return m_connection.postPrepared(m_name, m_values, expected); }
+    Result<void> post(std::optional<ExpectedRow> expected) override
+    {
+        return m_connection.postPrepared(m_name, m_values, expected);
+    }
 
 private:
     template<typename Number>
     void bindNumber(int parameter, Number value)
     {
         std::array<char, 32> digits;
-        const auto [end, error] = std::to_chars(digits.data(), digits.data() + digits.size(), value);
+        const auto [end, error] = std::to_chars(digits.data(), digits.data() + digits.size(),
+                                                value);
         QByteArray &kept = m_kept[size_t(parameter - 1)];
         kept.resize(0); // keeps its memory
         kept.append(digits.data(), end - digits.data());
@@ -182,17 +204,20 @@ private:
     std::vector<QByteArray> m_kept;
 };
 
-Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &address, DatabaseAccess access)
+Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &address,
+                                                                DatabaseAccess access)
 {
     Result<std::map<QByteArray, QByteArray>> parts = partsOf(address);
     if (!parts)
         return parts.error();
     const QString name = addressOf(*parts);
-    if (!QSqlDatabase::isDriverAvailable(QStringLiteral("QPSQL")))
-        return Error{ErrorCode::Io, QStringLiteral("%1 can't be opened: Qt's driver for PostgreSQL is not installed (libqt6sql6-psql)")
-                                        .arg(name)};
-    auto connection = std::unique_ptr<PostgresConnection>(
-        new PostgresConnection(QSqlDatabase::addDatabase(QStringLiteral("QPSQL"), QUuid::createUuid().toString()), name));
+    if (!QSqlDatabase::isDriverAvailable(u"QPSQL"_s))
+        return Error{
+            ErrorCode::Io,
+            u"%1 can't be opened: Qt's driver for PostgreSQL is not installed (libqt6sql6-psql)"_s
+                .arg(name)};
+    auto connection = std::unique_ptr<PostgresConnection>(new PostgresConnection(
+        QSqlDatabase::addDatabase(u"QPSQL"_s, QUuid::createUuid().toString()), name));
     QSqlDatabase &db = connection->m_database;
     const auto take = [&parts](const char *key) {
         const QByteArray value = (*parts)[key];
@@ -206,22 +231,29 @@ Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &a
     if (const QString port = take("port"); !port.isEmpty())
         db.setPort(port.toInt());
     // Detect a dead peer within 30 seconds.
-    const std::pair<const char *, const char *> defaults[] = {{"application_name", "millrace"}, {"connect_timeout", "10"},
-        {"keepalives_idle", "10"}, {"keepalives_interval", "5"}, {"keepalives_count", "3"}};
+    const std::pair<const char *, const char *> defaults[] = {{"application_name", "millrace"},
+                                                              {"connect_timeout", "10"},
+                                                              {"keepalives_idle", "10"},
+                                                              {"keepalives_interval", "5"},
+                                                              {"keepalives_count", "3"}};
     for (const auto &[key, value] : defaults)
         parts->try_emplace(key, value);
     QStringList options;
     for (const auto &[key, value] : *parts)
-        options += QString::fromUtf8(key + "='" + QByteArray(value).replace('\\', "\\\\").replace('\'', "\\'") + "'");
+        options += QString::fromUtf8(
+            key + "='" + QByteArray(value).replace('\\', "\\\\").replace('\'', "\\'") + "'");
     db.setConnectOptions(options.join(u';'));
     if (!db.open())
-        return Error{ErrorCode::Io, QStringLiteral("%1 can't be opened: %2 %3")
-                                        .arg(name, db.lastError().driverText(), db.lastError().databaseText().simplified())};
+        return Error{
+            ErrorCode::Io,
+            u"%1 can't be opened: %2 %3"_s.arg(name, db.lastError().driverText(),
+                                               db.lastError().databaseText().simplified())};
     connection->m_handle = postgresHandle(db);
     if (!connection->m_handle)
-        return Error{ErrorCode::Io, QStringLiteral("%1: Qt's PostgreSQL driver gives no handle").arg(name)};
+        return Error{ErrorCode::Io, u"%1: Qt's PostgreSQL driver gives no handle"_s.arg(name)};
     if (const Result<void> configured = connection->configure(access); !configured)
-        return Error{configured.error().code, QStringLiteral("%1 can't be opened: %2").arg(name, configured.error().message)};
+        return Error{configured.error().code,
+                     u"%1 can't be opened: %2"_s.arg(name, configured.error().message)};
     return std::unique_ptr<SqlConnection>(std::move(connection));
 }
 
@@ -229,21 +261,23 @@ Result<std::unique_ptr<SqlConnection>> PostgresConnection::open(const QString &a
 QString PostgresConnection::nameOf(const QString &address)
 {
     const Result<std::map<QByteArray, QByteArray>> parts = partsOf(address);
-    return parts ? addressOf(*parts) : QStringLiteral("PostgreSQL");
+    return parts ? addressOf(*parts) : u"PostgreSQL"_s;
 }
 
 PostgresConnection::PostgresConnection(QSqlDatabase database, const QString &name)
     : SqlConnection(std::move(database), name, SqlDialect::postgres())
-{
-}
+{}
 
 // Durable commits must be synchronous even if the server's default is not.
 Result<void> PostgresConnection::configure(DatabaseAccess access)
 {
     PQsetNoticeProcessor(m_handle, [](void *, const char *) {}, nullptr);
-    QByteArray sql = "SET client_min_messages = warning; SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5;"
-                     "SET tcp_keepalives_count = 3; SET idle_in_transaction_session_timeout = 0; SET statement_timeout = 0;"
-                     "SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') = 'off';";
+    QByteArray sql = "SET client_min_messages = warning; SET tcp_keepalives_idle = 10; SET "
+                     "tcp_keepalives_interval = 5;"
+                     "SET tcp_keepalives_count = 3; SET idle_in_transaction_session_timeout = 0; "
+                     "SET statement_timeout = 0;"
+                     "SELECT set_config('synchronous_commit', 'on', false) WHERE "
+                     "current_setting('synchronous_commit') = 'off';";
     if (access == DatabaseAccess::ReadOnly)
         sql += "SET default_transaction_read_only = on;";
     return execute(sql);
@@ -285,10 +319,12 @@ Result<std::unique_ptr<SqlStatement>> PostgresConnection::prepare(const QByteArr
     const QByteArray name = "millrace" + QByteArray::number(++m_lastStatement);
     int parameters = 0;
     const QByteArray text = withDollars(sql, parameters);
-    const Result<int> prepared = checked(PQprepare(m_handle, name.constData(), text.constData(), 0, nullptr));
+    const Result<int> prepared = checked(
+        PQprepare(m_handle, name.constData(), text.constData(), 0, nullptr));
     if (!prepared)
         return prepared.error();
-    return std::unique_ptr<SqlStatement>(std::make_unique<PostgresStatement>(*this, name, parameters));
+    return std::unique_ptr<SqlStatement>(
+        std::make_unique<PostgresStatement>(*this, name, parameters));
 }
 
 Result<void> PostgresConnection::execute(const QByteArray &sql)
@@ -308,8 +344,9 @@ Result<int> PostgresConnection::runPrepared(const QByteArray &statement, const V
 {
     if (const Result<void> flushed = flush(); !flushed)
         return flushed.error();
-    return checked(PQexecPrepared(m_handle, statement.constData(), values.count(), values.data.data(), values.sizes.data(),
-                                  values.formats.data(), 0));
+    return checked(PQexecPrepared(m_handle, statement.constData(), values.count(),
+                                  values.data.data(), values.sizes.data(), values.formats.data(),
+                                  0));
 }
 
 Result<void> PostgresConnection::enterPipeline()
@@ -327,12 +364,14 @@ Result<void> PostgresConnection::postText(const char *sql)
     return {};
 }
 
-Result<void> PostgresConnection::postPrepared(const QByteArray &statement, const Values &values, std::optional<ExpectedRow> expected)
+Result<void> PostgresConnection::postPrepared(const QByteArray &statement, const Values &values,
+                                              std::optional<ExpectedRow> expected)
 {
     if (const Result<void> entered = enterPipeline(); !entered)
         return entered;
-    if (PQsendQueryPrepared(m_handle, statement.constData(), values.count(), values.data.data(), values.sizes.data(),
-                            values.formats.data(), 0) != 1)
+    if (PQsendQueryPrepared(m_handle, statement.constData(), values.count(), values.data.data(),
+                            values.sizes.data(), values.formats.data(), 0)
+        != 1)
         return failure(nullptr);
     m_posted.push_back(expected);
     return {};
@@ -342,7 +381,8 @@ Result<void> PostgresConnection::flush()
 {
     if (PQpipelineStatus(m_handle) == PQ_PIPELINE_OFF)
         return {};
-    Result<void> outcome = PQpipelineSync(m_handle) == 1 ? Result<void>() : Result<void>(failure(nullptr));
+    Result<void> outcome = PQpipelineSync(m_handle) == 1 ? Result<void>()
+                                                         : Result<void>(failure(nullptr));
     for (const std::optional<ExpectedRow> &expected : m_posted) {
         if (isLost())
             break;
@@ -353,7 +393,8 @@ Result<void> PostgresConnection::flush()
             outcome = failure(result.get());
         if (isDone && outcome && expected && std::strcmp(PQcmdTuples(result.get()), "0") == 0)
             outcome = expected->missing();
-        const ResultPointer end(PQgetResult(m_handle)); // null: each statement's results end with one
+        const ResultPointer end(
+            PQgetResult(m_handle)); // null: each statement's results end with one
     }
     m_posted.clear();
     const ResultPointer sync(PQgetResult(m_handle));
@@ -403,7 +444,7 @@ Result<void> PostgresConnection::commit()
     if (PQresultStatus(result.get()) != PGRES_COMMAND_OK)
         return failure(result.get());
     if (std::strcmp(PQcmdStatus(result.get()), "COMMIT") != 0)
-        return Error{ErrorCode::Io, QStringLiteral("database: the transaction was rolled back")};
+        return Error{ErrorCode::Io, u"database: the transaction was rolled back"_s};
     return {};
 }
 
@@ -418,10 +459,12 @@ Result<void> PostgresConnection::rollBack()
 Result<void> PostgresConnection::lock(EngineLock kind)
 {
     const QByteArray key(engineLockKey);
-    const QByteArray function = kind == EngineLock::Exclusive ? "pg_advisory_lock" : "pg_advisory_lock_shared";
-    const Result<void> locked = execute("SET lock_timeout = '3s'; SELECT " + function + "(" + key + "); SET lock_timeout = 0;");
+    const QByteArray function = kind == EngineLock::Exclusive ? "pg_advisory_lock"
+                                                              : "pg_advisory_lock_shared";
+    const Result<void> locked = execute("SET lock_timeout = '3s'; SELECT " + function + "(" + key
+                                        + "); SET lock_timeout = 0;");
     if (!locked && locked.error().code == ErrorCode::Busy)
-        return Error{ErrorCode::Busy, QStringLiteral("%1: another engine runs on this database").arg(name())};
+        return Error{ErrorCode::Busy, u"%1: another engine runs on this database"_s.arg(name())};
     if (!locked || kind == EngineLock::Exclusive)
         return locked;
     return execute("SELECT pg_advisory_unlock(" + key + ")"); // Only warns if the lock is not held.

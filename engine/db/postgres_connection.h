@@ -21,7 +21,8 @@ class PostgresConnection final : public SqlConnection
 public:
     /// Connects to a `postgresql://` URI. If it has no password, libpq uses PGPASSWORD or its
     /// password file. Fails with Invalid for a malformed URI, otherwise with Io.
-    static Result<std::unique_ptr<SqlConnection>> open(const QString &address, DatabaseAccess access);
+    static Result<std::unique_ptr<SqlConnection>> open(const QString &address,
+                                                       DatabaseAccess access);
     /// Returns `address` without passwords, or "PostgreSQL" if it cannot be parsed.
     static QString nameOf(const QString &address);
 
@@ -49,7 +50,8 @@ private:
     Error failure(const pg_result *result);
     Result<void> enterPipeline();
     Result<void> postText(const char *sql);
-    Result<void> postPrepared(const QByteArray &statement, const Values &values, std::optional<ExpectedRow> expected);
+    Result<void> postPrepared(const QByteArray &statement, const Values &values,
+                              std::optional<ExpectedRow> expected);
     Result<int> runPrepared(const QByteArray &statement, const Values &values);
     Result<int> checked(pg_result *result); ///< Takes ownership of `result`.
 

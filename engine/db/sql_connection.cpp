@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/db/sql_connection.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/db/postgres_connection.h"
 #include "engine/db/sqlite_connection.h"
@@ -11,17 +12,21 @@ namespace millrace {
 
 Error ExpectedRow::missing() const
 {
-    return {ErrorCode::NotFound, QStringLiteral("message %1, connector %2: the row is gone").arg(messageId).arg(connector)};
+    return {ErrorCode::NotFound,
+            u"message %1, connector %2: the row is gone"_s.arg(messageId).arg(connector)};
 }
 
-Result<std::unique_ptr<SqlConnection>> SqlConnection::open(const QString &database, DatabaseAccess access)
+Result<std::unique_ptr<SqlConnection>> SqlConnection::open(const QString &database,
+                                                           DatabaseAccess access)
 {
-    return isAddress(database) ? PostgresConnection::open(database, access) : SqliteConnection::open(database, access);
+    return isAddress(database) ? PostgresConnection::open(database, access)
+                               : SqliteConnection::open(database, access);
 }
 
 bool SqlConnection::isAddress(const QString &database)
 {
-    return database.startsWith(QLatin1String("postgresql://")) || database.startsWith(QLatin1String("postgres://"));
+    return database.startsWith(QLatin1String("postgresql://"))
+        || database.startsWith(QLatin1String("postgres://"));
 }
 
 const SqlDialect &SqlConnection::dialectOf(const QString &database)
@@ -67,7 +72,8 @@ SqlTransaction::~SqlTransaction()
     if (!m_connection.inTransaction())
         return;
     if (const Result<void> rolledBack = m_connection.rollBack(); !rolledBack)
-        Log::error("store", QStringLiteral("A transaction could not be rolled back"), {{"reason", rolledBack.error().message}});
+        Log::error("store", u"A transaction could not be rolled back"_s,
+                   {{"reason", rolledBack.error().message}});
 }
 
 } // namespace millrace

@@ -70,7 +70,8 @@ public:
     /// Opens the path of a SQLite file or a `postgresql://` URI. ReadWrite creates a missing file;
     /// ReadOnly fails with NotFound, and also works in a read-only folder. A malformed URI gives
     /// Invalid.
-    static Result<std::unique_ptr<SqlConnection>> open(const QString &database, DatabaseAccess access);
+    static Result<std::unique_ptr<SqlConnection>> open(const QString &database,
+                                                       DatabaseAccess access);
     /// Returns true if `database` is a PostgreSQL URI rather than a path.
     static bool isAddress(const QString &database);
     static const SqlDialect &dialectOf(const QString &database);
@@ -110,7 +111,8 @@ protected:
     friend class SqlTransaction;
     enum class TransactionKind { Write, Read };
     SqlConnection(QSqlDatabase database, QString name, const SqlDialect &dialect)
-        : m_database(std::move(database)), m_name(std::move(name)), m_dialect(dialect) {}
+        : m_database(std::move(database)), m_name(std::move(name)), m_dialect(dialect)
+    {}
     virtual Result<void> begin(TransactionKind kind) = 0;
     virtual Result<void> commit() = 0;
     virtual Result<void> rollBack() = 0;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/db/sql_dialect.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace {
 
 const SqlDialect &SqlDialect::sqlite()
@@ -12,9 +14,10 @@ const SqlDialect &SqlDialect::sqlite()
         .newTables = {},
         .greatest = "max",
         .lockForUpdate = {},
-        .tableCount = QStringLiteral("SELECT count(*) FROM sqlite_master WHERE type = 'table'"),
-        .tableCountLike = QStringLiteral("SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name LIKE '%1' ESCAPE '\\'"),
-        .columnsOf = QStringLiteral("SELECT name, type FROM pragma_table_info('%1') ORDER BY cid"),
+        .tableCount = u"SELECT count(*) FROM sqlite_master WHERE type = 'table'"_s,
+        .tableCountLike = u"SELECT count(*) FROM sqlite_master WHERE type = 'table' "
+                          "AND name LIKE '%1' ESCAPE '\\'"_s,
+        .columnsOf = u"SELECT name, type FROM pragma_table_info('%1') ORDER BY cid"_s,
         .stringType = "VARCHAR(255)",
         .numberType = "NUMERIC(31,15)",
         .booleanType = "BOOLEAN",
@@ -31,13 +34,17 @@ const SqlDialect &SqlDialect::postgres()
         .bytesType = "BYTEA",
         .keyType = "BIGINT",
         .clustered = {},
-        .newTables = "ALTER TABLE d_mc@ ALTER COLUMN content SET STORAGE EXTERNAL; ALTER TABLE d_ma@ ALTER COLUMN content SET STORAGE EXTERNAL;",
+        .newTables = "ALTER TABLE d_mc@ ALTER COLUMN content SET STORAGE EXTERNAL; ALTER TABLE "
+                     "d_ma@ ALTER COLUMN content SET STORAGE EXTERNAL;",
         .greatest = "greatest",
         .lockForUpdate = " FOR UPDATE",
-        .tableCount = QStringLiteral("SELECT count(*) FROM pg_tables WHERE schemaname = current_schema()"),
-        .tableCountLike = QStringLiteral("SELECT count(*) FROM pg_tables WHERE schemaname = current_schema() AND tablename LIKE '%1'"),
-        .columnsOf = QStringLiteral("SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute"
-                                    " WHERE attrelid = to_regclass('%1') AND attnum > 0 AND NOT attisdropped ORDER BY attnum"),
+        .tableCount = u"SELECT count(*) FROM pg_tables WHERE schemaname = current_schema()"_s,
+        .tableCountLike = u"SELECT count(*) FROM pg_tables WHERE schemaname = "
+                          "current_schema() AND tablename LIKE '%1'"_s,
+        .columnsOf =
+            u"SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute"
+            " WHERE attrelid = to_regclass('%1') AND attnum > 0 AND NOT attisdropped ORDER BY "
+            "attnum"_s,
         .stringType = "character varying(255)",
         .numberType = "double precision",
         .booleanType = "boolean",

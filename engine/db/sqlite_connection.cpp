@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/db/sqlite_connection.h"
 
+#include "engine/base/literals.h"
+
 #include <QFileInfo>
 #include <QSqlDriver>
 #include <QUrl>
@@ -23,7 +25,9 @@ Error sqliteError(sqlite3 *handle, int code)
         kind = ErrorCode::Corrupt;
     else if ((code & 0xff) == SQLITE_BUSY || (code & 0xff) == SQLITE_LOCKED)
         kind = ErrorCode::Busy;
-    return {kind, QStringLiteral("database: %1").arg(QString::fromUtf8(handle ? sqlite3_errmsg(handle) : sqlite3_errstr(code)))};
+    return {kind,
+            u"database: %1"_s.arg(
+                QString::fromUtf8(handle ? sqlite3_errmsg(handle) : sqlite3_errstr(code)))};
 }
 
 sqlite3 *sqliteHandle(const QSqlDatabase &database)
@@ -37,7 +41,8 @@ sqlite3 *sqliteHandle(const QSqlDatabase &database)
 // read-only, no writer can either, so the database can be treated as immutable.
 bool mustOpenImmutable(const QString &path)
 {
-    return !QFileInfo(QFileInfo(path).absolutePath()).isWritable() && !QFileInfo::exists(path + QStringLiteral("-shm"));
+    return !QFileInfo(QFileInfo(path).absolutePath()).isWritable()
+        && !QFileInfo::exists(path + u"-shm"_s);
 }
 
 class SqliteStatement final : public SqlStatement
@@ -46,23 +51,32 @@ public:
     explicit SqliteStatement(sqlite3_stmt *statement) : m_statement(statement) {}
     ~SqliteStatement() override { sqlite3_finalize(m_statement); }
 
-    void bind(int parameter, qint64 value) override { sqlite3_bind_int64(m_statement, parameter, value); }
-    void bind(int parameter, double value) override { sqlite3_bind_double(m_statement, parameter, value); }
+    void bind(int parameter, qint64 value) override
+    {
+        sqlite3_bind_int64(m_statement, parameter, value);
+    }
+    void bind(int parameter, double value) override
+    {
+        sqlite3_bind_double(m_statement, parameter, value);
+    }
     void bindBytes(int parameter, const QByteArray &bytes) override
     {
-        sqlite3_bind_blob64(m_statement, parameter, bytes.constData(), sqlite3_uint64(bytes.size()), SQLITE_STATIC);
+        sqlite3_bind_blob64(m_statement, parameter, bytes.constData(), sqlite3_uint64(bytes.size()),
+                            SQLITE_STATIC);
     }
     void bindText(int parameter, const QByteArray &utf8) override
     {
         if (utf8.isNull())
             sqlite3_bind_null(m_statement, parameter);
         else
-            sqlite3_bind_text64(m_statement, parameter, utf8.constData(), sqlite3_uint64(utf8.size()), SQLITE_STATIC, SQLITE_UTF8);
+            sqlite3_bind_text64(m_statement, parameter, utf8.constData(),
+                                sqlite3_uint64(utf8.size()), SQLITE_STATIC, SQLITE_UTF8);
     }
     void bindCopy(int parameter, const QString &text) override
     {
         const QByteArray utf8 = text.toUtf8();
-        sqlite3_bind_text64(m_statement, parameter, utf8.constData(), sqlite3_uint64(utf8.size()), SQLITE_TRANSIENT, SQLITE_UTF8);
+        sqlite3_bind_text64(m_statement, parameter, utf8.constData(), sqlite3_uint64(utf8.size()),
+                            SQLITE_TRANSIENT, SQLITE_UTF8);
     }
     void bindNull(int parameter) override { sqlite3_bind_null(m_statement, parameter); }
 
@@ -94,41 +108,43 @@ private:
 
 } // namespace
 
-Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &path, DatabaseAccess access)
+Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &path,
+                                                              DatabaseAccess access)
 {
     const bool readOnly = access == DatabaseAccess::ReadOnly;
     if (readOnly && !QFileInfo::exists(path))
-        return Error{ErrorCode::NotFound, QStringLiteral("%1: there is no such database").arg(path)};
+        return Error{ErrorCode::NotFound, u"%1: there is no such database"_s.arg(path)};
 
     // Memory statistics take a global lock and are not needed. This has no effect once SQLite is
     // initialized.
     static std::once_flag memoryCounting;
     std::call_once(memoryCounting, [] { sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); });
 
-    auto connection = std::unique_ptr<SqliteConnection>(
-        new SqliteConnection(QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QUuid::createUuid().toString()), path));
+    auto connection = std::unique_ptr<SqliteConnection>(new SqliteConnection(
+        QSqlDatabase::addDatabase(u"QSQLITE"_s, QUuid::createUuid().toString()), path));
     QSqlDatabase &db = connection->m_database;
     db.setDatabaseName(path);
     if (readOnly && mustOpenImmutable(path)) {
-        db.setDatabaseName(QString::fromUtf8(QUrl::fromLocalFile(path).toEncoded()) + QStringLiteral("?immutable=1"));
-        db.setConnectOptions(QStringLiteral("QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"));
+        db.setDatabaseName(QString::fromUtf8(QUrl::fromLocalFile(path).toEncoded())
+                           + u"?immutable=1"_s);
+        db.setConnectOptions(u"QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"_s);
     } else if (readOnly) {
-        db.setConnectOptions(QStringLiteral("QSQLITE_OPEN_READONLY"));
+        db.setConnectOptions(u"QSQLITE_OPEN_READONLY"_s);
     }
     if (!db.open())
-        return Error{ErrorCode::Io, QStringLiteral("%1 can't be opened: %2").arg(path, db.lastError().text())};
+        return Error{ErrorCode::Io, u"%1 can't be opened: %2"_s.arg(path, db.lastError().text())};
     connection->m_handle = sqliteHandle(db);
     if (!connection->m_handle)
-        return Error{ErrorCode::Io, QStringLiteral("%1: Qt's SQLite driver gives no handle").arg(path)};
+        return Error{ErrorCode::Io, u"%1: Qt's SQLite driver gives no handle"_s.arg(path)};
     if (const Result<void> configured = connection->configure(access); !configured)
-        return Error{configured.error().code, QStringLiteral("%1 can't be opened: %2").arg(path, configured.error().message)};
+        return Error{configured.error().code,
+                     u"%1 can't be opened: %2"_s.arg(path, configured.error().message)};
     return std::unique_ptr<SqlConnection>(std::move(connection));
 }
 
 SqliteConnection::SqliteConnection(QSqlDatabase database, const QString &path)
     : SqlConnection(std::move(database), path, SqlDialect::sqlite())
-{
-}
+{}
 
 SqliteConnection::~SqliteConnection() = default;
 
@@ -140,13 +156,15 @@ QString SqliteConnection::version()
 Result<void> SqliteConnection::configure(DatabaseAccess access)
 {
     sqlite3_extended_result_codes(m_handle, 1);
-    // The first statement is also the first that reads the file, so it finds out whether it is a database.
+    // The first statement is also the first that reads the file, so it finds out whether it is a
+    // database.
     if (access == DatabaseAccess::ReadOnly)
         return execute("SELECT count(*) FROM sqlite_master; PRAGMA query_only = ON;");
     if (sqlite3_db_readonly(m_handle, "main") == 1)
-        return Error{ErrorCode::Io, QStringLiteral("the file is read-only")};
-    return execute("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA temp_store = MEMORY;"
-                   "PRAGMA cache_size = -32768; PRAGMA secure_delete = OFF;");
+        return Error{ErrorCode::Io, u"the file is read-only"_s};
+    return execute(
+        "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA temp_store = MEMORY;"
+        "PRAGMA cache_size = -32768; PRAGMA secure_delete = OFF;");
 }
 
 Error SqliteConnection::failure(const QSqlError &)
@@ -157,7 +175,8 @@ Error SqliteConnection::failure(const QSqlError &)
 Result<std::unique_ptr<SqlStatement>> SqliteConnection::prepare(const QByteArray &sql)
 {
     sqlite3_stmt *statement = nullptr;
-    const int code = sqlite3_prepare_v3(m_handle, sql.constData(), int(sql.size()), SQLITE_PREPARE_PERSISTENT, &statement, nullptr);
+    const int code = sqlite3_prepare_v3(m_handle, sql.constData(), int(sql.size()),
+                                        SQLITE_PREPARE_PERSISTENT, &statement, nullptr);
     if (code != SQLITE_OK)
         return sqliteError(m_handle, code);
     return std::unique_ptr<SqlStatement>(std::make_unique<SqliteStatement>(statement));
@@ -188,7 +207,9 @@ Result<void> SqliteConnection::setDurability(Durability durability)
 {
     if (durability == m_durability)
         return {};
-    const Result<void> set = execute(durability == Durability::Durable ? "PRAGMA synchronous = FULL" : "PRAGMA synchronous = NORMAL");
+    const Result<void> set = execute(durability == Durability::Durable
+                                         ? "PRAGMA synchronous = FULL"
+                                         : "PRAGMA synchronous = NORMAL");
     if (set)
         m_durability = durability;
     return set;
@@ -196,7 +217,8 @@ Result<void> SqliteConnection::setDurability(Durability durability)
 
 Result<void> SqliteConnection::begin(TransactionKind kind)
 {
-    return kind == TransactionKind::Write ? runPrepared(m_begin, "BEGIN IMMEDIATE") : execute("BEGIN");
+    return kind == TransactionKind::Write ? runPrepared(m_begin, "BEGIN IMMEDIATE")
+                                          : execute("BEGIN");
 }
 
 Result<void> SqliteConnection::commit()
@@ -204,7 +226,8 @@ Result<void> SqliteConnection::commit()
     return runPrepared(m_commit, "COMMIT");
 }
 
-Result<void> SqliteConnection::runPrepared(std::unique_ptr<SqlStatement> &statement, const QByteArray &sql)
+Result<void> SqliteConnection::runPrepared(std::unique_ptr<SqlStatement> &statement,
+                                           const QByteArray &sql)
 {
     if (!statement) {
         Result<std::unique_ptr<SqlStatement>> prepared = prepare(sql);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/events/event_bus.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 
@@ -13,7 +14,9 @@ namespace millrace {
 struct EventBus::Queue
 {
     Queue(QString name, unsigned wantedKinds, size_t most, Handler callback)
-        : threadName(std::move(name)), kinds(wantedKinds), capacity(most), handler(std::move(callback)) {}
+        : threadName(std::move(name)), kinds(wantedKinds), capacity(most),
+          handler(std::move(callback))
+    {}
 
     void push(const std::shared_ptr<const Event> &event);
     void work();
@@ -26,9 +29,9 @@ struct EventBus::Queue
 
     std::mutex mutex;
     std::condition_variable changed;
-    Events waiting;        // guarded by mutex
+    Events waiting; // guarded by mutex
     qint64 dropped = 0; // Since the last handler call; guarded by mutex.
-    bool closing = false;  // guarded by mutex
+    bool closing = false; // guarded by mutex
     std::thread thread;
 };
 
@@ -60,9 +63,11 @@ void EventBus::Queue::work()
         const qint64 lost = std::exchange(dropped, 0);
         lock.unlock();
         if (lost > 0)
-            Log::warning("events", QStringLiteral("More events than could be handled; some were dropped"), {{"listener", threadName}, {"dropped", QString::number(lost)}});
+            Log::warning("events", u"More events than could be handled; some were dropped"_s,
+                         {{"listener", threadName}, {"dropped", QString::number(lost)}});
         if (const auto handled = handler(events); !handled)
-            Log::error("events", QStringLiteral("Events could not be handled: ") + handled.error().message, {{"listener", threadName}});
+            Log::error("events", u"Events could not be handled: "_s + handled.error().message,
+                       {{"listener", threadName}});
         events.clear(); // Free the events outside the lock.
         lock.lock();
     }
@@ -95,7 +100,9 @@ void EventBus::publish(Event event)
     }
 }
 
-std::unique_ptr<EventListener> EventBus::listen(const QString &threadName, std::initializer_list<EventKind> kinds, Handler handler, size_t capacity)
+std::unique_ptr<EventListener> EventBus::listen(const QString &threadName,
+                                                std::initializer_list<EventKind> kinds,
+                                                Handler handler, size_t capacity)
 {
     unsigned wanted = 0;
     for (const EventKind kind : kinds)
@@ -124,7 +131,9 @@ void EventBus::unsubscribe(const std::shared_ptr<Queue> &queue)
     m_wanted = wanted;
 }
 
-EventListener::EventListener(EventBus &bus, std::shared_ptr<EventBus::Queue> queue) : m_bus(bus), m_queue(std::move(queue)) {}
+EventListener::EventListener(EventBus &bus, std::shared_ptr<EventBus::Queue> queue)
+    : m_bus(bus), m_queue(std::move(queue))
+{}
 
 EventListener::~EventListener()
 {

@@ -39,7 +39,9 @@ public:
     /// Calls `handler` on a new thread for later events of the given kinds, until the returned
     /// listener is destroyed. While `capacity` events are waiting, new ones are dropped and their
     /// number is logged.
-    std::unique_ptr<EventListener> listen(const QString &threadName, std::initializer_list<EventKind> kinds, Handler handler, size_t capacity = 1000);
+    std::unique_ptr<EventListener> listen(const QString &threadName,
+                                          std::initializer_list<EventKind> kinds, Handler handler,
+                                          size_t capacity = 1000);
 
 private:
     friend class EventListener;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/alert.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace {
 
 bool AlertChannels::select(const ChannelId &channelId, std::optional<MetaDataId> metaDataId) const
@@ -20,7 +22,8 @@ bool AlertChannels::select(const ChannelId &channelId, std::optional<MetaDataId>
         return !connectors.enabled.empty() || connectors.newDestinations;
     if (connectors.enabled.count(*metaDataId))
         return true;
-    return connectors.newDestinations && *metaDataId != sourceMetaDataId && !connectors.disabled.count(*metaDataId);
+    return connectors.newDestinations && *metaDataId != sourceMetaDataId
+        && !connectors.disabled.count(*metaDataId);
 }
 
 bool AlertTrigger::matches(const ErrorEvent &event) const
@@ -42,16 +45,19 @@ bool isActionSupported(const AlertAction &action)
 QStringList alertProblems(const Alert &alert)
 {
     QStringList problems;
-    const auto add = [&](const QString &problem) { problems << QStringLiteral("Alert \"%1\": %2").arg(alert.name, problem); };
+    const auto add = [&](const QString &problem) {
+        problems << u"Alert \"%1\": %2"_s.arg(alert.name, problem);
+    };
     if (!alert.trigger.isSupported)
-        add(QStringLiteral("its trigger requires an unavailable plugin; it never fires"));
+        add(u"its trigger requires an unavailable plugin; it never fires"_s);
     if (!alert.trigger.regex.isValid())
-        add(QStringLiteral("its regular expression is wrong (%1); it never fires").arg(alert.trigger.regex.errorString()));
+        add(u"its regular expression is wrong (%1); it never fires"_s.arg(
+            alert.trigger.regex.errorString()));
     for (const AlertActionGroup &group : alert.actionGroups) {
         for (const AlertAction &action : group.actions) {
             if (!isActionSupported(action)) {
-                add(QStringLiteral("the action %1 to \"%2\" is preserved but not run: email alerts are not supported yet")
-                        .arg(action.protocol, action.recipient));
+                add(u"the action %1 to \"%2\" is preserved but not run: email alerts "
+                    "are not supported yet"_s.arg(action.protocol, action.recipient));
             }
         }
     }

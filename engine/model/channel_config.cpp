@@ -26,23 +26,29 @@ constexpr std::pair<const char *, MetaDataColumnType> columnTypeNames[] = {
 
 QByteArray metaDataColumnTypeName(MetaDataColumnType type)
 {
-    return std::find_if(std::begin(columnTypeNames), std::end(columnTypeNames), [type](const auto &row) { return row.second == type; })->first;
+    return std::find_if(std::begin(columnTypeNames), std::end(columnTypeNames),
+                        [type](const auto &row) { return row.second == type; })
+        ->first;
 }
 
 std::optional<MetaDataColumnType> metaDataColumnTypeFromName(QByteArrayView name)
 {
-    const auto found = std::find_if(std::begin(columnTypeNames), std::end(columnTypeNames), [name](const auto &row) { return name == QByteArrayView(row.first); });
+    const auto found = std::find_if(
+        std::begin(columnTypeNames), std::end(columnTypeNames),
+        [name](const auto &row) { return name == QByteArrayView(row.first); });
     return found == std::end(columnTypeNames) ? std::nullopt : std::optional(found->second);
 }
 
 bool TransformerConfig::hasEnabledStep() const
 {
-    return std::any_of(steps.begin(), steps.end(), [](const ScriptElement &step) { return step.enabled; });
+    return std::any_of(steps.begin(), steps.end(),
+                       [](const ScriptElement &step) { return step.enabled; });
 }
 
 bool FilterConfig::hasEnabledRule() const
 {
-    return std::any_of(rules.begin(), rules.end(), [](const ScriptElement &rule) { return rule.enabled; });
+    return std::any_of(rules.begin(), rules.end(),
+                       [](const ScriptElement &rule) { return rule.enabled; });
 }
 
 SourceSettings SourceSettings::from(const PropertyTree &connectorProperties)
@@ -55,7 +61,8 @@ SourceSettings SourceSettings::from(const PropertyTree &connectorProperties)
     s.respondAfterProcessing = p->flag("respondAfterProcessing", s.respondAfterProcessing);
     s.processBatch = p->flag("processBatch", s.processBatch);
     s.firstResponse = p->flag("firstResponse", s.firstResponse);
-    s.processingThreads = bounded(p->number("processingThreads", s.processingThreads), 1, maxThreads);
+    s.processingThreads = bounded(p->number("processingThreads", s.processingThreads), 1,
+                                  maxThreads);
     s.queueBufferSize = bounded(p->number("queueBufferSize", s.queueBufferSize), 0);
     return s;
 }
@@ -105,7 +112,8 @@ std::vector<std::vector<ChainPosition>> destinationChains(const ChannelConfig &c
         std::vector<ChainPosition> chain;
         for (const ConnectorConfig *destination : row) {
             if (destination->enabled)
-                chain.push_back({destination->metaDataId, int(chains.size()) + 1, int(chain.size()) + 1});
+                chain.push_back(
+                    {destination->metaDataId, int(chains.size()) + 1, int(chain.size()) + 1});
         }
         if (!chain.empty())
             chains.push_back(std::move(chain));

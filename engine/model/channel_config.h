@@ -6,6 +6,7 @@
 /// invalid files are rejected by the reader in channel_xml, not here.
 
 #include "engine/base/ids.h"
+#include "engine/base/literals.h"
 #include "engine/model/property_tree.h"
 #include "engine/model/storage_settings.h"
 
@@ -98,7 +99,7 @@ struct ConnectorConfig
 /// The settings common to all sources (`<sourceConnectorProperties>`).
 struct SourceSettings
 {
-    QString responseVariable = QStringLiteral("None");
+    QString responseVariable = u"None"_s;
     bool respondAfterProcessing = true; ///< False enables the source queue.
     bool processBatch = false;
     bool firstResponse = false;
@@ -144,7 +145,7 @@ struct ChannelScripts
 struct AttachmentHandlerConfig
 {
     /// "None", "Entire Message", "Regex", "JavaScript", "DICOM" or "Custom".
-    QString type = QStringLiteral("None");
+    QString type = u"None"_s;
     QString className;
     QMap<QString, QString> properties;
 };

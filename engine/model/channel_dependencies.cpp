@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/channel_dependencies.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 #include <functional>
 
@@ -72,7 +74,8 @@ std::set<ChannelId> ChannelDependencies::dependentsOf(const ChannelId &id) const
     return all;
 }
 
-ChannelDependencies::Plan ChannelDependencies::plan(const std::vector<ChannelId> &ids, Order order) const
+ChannelDependencies::Plan ChannelDependencies::plan(const std::vector<ChannelId> &ids,
+                                                    Order order) const
 {
     const std::set<ChannelId> asked(ids.begin(), ids.end());
     std::map<ChannelId, std::set<ChannelId>> needs; // Restricted to `ids`.
@@ -95,7 +98,8 @@ ChannelDependencies::Plan ChannelDependencies::plan(const std::vector<ChannelId>
         std::vector<ChannelId> tier;
         for (const ChannelId &id : related) {
             const auto &needed = needs[id];
-            if (std::none_of(needed.begin(), needed.end(), [&related](const ChannelId &one) { return related.count(one) > 0; }))
+            if (std::none_of(needed.begin(), needed.end(),
+                             [&related](const ChannelId &one) { return related.count(one) > 0; }))
                 tier.push_back(id);
         }
         if (tier.empty()) // A cycle has no valid order. Saving rejects cycles.
@@ -109,7 +113,8 @@ ChannelDependencies::Plan ChannelDependencies::plan(const std::vector<ChannelId>
     return plan;
 }
 
-QString describeDependencyCycle(const ChannelConfig &config, const std::vector<std::shared_ptr<const ChannelConfig>> &others)
+QString describeDependencyCycle(const ChannelConfig &config,
+                                const std::vector<std::shared_ptr<const ChannelConfig>> &others)
 {
     ChannelDependencies all;
     all.add(config);
@@ -125,7 +130,7 @@ QString describeDependencyCycle(const ChannelConfig &config, const std::vector<s
         const auto name = names.find(id);
         circle << (name == names.end() ? id : name->second);
     }
-    return circle.join(QStringLiteral(" \u2192 "));
+    return circle.join(u" \u2192 "_s);
 }
 
 } // namespace millrace

@@ -18,7 +18,10 @@ class ChannelDependencies
 {
 public:
     /// Records that `dependent` depends on `dependency`.
-    void add(const ChannelId &dependent, const ChannelId &dependency) { m_dependencies[dependent].insert(dependency); }
+    void add(const ChannelId &dependent, const ChannelId &dependency)
+    {
+        m_dependencies[dependent].insert(dependency);
+    }
     /// Records the dependencies and dependents that `config` lists.
     void add(const ChannelConfig &config);
 
@@ -47,6 +50,7 @@ private:
 
 /// Returns the cycle that saving `config` would create, as channel names ("A → B → A"), or an empty
 /// string. An entry of `others` with the same ID is ignored.
-QString describeDependencyCycle(const ChannelConfig &config, const std::vector<std::shared_ptr<const ChannelConfig>> &others);
+QString describeDependencyCycle(const ChannelConfig &config,
+                                const std::vector<std::shared_ptr<const ChannelConfig>> &others);
 
 } // namespace millrace

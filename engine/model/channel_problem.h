@@ -6,6 +6,7 @@
 /// same validation.
 
 #include "engine/base/ids.h"
+#include "engine/base/literals.h"
 
 #include <QString>
 
@@ -44,7 +45,18 @@ enum class ProblemKind {
 };
 
 /// The part of the channel editor that shows a problem.
-enum class ProblemPart { Summary, Storage, DataTypes, Attachments, Dependencies, Properties, Filter, Transformer, ResponseTransformer, Scripts };
+enum class ProblemPart {
+    Summary,
+    Storage,
+    DataTypes,
+    Attachments,
+    Dependencies,
+    Properties,
+    Filter,
+    Transformer,
+    ResponseTransformer,
+    Scripts
+};
 
 /// Identifies the setting or script line that has a problem.
 struct ProblemLocation
@@ -73,14 +85,16 @@ struct ChannelProblem
 
     bool isError() const { return severity == ProblemSeverity::Error; }
     /// Returns the location and the description as one message.
-    QString sentence() const { return where.isEmpty() ? text : where + QStringLiteral(": ") + text; }
+    QString sentence() const { return where.isEmpty() ? text : where + u": "_s + text; }
     bool operator==(const ChannelProblem &) const = default;
 };
 
 /// Returns a pointer to the first error in `problems`, or null if there is none.
 inline const ChannelProblem *firstError(const std::vector<ChannelProblem> &problems)
 {
-    const auto found = std::find_if(problems.begin(), problems.end(), [](const ChannelProblem &problem) { return problem.isError(); });
+    const auto found = std::find_if(
+        problems.begin(), problems.end(),
+        [](const ChannelProblem &problem) { return problem.isError(); });
     return found == problems.end() ? nullptr : &*found;
 }
 

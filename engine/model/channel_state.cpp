@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/channel_state.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace {
 
 QString channelStateName(ChannelState state)
 {
     switch (state) {
-    case ChannelState::Undeployed: return QStringLiteral("UNDEPLOYED");
-    case ChannelState::Deploying: return QStringLiteral("DEPLOYING");
-    case ChannelState::Undeploying: return QStringLiteral("UNDEPLOYING");
-    case ChannelState::Starting: return QStringLiteral("STARTING");
-    case ChannelState::Started: return QStringLiteral("STARTED");
-    case ChannelState::Pausing: return QStringLiteral("PAUSING");
-    case ChannelState::Paused: return QStringLiteral("PAUSED");
-    case ChannelState::Stopping: return QStringLiteral("STOPPING");
-    case ChannelState::Stopped: return QStringLiteral("STOPPED");
+    case ChannelState::Undeployed: return u"UNDEPLOYED"_s;
+    case ChannelState::Deploying: return u"DEPLOYING"_s;
+    case ChannelState::Undeploying: return u"UNDEPLOYING"_s;
+    case ChannelState::Starting: return u"STARTING"_s;
+    case ChannelState::Started: return u"STARTED"_s;
+    case ChannelState::Pausing: return u"PAUSING"_s;
+    case ChannelState::Paused: return u"PAUSED"_s;
+    case ChannelState::Stopping: return u"STOPPING"_s;
+    case ChannelState::Stopped: return u"STOPPED"_s;
     }
     return {};
 }
@@ -22,14 +24,14 @@ QString channelStateName(ChannelState state)
 QString connectionStateName(ConnectionState state)
 {
     switch (state) {
-    case ConnectionState::Idle: return QStringLiteral("IDLE");
-    case ConnectionState::Connecting: return QStringLiteral("CONNECTING");
-    case ConnectionState::Connected: return QStringLiteral("CONNECTED");
-    case ConnectionState::Receiving: return QStringLiteral("RECEIVING");
-    case ConnectionState::Sending: return QStringLiteral("SENDING");
-    case ConnectionState::WaitingForResponse: return QStringLiteral("WAITING_FOR_RESPONSE");
-    case ConnectionState::Disconnected: return QStringLiteral("DISCONNECTED");
-    case ConnectionState::Failure: return QStringLiteral("FAILURE");
+    case ConnectionState::Idle: return u"IDLE"_s;
+    case ConnectionState::Connecting: return u"CONNECTING"_s;
+    case ConnectionState::Connected: return u"CONNECTED"_s;
+    case ConnectionState::Receiving: return u"RECEIVING"_s;
+    case ConnectionState::Sending: return u"SENDING"_s;
+    case ConnectionState::WaitingForResponse: return u"WAITING_FOR_RESPONSE"_s;
+    case ConnectionState::Disconnected: return u"DISCONNECTED"_s;
+    case ConnectionState::Failure: return u"FAILURE"_s;
     }
     return {};
 }

@@ -43,7 +43,16 @@ struct ChannelFailure
 };
 
 /// The current network activity of a connector.
-enum class ConnectionState { Idle, Connecting, Connected, Receiving, Sending, WaitingForResponse, Disconnected, Failure };
+enum class ConnectionState {
+    Idle,
+    Connecting,
+    Connected,
+    Receiving,
+    Sending,
+    WaitingForResponse,
+    Disconnected,
+    Failure
+};
 
 /// Returns the name in upper case, such as "WAITING_FOR_RESPONSE".
 QString connectionStateName(ConnectionState state);
@@ -102,7 +111,10 @@ struct ChannelSnapshot
     std::vector<ConnectorSnapshot> connectors; ///< The source comes first.
 
     /// Returns whether the deployed version differs from the saved one.
-    bool isChangedSinceDeployed() const { return deployedRevision > 0 && (deployedRevision != revision || !changedCode.isEmpty()); }
+    bool isChangedSinceDeployed() const
+    {
+        return deployedRevision > 0 && (deployedRevision != revision || !changedCode.isEmpty());
+    }
     bool operator==(const ChannelSnapshot &) const = default;
 };
 

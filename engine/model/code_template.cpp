@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/code_template.h"
 
+#include "engine/base/literals.h"
+
 #include <QCryptographicHash>
 #include <QUuid>
 
@@ -34,8 +36,8 @@ void appendRunnable(std::vector<CodeTemplate> &result, const CodeTemplateLibrary
     for (const CodeTemplate &codeTemplate : library.templates) {
         if (codeTemplate.type == CodeTemplateType::DragAndDropCode)
             continue;
-        result.push_back({QStringLiteral("%1 / %2").arg(library.name, codeTemplate.name), codeTemplate.code, codeTemplate.contexts, codeTemplate.id,
-                          codeTemplate.type});
+        result.push_back({u"%1 / %2"_s.arg(library.name, codeTemplate.name), codeTemplate.code,
+                          codeTemplate.contexts, codeTemplate.id, codeTemplate.type});
     }
 }
 
@@ -47,7 +49,9 @@ bool isOnlyNamed(const CodeTemplate &codeTemplate)
 void mergeTemplates(std::vector<CodeTemplate> &templates, const std::vector<CodeTemplate> &others)
 {
     for (const CodeTemplate &other : others) {
-        const auto known = std::find_if(templates.begin(), templates.end(), [&](const CodeTemplate &one) { return one.id == other.id; });
+        const auto known = std::find_if(
+            templates.begin(), templates.end(),
+            [&](const CodeTemplate &one) { return one.id == other.id; });
         if (isOnlyNamed(other))
             continue;
         if (known == templates.end())
@@ -60,7 +64,8 @@ void mergeTemplates(std::vector<CodeTemplate> &templates, const std::vector<Code
 template<typename T>
 const T *withId(const std::vector<T> &items, const QString &id)
 {
-    const auto found = std::find_if(items.begin(), items.end(), [&id](const T &item) { return item.id == id; });
+    const auto found = std::find_if(items.begin(), items.end(),
+                                    [&id](const T &item) { return item.id == id; });
     return found == items.end() ? nullptr : &*found;
 }
 
@@ -69,11 +74,13 @@ template<typename T>
 QString freeName(const std::vector<T> &items, const QString &id, const QString &name)
 {
     const auto isTaken = [&](const QString &wanted) {
-        return std::any_of(items.begin(), items.end(), [&](const T &item) { return item.id != id && item.name.toCaseFolded() == wanted.toCaseFolded(); });
+        return std::any_of(items.begin(), items.end(), [&](const T &item) {
+            return item.id != id && item.name.toCaseFolded() == wanted.toCaseFolded();
+        });
     };
     QString free = name;
     for (int number = 2; isTaken(free); ++number)
-        free = QStringLiteral("%1 (%2)").arg(name).arg(number);
+        free = u"%1 (%2)"_s.arg(name).arg(number);
     return free;
 }
 
@@ -96,29 +103,34 @@ CodeTemplateLibrary versionOf(CodeTemplateLibrary library)
 {
     QCryptographicHash hash(QCryptographicHash::Sha1);
     for (const CodeTemplate &codeTemplate : library.templates) {
-        hash.addData(codeTemplate.id.toUtf8() + '\0' + codeTemplate.code + '\0' + char('0' + int(codeTemplate.type)));
+        hash.addData(codeTemplate.id.toUtf8() + '\0' + codeTemplate.code + '\0'
+                     + char('0' + int(codeTemplate.type)));
         for (const CodeContext context : codeTemplate.contexts)
             hash.addData(codeContextName(context));
     }
-    library.id = originalId(library.id) + versionMark + QString::fromLatin1(hash.result().toHex().first(8));
+    library.id = originalId(library.id) + versionMark
+        + QString::fromLatin1(hash.result().toHex().first(8));
     library.includeNewChannels = false;
     library.disabledChannels.clear();
     return library;
 }
 
 // Returns the name of the first template whose code differs from ours at the same revision.
-std::optional<QString> nameOfOtherCode(const CodeTemplateLibrary &library, const CodeTemplateLibrary &ours)
+std::optional<QString> nameOfOtherCode(const CodeTemplateLibrary &library,
+                                       const CodeTemplateLibrary &ours)
 {
     for (const CodeTemplate &codeTemplate : library.templates) {
         const CodeTemplate *const known = withId(ours.templates, codeTemplate.id);
-        if (known && !isOnlyNamed(codeTemplate) && codeTemplate.revision == known->revision && !runsTheSame(codeTemplate, *known))
+        if (known && !isOnlyNamed(codeTemplate) && codeTemplate.revision == known->revision
+            && !runsTheSame(codeTemplate, *known))
             return codeTemplate.name;
     }
     return std::nullopt;
 }
 
 // A channel may use only one version of a library.
-void switchOffOtherVersions(std::vector<CodeTemplateLibrary> &libraries, const CodeTemplateLibrary &of)
+void switchOffOtherVersions(std::vector<CodeTemplateLibrary> &libraries,
+                            const CodeTemplateLibrary &of)
 {
     for (CodeTemplateLibrary &library : libraries) {
         if (library.id == of.id || originalId(library.id) != originalId(of.id))
@@ -131,20 +143,25 @@ void switchOffOtherVersions(std::vector<CodeTemplateLibrary> &libraries, const C
 }
 
 // Gives a new, reproducible ID to each template that belongs to another library.
-CodeTemplateLibrary withOwnIds(CodeTemplateLibrary bundled, const std::vector<CodeTemplateLibrary> &libraries)
+CodeTemplateLibrary withOwnIds(CodeTemplateLibrary bundled,
+                               const std::vector<CodeTemplateLibrary> &libraries)
 {
     for (CodeTemplate &codeTemplate : bundled.templates) {
-        const bool isAnothers = std::any_of(libraries.begin(), libraries.end(), [&](const CodeTemplateLibrary &library) {
-            return library.id != bundled.id && withId(library.templates, codeTemplate.id);
-        });
+        const bool isAnothers = std::any_of(
+            libraries.begin(), libraries.end(), [&](const CodeTemplateLibrary &library) {
+                return library.id != bundled.id && withId(library.templates, codeTemplate.id);
+            });
         if (isAnothers)
-            codeTemplate.id = QUuid::createUuidV5(QUuid(), bundled.id + QLatin1Char('/') + codeTemplate.id).toString(QUuid::WithoutBraces);
+            codeTemplate.id = QUuid::createUuidV5(QUuid(),
+                                                  bundled.id + QLatin1Char('/') + codeTemplate.id)
+                                  .toString(QUuid::WithoutBraces);
     }
     return bundled;
 }
 
 // Returns the templates of a bundled library with conflicts against `known` resolved.
-std::vector<CodeTemplate> fittingTemplates(const CodeTemplateLibrary &bundled, const CodeTemplateLibrary *known, QStringList &notes)
+std::vector<CodeTemplate> fittingTemplates(const CodeTemplateLibrary &bundled,
+                                           const CodeTemplateLibrary *known, QStringList &notes)
 {
     std::vector<CodeTemplate> all = known ? known->templates : std::vector<CodeTemplate>();
     std::vector<CodeTemplate> fitting;
@@ -154,8 +171,11 @@ std::vector<CodeTemplate> fittingTemplates(const CodeTemplateLibrary &bundled, c
         const CodeTemplate *const before = withId(all, codeTemplate.id);
         if (before && codeTemplate.revision < before->revision) {
             if (codeTemplate.name != before->name || !runsTheSame(codeTemplate, *before)) {
-                notes += QStringLiteral("The code template \"%1\" of the library \"%2\" was not replaced: it has revision %3, and the file has the older revision %4")
-                             .arg(before->name, bundled.name).arg(before->revision).arg(codeTemplate.revision);
+                notes += u"The code template \"%1\" of the library \"%2\" was not replaced: it "
+                         "has revision %3, and the file has the older revision %4"_s
+                             .arg(before->name, bundled.name)
+                             .arg(before->revision)
+                             .arg(codeTemplate.revision);
             }
             continue;
         }
@@ -174,11 +194,16 @@ Result<void> checkTemplates(const CodeTemplateLibrary &library, std::set<QString
     std::set<QString> names;
     for (const CodeTemplate &codeTemplate : library.templates) {
         if (codeTemplate.id.isEmpty() || codeTemplate.name.trimmed().isEmpty())
-            return Error{ErrorCode::Invalid, QStringLiteral("A code template of the library \"%1\" needs a name").arg(library.name)};
+            return Error{ErrorCode::Invalid,
+                         u"A code template of the library \"%1\" needs a name"_s.arg(library.name)};
         if (!ids.insert(codeTemplate.id).second)
-            return Error{ErrorCode::Invalid, QStringLiteral("The code template \"%1\" (id %2) occurs twice").arg(codeTemplate.name, codeTemplate.id)};
+            return Error{ErrorCode::Invalid,
+                         u"The code template \"%1\" (id %2) occurs twice"_s.arg(codeTemplate.name,
+                                                                                codeTemplate.id)};
         if (!names.insert(codeTemplate.name.toCaseFolded()).second)
-            return Error{ErrorCode::Invalid, QStringLiteral("The library \"%1\" has two code templates named \"%2\"").arg(library.name, codeTemplate.name)};
+            return Error{ErrorCode::Invalid,
+                         u"The library \"%1\" has two code templates named \"%2\""_s.arg(
+                             library.name, codeTemplate.name)};
     }
     return {};
 }
@@ -187,13 +212,15 @@ Result<void> checkTemplates(const CodeTemplateLibrary &library, std::set<QString
 
 QByteArray codeContextName(CodeContext context)
 {
-    const auto found = std::find_if(contextNames.begin(), contextNames.end(), [&](const auto &row) { return row.second == context; });
+    const auto found = std::find_if(contextNames.begin(), contextNames.end(),
+                                    [&](const auto &row) { return row.second == context; });
     return found == contextNames.end() ? QByteArray() : QByteArray(found->first);
 }
 
 std::optional<CodeContext> codeContextFromName(QByteArrayView name)
 {
-    const auto found = std::find_if(contextNames.begin(), contextNames.end(), [&](const auto &row) { return name == row.first; });
+    const auto found = std::find_if(contextNames.begin(), contextNames.end(),
+                                    [&](const auto &row) { return name == row.first; });
     return found == contextNames.end() ? std::nullopt : std::optional(found->second);
 }
 
@@ -210,7 +237,8 @@ const std::set<CodeContext> &allCodeContexts()
 
 bool CodeTemplateLibrary::isEnabledFor(const ChannelId &channel) const
 {
-    return enabledChannels.contains(channel) || (includeNewChannels && !disabledChannels.contains(channel));
+    return enabledChannels.contains(channel)
+        || (includeNewChannels && !disabledChannels.contains(channel));
 }
 
 void CodeTemplateLibrary::setEnabledFor(const ChannelId &channel, bool on)
@@ -220,7 +248,8 @@ void CodeTemplateLibrary::setEnabledFor(const ChannelId &channel, bool on)
     (on ? enabledChannels : disabledChannels).insert(channel);
 }
 
-std::vector<CodeTemplate> codeTemplatesOf(const ChannelId &channel, const std::vector<CodeTemplateLibrary> &libraries)
+std::vector<CodeTemplate> codeTemplatesOf(const ChannelId &channel,
+                                          const std::vector<CodeTemplateLibrary> &libraries)
 {
     std::vector<CodeTemplate> result;
     for (const CodeTemplateLibrary &library : libraries) {
@@ -238,10 +267,13 @@ std::vector<CodeTemplate> codeTemplatesOf(const std::vector<CodeTemplateLibrary>
     return result;
 }
 
-void mergeLibraries(std::vector<CodeTemplateLibrary> &libraries, const std::vector<CodeTemplateLibrary> &others)
+void mergeLibraries(std::vector<CodeTemplateLibrary> &libraries,
+                    const std::vector<CodeTemplateLibrary> &others)
 {
     for (const CodeTemplateLibrary &other : others) {
-        const auto known = std::find_if(libraries.begin(), libraries.end(), [&](const CodeTemplateLibrary &one) { return one.id == other.id; });
+        const auto known = std::find_if(
+            libraries.begin(), libraries.end(),
+            [&](const CodeTemplateLibrary &one) { return one.id == other.id; });
         if (known == libraries.end()) {
             libraries.push_back(other);
             std::erase_if(libraries.back().templates, isOnlyNamed);
@@ -262,13 +294,15 @@ void mergeLibraries(std::vector<CodeTemplateLibrary> &libraries, const std::vect
     }
 }
 
-QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries, const std::vector<CodeTemplateLibrary> &others)
+QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries,
+                                  const std::vector<CodeTemplateLibrary> &others)
 {
     QStringList notes;
     for (const CodeTemplateLibrary &bundled : others) {
         CodeTemplateLibrary other = withOwnIds(bundled, libraries);
         const CodeTemplateLibrary *known = withId(libraries, other.id);
-        const std::optional<QString> changed = known ? nameOfOtherCode(other, *known) : std::nullopt;
+        const std::optional<QString> changed = known ? nameOfOtherCode(other, *known)
+                                                     : std::nullopt;
         const CodeTemplateLibrary version = versionOf(bundled);
         // Ours may have changed since an earlier import.
         if (changed || withId(libraries, version.id)) {
@@ -277,18 +311,23 @@ QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries, c
         }
         if (known && other.revision < known->revision) {
             if (other.name != known->name || other.description != known->description) {
-                notes += QStringLiteral("The code template library \"%1\" keeps its name and description: it has revision %2, and the file has the older revision %3")
-                             .arg(known->name).arg(known->revision).arg(other.revision);
+                notes += u"The code template library \"%1\" keeps its name and description: it "
+                         "has revision %2, and the file has the older revision %3"_s
+                             .arg(known->name)
+                             .arg(known->revision)
+                             .arg(other.revision);
             }
             other.name = known->name;
             other.description = known->description;
         }
         const QString name = freeName(libraries, other.id, other.name);
         if (changed) {
-            notes += QStringLiteral("The code template library \"%1\" was imported separately as \"%2\", for its channel only: its code template \"%3\" has the same revision but different code")
-                         .arg(bundled.name, name, *changed);
+            notes += u"The code template library \"%1\" was imported separately as "
+                     "\"%2\", for its channel only: its code template \"%3\" has "
+                     "the same revision but different code"_s.arg(bundled.name, name, *changed);
         } else if (name != other.name) {
-            notes += QStringLiteral("The code template library \"%1\" was renamed to \"%2\" because its name is in use").arg(other.name, name);
+            notes += u"The code template library \"%1\" was renamed to \"%2\" "
+                     "because its name is in use"_s.arg(other.name, name);
         }
         other.name = name;
         other.templates = fittingTemplates(other, known, notes);
@@ -304,9 +343,11 @@ Result<void> checkLibraries(const std::vector<CodeTemplateLibrary> &libraries)
     std::set<QString> names;
     for (const CodeTemplateLibrary &library : libraries) {
         if (library.id.isEmpty() || library.name.trimmed().isEmpty())
-            return Error{ErrorCode::Invalid, QStringLiteral("A code template library needs a name")};
+            return Error{ErrorCode::Invalid, u"A code template library needs a name"_s};
         if (!ids.insert(library.id).second || !names.insert(library.name.toCaseFolded()).second)
-            return Error{ErrorCode::Invalid, QStringLiteral("There is already a code template library named \"%1\"").arg(library.name)};
+            return Error{
+                ErrorCode::Invalid,
+                u"There is already a code template library named \"%1\""_s.arg(library.name)};
     }
     ids.clear();
     for (const CodeTemplateLibrary &library : libraries) {

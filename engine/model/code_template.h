@@ -20,9 +20,21 @@ namespace millrace {
 /// The kind of script, which determines the available code templates and variables.
 enum class CodeContext {
     None, ///< No code templates apply.
-    GlobalDeploy, GlobalUndeploy, GlobalPreprocessor, GlobalPostprocessor,
-    Deploy, Undeploy, Preprocessor, Postprocessor, Attachment, Batch,
-    SourceReceiver, SourceFilterTransformer, DestinationFilterTransformer, DestinationDispatcher, ResponseTransformer
+    GlobalDeploy,
+    GlobalUndeploy,
+    GlobalPreprocessor,
+    GlobalPostprocessor,
+    Deploy,
+    Undeploy,
+    Preprocessor,
+    Postprocessor,
+    Attachment,
+    Batch,
+    SourceReceiver,
+    SourceFilterTransformer,
+    DestinationFilterTransformer,
+    DestinationDispatcher,
+    ResponseTransformer
 };
 
 /// Returns the name used in channel files, such as "SOURCE_FILTER_TRANSFORMER", or an empty name
@@ -71,18 +83,21 @@ struct CodeTemplateLibrary
 
 /// Returns the executable templates of the libraries enabled for `channel`, each renamed to
 /// "library / template".
-std::vector<CodeTemplate> codeTemplatesOf(const ChannelId &channel, const std::vector<CodeTemplateLibrary> &libraries);
+std::vector<CodeTemplate> codeTemplatesOf(const ChannelId &channel,
+                                          const std::vector<CodeTemplateLibrary> &libraries);
 /// Returns the executable templates of all libraries, for the global deploy and undeploy scripts.
 std::vector<CodeTemplate> codeTemplatesOf(const std::vector<CodeTemplateLibrary> &libraries);
 
 /// Merges the imported libraries `others` into `libraries`. A library with the same ID is replaced
 /// but keeps its channels and the templates that the import lacks. A template that is referenced
 /// without code is left unchanged.
-void mergeLibraries(std::vector<CodeTemplateLibrary> &libraries, const std::vector<CodeTemplateLibrary> &others);
+void mergeLibraries(std::vector<CodeTemplateLibrary> &libraries,
+                    const std::vector<CodeTemplateLibrary> &others);
 /// Merges libraries that were bundled with a channel, resolving all conflicts: older revisions are
 /// ignored, duplicate names get a number, and a template that belongs to another library gets a new
 /// ID. Returns warnings for the user.
-QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries, const std::vector<CodeTemplateLibrary> &others);
+QStringList mergeBundledLibraries(std::vector<CodeTemplateLibrary> &libraries,
+                                  const std::vector<CodeTemplateLibrary> &others);
 
 /// Fails with Invalid if an ID, a library name, or a template name within a library is empty or not
 /// unique.

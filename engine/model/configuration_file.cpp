@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads and writes the configuration map as a Java properties file, as OIE does.
+#include "engine/base/literals.h"
 #include "engine/model/workspace.h"
 
 namespace millrace {
@@ -28,7 +29,8 @@ QByteArray escaped(const QString &text, const char *separators, bool wholeText)
     QByteArray out;
     for (qsizetype at = 0; at < text.size(); ++at) {
         const char16_t c = text[at].unicode();
-        if (c < 0x7f && c != u'\\' && strchr(separators, char(c)) && c != 0 && (wholeText || at == 0))
+        if (c < 0x7f && c != u'\\' && strchr(separators, char(c)) && c != 0
+            && (wholeText || at == 0))
             out += '\\';
         appendCharacter(out, c);
     }
@@ -52,7 +54,8 @@ private:
 
 bool isSpace(QChar c)
 {
-    return c == QLatin1Char(' ') || c == QLatin1Char('\t') || c == QLatin1Char('\f') || c == QLatin1Char('\r');
+    return c == QLatin1Char(' ') || c == QLatin1Char('\t') || c == QLatin1Char('\f')
+        || c == QLatin1Char('\r');
 }
 
 QString withoutLeadingSpace(const QString &line)
@@ -109,7 +112,8 @@ QString PropertiesReader::logicalLine(qsizetype &at) const
 Result<ConfigurationEntry> PropertiesReader::entry(const QString &line, qsizetype number) const
 {
     qsizetype end = 0;
-    while (end < line.size() && line[end] != QLatin1Char('=') && line[end] != QLatin1Char(':') && !isSpace(line[end]))
+    while (end < line.size() && line[end] != QLatin1Char('=') && line[end] != QLatin1Char(':')
+           && !isSpace(line[end]))
         end += line[end] == QLatin1Char('\\') ? 2 : 1;
     end = std::min(end, line.size());
     qsizetype start = end;
@@ -120,9 +124,10 @@ Result<ConfigurationEntry> PropertiesReader::entry(const QString &line, qsizetyp
     const auto key = unescaped(line.left(end));
     const auto value = unescaped(withoutLeadingSpace(line.mid(start)));
     if (!key || !value)
-        return Error{ErrorCode::Invalid, QStringLiteral("Line %1: \\u needs four hexadecimal digits").arg(number)};
+        return Error{ErrorCode::Invalid,
+                     u"Line %1: \\u needs four hexadecimal digits"_s.arg(number)};
     if (key->isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("Line %1 has no key").arg(number)};
+        return Error{ErrorCode::Invalid, u"Line %1 has no key"_s.arg(number)};
     return ConfigurationEntry{*key, *value, {}};
 }
 
@@ -143,8 +148,11 @@ std::optional<QString> PropertiesReader::unescaped(const QString &text)
             out += QChar(unit);
             at += 4;
         } else {
-            static constexpr std::pair<char, char> escapes[] = {{'n', '\n'}, {'r', '\r'}, {'t', '\t'}, {'f', '\f'}};
-            const auto known = std::find_if(std::begin(escapes), std::end(escapes), [&](const auto &escape) { return c == QLatin1Char(escape.first); });
+            static constexpr std::pair<char, char> escapes[] = {
+                {'n', '\n'}, {'r', '\r'}, {'t', '\t'}, {'f', '\f'}};
+            const auto known = std::find_if(
+                std::begin(escapes), std::end(escapes),
+                [&](const auto &escape) { return c == QLatin1Char(escape.first); });
             out += known == std::end(escapes) ? c : QChar(QLatin1Char(known->second));
         }
     }

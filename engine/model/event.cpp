@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/event.h"
 
+#include "engine/base/literals.h"
+
 #include <array>
 
 namespace millrace {
@@ -25,7 +27,9 @@ constexpr std::array<std::pair<ErrorEventType, const char *>, 14> errorTypeNames
 }};
 
 constexpr std::array<std::pair<EventLevel, const char *>, 3> levelNames{{
-    {EventLevel::Information, "INFORMATION"}, {EventLevel::Warning, "WARNING"}, {EventLevel::Error, "ERROR"},
+    {EventLevel::Information, "INFORMATION"},
+    {EventLevel::Warning, "WARNING"},
+    {EventLevel::Error, "ERROR"},
 }};
 
 template<typename T, size_t n>
@@ -39,7 +43,8 @@ QString nameOf(const std::array<std::pair<T, const char *>, n> &names, T wanted)
 }
 
 template<typename T, size_t n>
-std::optional<T> named(const std::array<std::pair<T, const char *>, n> &names, const QString &wanted)
+std::optional<T> named(const std::array<std::pair<T, const char *>, n> &names,
+                       const QString &wanted)
 {
     for (const auto &[value, name] : names) {
         if (wanted == QLatin1String(name))
@@ -72,7 +77,7 @@ std::optional<EventLevel> eventLevelFromName(const QString &name)
 
 QString eventOutcomeName(EventOutcome outcome)
 {
-    return outcome == EventOutcome::Success ? QStringLiteral("SUCCESS") : QStringLiteral("FAILURE");
+    return outcome == EventOutcome::Success ? u"SUCCESS"_s : u"FAILURE"_s;
 }
 
 QString errorMessageLine(const QString &error)

@@ -107,9 +107,16 @@ struct EventQuery
     int limit = 1000;
 };
 
-using Event = std::variant<MessageCountEvent, ErrorEvent, DeployedStateEvent, ConnectionEvent, ServerEvent>;
+using Event =
+    std::variant<MessageCountEvent, ErrorEvent, DeployedStateEvent, ConnectionEvent, ServerEvent>;
 /// One bit for each alternative of Event, in the same order.
-enum class EventKind : unsigned { MessageCount = 1, Error = 2, DeployedState = 4, Connection = 8, Server = 16 };
+enum class EventKind : unsigned {
+    MessageCount = 1,
+    Error = 2,
+    DeployedState = 4,
+    Connection = 8,
+    Server = 16
+};
 
 inline EventKind kindOf(const Event &event)
 {

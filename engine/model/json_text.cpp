@@ -48,7 +48,8 @@ void appendJsonString(QByteArray &out, QStringView text)
         } else if (c < 0x800) {
             out += char(0xc0 | (c >> 6));
             out += char(0x80 | (c & 0x3f));
-        } else if (QChar::isHighSurrogate(c) && i + 1 < text.size() && text[i + 1].isLowSurrogate()) {
+        } else if (QChar::isHighSurrogate(c) && i + 1 < text.size()
+                   && text[i + 1].isLowSurrogate()) {
             const char32_t point = QChar::surrogateToUcs4(c, text[++i].unicode());
             out += char(0xf0 | (point >> 18));
             out += char(0x80 | ((point >> 12) & 0x3f));

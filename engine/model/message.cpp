@@ -12,7 +12,8 @@ namespace millrace {
 QString Attachment::newId()
 {
     using namespace std::chrono;
-    const quint64 now = quint64(duration_cast<nanoseconds>(system_clock::now().time_since_epoch()).count());
+    const quint64 now = quint64(
+        duration_cast<nanoseconds>(system_clock::now().time_since_epoch()).count());
     const quint64 millis = now / 1'000'000, nanos = now % 1'000'000;
     const quint64 random = QRandomGenerator::global()->generate64() >> 10;
     const quint64 low = (quint64(2) << 62) | ((nanos & 0xff) << 54) | random;

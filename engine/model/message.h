@@ -6,6 +6,7 @@
 /// values that are cheap to copy, because content and maps are implicitly shared.
 
 #include "engine/base/ids.h"
+#include "engine/base/literals.h"
 #include "engine/model/message_status.h"
 #include "engine/model/response.h"
 #include "engine/model/value.h"
@@ -25,7 +26,8 @@ enum class ContentForm { Text, Binary };
 /// The errors that a connector message can have. The values are the bits of its error code.
 enum class ErrorKind { Processing = 1, Postprocessor = 2, Response = 4 };
 Q_DECLARE_FLAGS(ErrorKinds, ErrorKind)
-inline constexpr ErrorKinds allErrorKinds{ErrorKind::Processing, ErrorKind::Postprocessor, ErrorKind::Response};
+inline constexpr ErrorKinds allErrorKinds{ErrorKind::Processing, ErrorKind::Postprocessor,
+                                          ErrorKind::Response};
 
 /// The position of a message in the batch that it was split from.
 struct BatchPosition
@@ -156,14 +158,14 @@ struct Message
 
 /// The map keys that the engine itself sets.
 namespace MapKey {
-inline const QString destinationSet = QStringLiteral("destinationSet");
-inline const QString batchId = QStringLiteral("batchId");
-inline const QString batchSequenceId = QStringLiteral("batchSequenceId");
-inline const QString batchComplete = QStringLiteral("batchComplete");
-inline const QString reprocessed = QStringLiteral("reprocessed");
-inline const QString replaced = QStringLiteral("replaced");
-inline const QString postprocessor = QStringLiteral("Postprocessor");
-inline const QString alertId = QStringLiteral("alertId"); ///< Set on messages created by an alert.
+inline const QString destinationSet = u"destinationSet"_s;
+inline const QString batchId = u"batchId"_s;
+inline const QString batchSequenceId = u"batchSequenceId"_s;
+inline const QString batchComplete = u"batchComplete"_s;
+inline const QString reprocessed = u"reprocessed"_s;
+inline const QString replaced = u"replaced"_s;
+inline const QString postprocessor = u"Postprocessor"_s;
+inline const QString alertId = u"alertId"_s; ///< Set on messages created by an alert.
 } // namespace MapKey
 
 } // namespace millrace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/message_document.h"
 
+#include "engine/base/literals.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -10,7 +12,7 @@ namespace millrace {
 namespace {
 
 constexpr int documentVersion = 1;
-const QString versionKey = QStringLiteral("millraceMessage");
+const QString versionKey = u"millraceMessage"_s;
 
 // The contents that are bytes with a data type.
 struct ContentRow
@@ -19,12 +21,12 @@ struct ContentRow
     std::optional<Content> ConnectorMessage::*member;
 };
 const ContentRow contentRows[] = {
-    {QStringLiteral("raw"), &ConnectorMessage::raw},
-    {QStringLiteral("processedRaw"), &ConnectorMessage::processedRaw},
-    {QStringLiteral("transformed"), &ConnectorMessage::transformed},
-    {QStringLiteral("encoded"), &ConnectorMessage::encoded},
-    {QStringLiteral("sent"), &ConnectorMessage::sent},
-    {QStringLiteral("responseTransformed"), &ConnectorMessage::responseTransformed},
+    {u"raw"_s, &ConnectorMessage::raw},
+    {u"processedRaw"_s, &ConnectorMessage::processedRaw},
+    {u"transformed"_s, &ConnectorMessage::transformed},
+    {u"encoded"_s, &ConnectorMessage::encoded},
+    {u"sent"_s, &ConnectorMessage::sent},
+    {u"responseTransformed"_s, &ConnectorMessage::responseTransformed},
 };
 
 struct ResponseRow
@@ -34,8 +36,9 @@ struct ResponseRow
     QString ConnectorMessage::*dataType;
 };
 const ResponseRow responseRows[] = {
-    {QStringLiteral("response"), &ConnectorMessage::response, &ConnectorMessage::responseDataType},
-    {QStringLiteral("processedResponse"), &ConnectorMessage::processedResponse, &ConnectorMessage::processedResponseDataType},
+    {u"response"_s, &ConnectorMessage::response, &ConnectorMessage::responseDataType},
+    {u"processedResponse"_s, &ConnectorMessage::processedResponse,
+     &ConnectorMessage::processedResponseDataType},
 };
 
 struct MapRow
@@ -44,9 +47,11 @@ struct MapRow
     ValueMap ConnectorMessage::*member;
 };
 const MapRow mapRows[] = {
-    {QStringLiteral("sourceMap"), &ConnectorMessage::sourceMap},   {QStringLiteral("connectorMap"), &ConnectorMessage::connectorMap},
-    {QStringLiteral("channelMap"), &ConnectorMessage::channelMap}, {QStringLiteral("responseMap"), &ConnectorMessage::responseMap},
-    {QStringLiteral("metaData"), &ConnectorMessage::metaData},
+    {u"sourceMap"_s, &ConnectorMessage::sourceMap},
+    {u"connectorMap"_s, &ConnectorMessage::connectorMap},
+    {u"channelMap"_s, &ConnectorMessage::channelMap},
+    {u"responseMap"_s, &ConnectorMessage::responseMap},
+    {u"metaData"_s, &ConnectorMessage::metaData},
 };
 
 struct TextRow
@@ -55,10 +60,10 @@ struct TextRow
     QString ConnectorMessage::*member;
 };
 const TextRow textRows[] = {
-    {QStringLiteral("connectorName"), &ConnectorMessage::connectorName},
-    {QStringLiteral("processingError"), &ConnectorMessage::processingError},
-    {QStringLiteral("postprocessorError"), &ConnectorMessage::postprocessorError},
-    {QStringLiteral("responseError"), &ConnectorMessage::responseError},
+    {u"connectorName"_s, &ConnectorMessage::connectorName},
+    {u"processingError"_s, &ConnectorMessage::processingError},
+    {u"postprocessorError"_s, &ConnectorMessage::postprocessorError},
+    {u"responseError"_s, &ConnectorMessage::responseError},
 };
 
 struct DateRow
@@ -67,18 +72,18 @@ struct DateRow
     Timestamp ConnectorMessage::*member;
 };
 const DateRow dateRows[] = {
-    {QStringLiteral("receivedDate"), &ConnectorMessage::receivedDate},
-    {QStringLiteral("sendDate"), &ConnectorMessage::sendDate},
-    {QStringLiteral("responseDate"), &ConnectorMessage::responseDate},
+    {u"receivedDate"_s, &ConnectorMessage::receivedDate},
+    {u"sendDate"_s, &ConnectorMessage::sendDate},
+    {u"responseDate"_s, &ConnectorMessage::responseDate},
 };
 
 QJsonObject exportedContent(const Content &content)
 {
-    QJsonObject object{{QStringLiteral("dataType"), content.dataType}};
+    QJsonObject object{{u"dataType"_s, content.dataType}};
     if (content.data.isValidUtf8())
-        object.insert(QStringLiteral("text"), QString::fromUtf8(content.data));
+        object.insert(u"text"_s, QString::fromUtf8(content.data));
     else
-        object.insert(QStringLiteral("base64"), QString::fromLatin1(content.data.toBase64()));
+        object.insert(u"base64"_s, QString::fromLatin1(content.data.toBase64()));
     return object;
 }
 
@@ -102,9 +107,11 @@ QByteArray objectText(const QJsonValue &value)
 
 QJsonObject connectorToJson(const ConnectorMessage &row)
 {
-    QJsonObject object{{QStringLiteral("metaDataId"), row.metaDataId}, {QStringLiteral("status"), statusName(row.status)},
-                       {QStringLiteral("chainId"), row.chainId},       {QStringLiteral("orderId"), row.orderId},
-                       {QStringLiteral("sendAttempts"), row.sendAttempts}};
+    QJsonObject object{{u"metaDataId"_s, row.metaDataId},
+                       {u"status"_s, statusName(row.status)},
+                       {u"chainId"_s, row.chainId},
+                       {u"orderId"_s, row.orderId},
+                       {u"sendAttempts"_s, row.sendAttempts}};
     const bool isSource = row.isSource();
     for (const auto &[key, member] : dateRows)
         object.insert(key, row.*member);
@@ -120,7 +127,7 @@ QJsonObject connectorToJson(const ConnectorMessage &row)
         if (!(row.*response))
             continue;
         object.insert(key, storedObject((row.*response)->toStored()));
-        object.insert(key + QStringLiteral("DataType"), row.*dataType);
+        object.insert(key + u"DataType"_s, row.*dataType);
     }
     for (const auto &[key, member] : mapRows) {
         if (!(row.*member).isEmpty() && (isSource || member != &ConnectorMessage::sourceMap))
@@ -135,7 +142,8 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
     row.metaDataId = object.value(QLatin1String("metaDataId")).toInt(-1);
     const auto status = statusFromName(object.value(QLatin1String("status")).toString());
     if (row.metaDataId < 0 || !status)
-        return Error{ErrorCode::Invalid, QStringLiteral("a connector message has no metaDataId or no known status")};
+        return Error{ErrorCode::Invalid,
+                     u"a connector message has no metaDataId or no known status"_s};
     row.status = *status;
     row.chainId = object.value(QLatin1String("chainId")).toInt();
     row.orderId = object.value(QLatin1String("orderId")).toInt();
@@ -154,9 +162,11 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
             continue;
         Result<Response> read = Response::fromStored(objectText(stored));
         if (!read)
-            return Error{ErrorCode::Invalid, QStringLiteral("connector %1, %2: %3").arg(row.metaDataId).arg(key, read.error().message)};
+            return Error{
+                ErrorCode::Invalid,
+                u"connector %1, %2: %3"_s.arg(row.metaDataId).arg(key, read.error().message)};
         row.*response = std::move(*read);
-        row.*dataType = object.value(key + QStringLiteral("DataType")).toString();
+        row.*dataType = object.value(key + u"DataType"_s).toString();
     }
     for (const auto &[key, member] : mapRows) {
         const QJsonValue stored = object.value(key);
@@ -164,7 +174,9 @@ Result<ConnectorMessage> connectorFromJson(const QJsonObject &object)
             continue;
         Result<ValueMap> read = mapFromStored(objectText(stored));
         if (!read)
-            return Error{ErrorCode::Invalid, QStringLiteral("connector %1, %2: %3").arg(row.metaDataId).arg(key, read.error().message)};
+            return Error{
+                ErrorCode::Invalid,
+                u"connector %1, %2: %3"_s.arg(row.metaDataId).arg(key, read.error().message)};
         row.*member = std::move(*read);
     }
     return row;
@@ -184,22 +196,24 @@ QByteArray messageToDocument(const MessageDocument &document)
     for (const ConnectorMessage &row : message.connectorMessages)
         connectors.append(connectorToJson(row));
     QJsonObject object{{versionKey, documentVersion},
-                       {QStringLiteral("channelId"), message.channelId},
-                       {QStringLiteral("messageId"), message.messageId},
-                       {QStringLiteral("processed"), message.processed},
-                       {QStringLiteral("receivedDate"), message.receivedDate},
-                       {QStringLiteral("connectorMessages"), connectors}};
+                       {u"channelId"_s, message.channelId},
+                       {u"messageId"_s, message.messageId},
+                       {u"processed"_s, message.processed},
+                       {u"receivedDate"_s, message.receivedDate},
+                       {u"connectorMessages"_s, connectors}};
     if (message.originalId)
-        object.insert(QStringLiteral("originalId"), *message.originalId);
+        object.insert(u"originalId"_s, *message.originalId);
     if (message.importId)
-        object.insert(QStringLiteral("importId"), *message.importId);
+        object.insert(u"importId"_s, *message.importId);
     QJsonArray attachments;
     for (const Attachment &attachment : document.attachments) {
-        attachments.append(QJsonObject{{QStringLiteral("id"), attachment.id}, {QStringLiteral("type"), attachment.type},
-                                       {QStringLiteral("base64"), QString::fromLatin1(attachment.content.toBase64())}});
+        attachments.append(
+            QJsonObject{{u"id"_s, attachment.id},
+                        {u"type"_s, attachment.type},
+                        {u"base64"_s, QString::fromLatin1(attachment.content.toBase64())}});
     }
     if (!attachments.isEmpty())
-        object.insert(QStringLiteral("attachments"), attachments);
+        object.insert(u"attachments"_s, attachments);
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
@@ -208,13 +222,17 @@ Result<MessageDocument> messageFromDocument(const QByteArray &line)
     QJsonParseError parseError;
     const QJsonObject object = QJsonDocument::fromJson(line, &parseError).object();
     if (parseError.error != QJsonParseError::NoError)
-        return Error{ErrorCode::Invalid, QStringLiteral("not a message: %1 at byte %2").arg(parseError.errorString()).arg(parseError.offset)};
+        return Error{
+            ErrorCode::Invalid,
+            u"not a message: %1 at byte %2"_s.arg(parseError.errorString()).arg(parseError.offset)};
     const int version = object.value(versionKey).toInt();
     if (version < 1)
-        return Error{ErrorCode::Invalid, QStringLiteral("not a message: there is no %1").arg(versionKey)};
+        return Error{ErrorCode::Invalid, u"not a message: there is no %1"_s.arg(versionKey)};
     if (version > documentVersion)
-        return Error{ErrorCode::Newer, QStringLiteral("the message was written by a newer version of Millrace (format %1; this version supports %2)")
-                                           .arg(version).arg(documentVersion)};
+        return Error{ErrorCode::Newer,
+                     u"the message was written by a newer version of Millrace "
+                     "(format %1; this version supports %2)"_s.arg(version)
+                         .arg(documentVersion)};
     MessageDocument document;
     Message &message = document.message;
     message.channelId = object.value(QLatin1String("channelId")).toString();
@@ -232,11 +250,14 @@ Result<MessageDocument> messageFromDocument(const QByteArray &line)
         message.connectorMessages.push_back(std::move(*row));
     }
     if (message.connectorMessages.empty() || !message.connectorMessages.front().isSource())
-        return Error{ErrorCode::Invalid, QStringLiteral("the message has no source connector message")};
+        return Error{ErrorCode::Invalid, u"the message has no source connector message"_s};
     for (const QJsonValue &value : object.value(QLatin1String("attachments")).toArray()) {
         const QJsonObject attachment = value.toObject();
-        document.attachments.push_back({attachment.value(QLatin1String("id")).toString(), attachment.value(QLatin1String("type")).toString(),
-                                        QByteArray::fromBase64(attachment.value(QLatin1String("base64")).toString().toLatin1())});
+        document.attachments.push_back(
+            {attachment.value(QLatin1String("id")).toString(),
+             attachment.value(QLatin1String("type")).toString(),
+             QByteArray::fromBase64(
+                 attachment.value(QLatin1String("base64")).toString().toLatin1())});
     }
     return document;
 }

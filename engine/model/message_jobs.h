@@ -5,6 +5,7 @@
 /// Requests for bulk operations on stored messages and their results, as plain values.
 /// MessageService runs them and documents their errors.
 
+#include "engine/base/literals.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message_query.h"
 
@@ -52,7 +53,7 @@ struct ExportRequest
         ContentType type = ContentType::Raw;
         MetaDataId connector = sourceMetaDataId;
         /// May contain ${messageId}, ${connector}, ${channelId} and ${channelName}.
-        QString fileName = QStringLiteral("${messageId}.txt");
+        QString fileName = u"${messageId}.txt"_s;
     };
     std::optional<SingleContent> content = {};
 };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/message_json.h"
 
+#include "engine/base/literals.h"
+
 #include <QDateTime>
 #include <QJsonArray>
 #include <QStringDecoder>
@@ -14,7 +16,7 @@ QJsonObject bytesToJson(const QByteArray &bytes, const QString &textKey)
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     const QString text = decoder.decode(bytes);
     if (decoder.hasError())
-        return {{QStringLiteral("base64"), QString::fromLatin1(bytes.toBase64())}};
+        return {{u"base64"_s, QString::fromLatin1(bytes.toBase64())}};
     return {{textKey, text}};
 }
 
@@ -22,8 +24,10 @@ QJsonValue contentToJson(const std::optional<Content> &content)
 {
     if (!content)
         return QJsonValue::Null;
-    QJsonObject object = bytesToJson(content->data, QStringLiteral("text"));
-    object.insert(QStringLiteral("dataType"), content->dataType.isEmpty() ? QJsonValue(QJsonValue::Null) : QJsonValue(content->dataType));
+    QJsonObject object = bytesToJson(content->data, u"text"_s);
+    object.insert(u"dataType"_s,
+                  content->dataType.isEmpty() ? QJsonValue(QJsonValue::Null)
+                                              : QJsonValue(content->dataType));
     return object;
 }
 
@@ -53,41 +57,41 @@ QJsonValue optionalId(const std::optional<MessageId> &id)
 QJsonObject connectorMessageToJson(const ConnectorMessage &m)
 {
     const QJsonObject content{
-        {QStringLiteral("raw"), contentToJson(m.raw)},
-        {QStringLiteral("processedRaw"), contentToJson(m.processedRaw)},
-        {QStringLiteral("transformed"), contentToJson(m.transformed)},
-        {QStringLiteral("encoded"), contentToJson(m.encoded)},
-        {QStringLiteral("sent"), contentToJson(m.sent)},
-        {QStringLiteral("response"), optionalResponse(m.response)},
-        {QStringLiteral("responseTransformed"), contentToJson(m.responseTransformed)},
-        {QStringLiteral("processedResponse"), optionalResponse(m.processedResponse)},
+        {u"raw"_s, contentToJson(m.raw)},
+        {u"processedRaw"_s, contentToJson(m.processedRaw)},
+        {u"transformed"_s, contentToJson(m.transformed)},
+        {u"encoded"_s, contentToJson(m.encoded)},
+        {u"sent"_s, contentToJson(m.sent)},
+        {u"response"_s, optionalResponse(m.response)},
+        {u"responseTransformed"_s, contentToJson(m.responseTransformed)},
+        {u"processedResponse"_s, optionalResponse(m.processedResponse)},
     };
     const QJsonObject maps{
-        {QStringLiteral("source"), mapToJson(m.sourceMap)},
-        {QStringLiteral("connector"), mapToJson(m.connectorMap)},
-        {QStringLiteral("channel"), mapToJson(m.channelMap)},
-        {QStringLiteral("response"), mapToJson(m.responseMap)},
+        {u"source"_s, mapToJson(m.sourceMap)},
+        {u"connector"_s, mapToJson(m.connectorMap)},
+        {u"channel"_s, mapToJson(m.channelMap)},
+        {u"response"_s, mapToJson(m.responseMap)},
     };
     const QJsonObject errors{
-        {QStringLiteral("processing"), errorToJson(m.processingError)},
-        {QStringLiteral("postprocessor"), errorToJson(m.postprocessorError)},
-        {QStringLiteral("response"), errorToJson(m.responseError)},
+        {u"processing"_s, errorToJson(m.processingError)},
+        {u"postprocessor"_s, errorToJson(m.postprocessorError)},
+        {u"response"_s, errorToJson(m.responseError)},
     };
     return {
-        {QStringLiteral("metaDataId"), m.metaDataId},
-        {QStringLiteral("connectorName"), m.connectorName},
-        {QStringLiteral("status"), statusName(m.status)},
-        {QStringLiteral("sendAttempts"), m.sendAttempts},
-        {QStringLiteral("chainId"), m.chainId},
-        {QStringLiteral("orderId"), m.orderId},
-        {QStringLiteral("errorCode"), m.errorCode()},
-        {QStringLiteral("receivedDate"), timestampToJson(m.receivedDate)},
-        {QStringLiteral("sendDate"), timestampToJson(m.sendDate)},
-        {QStringLiteral("responseDate"), timestampToJson(m.responseDate)},
-        {QStringLiteral("content"), content},
-        {QStringLiteral("maps"), maps},
-        {QStringLiteral("metaData"), mapToJson(m.metaData)},
-        {QStringLiteral("errors"), errors},
+        {u"metaDataId"_s, m.metaDataId},
+        {u"connectorName"_s, m.connectorName},
+        {u"status"_s, statusName(m.status)},
+        {u"sendAttempts"_s, m.sendAttempts},
+        {u"chainId"_s, m.chainId},
+        {u"orderId"_s, m.orderId},
+        {u"errorCode"_s, m.errorCode()},
+        {u"receivedDate"_s, timestampToJson(m.receivedDate)},
+        {u"sendDate"_s, timestampToJson(m.sendDate)},
+        {u"responseDate"_s, timestampToJson(m.responseDate)},
+        {u"content"_s, content},
+        {u"maps"_s, maps},
+        {u"metaData"_s, mapToJson(m.metaData)},
+        {u"errors"_s, errors},
     };
 }
 
@@ -102,10 +106,10 @@ QJsonValue timestampToJson(Timestamp time)
 
 QJsonObject responseToJson(const Response &response)
 {
-    QJsonObject object = bytesToJson(response.message, QStringLiteral("message"));
-    object.insert(QStringLiteral("status"), statusName(response.status));
-    object.insert(QStringLiteral("statusMessage"), response.statusMessage);
-    object.insert(QStringLiteral("error"), errorToJson(response.error));
+    QJsonObject object = bytesToJson(response.message, u"message"_s);
+    object.insert(u"status"_s, statusName(response.status));
+    object.insert(u"statusMessage"_s, response.statusMessage);
+    object.insert(u"error"_s, errorToJson(response.error));
     return object;
 }
 
@@ -116,17 +120,17 @@ QJsonObject messageToJson(const Message &message)
         connectorMessages.append(connectorMessageToJson(connectorMessage));
     QJsonArray attachments;
     for (const AttachmentInfo &attachment : message.attachments) {
-        attachments.append(QJsonObject{{QStringLiteral("id"), attachment.id}, {QStringLiteral("type"), attachment.type},
-                                       {QStringLiteral("size"), attachment.size}});
+        attachments.append(QJsonObject{
+            {u"id"_s, attachment.id}, {u"type"_s, attachment.type}, {u"size"_s, attachment.size}});
     }
     return {
-        {QStringLiteral("messageId"), message.messageId},
-        {QStringLiteral("processed"), message.processed},
-        {QStringLiteral("receivedDate"), timestampToJson(message.receivedDate)},
-        {QStringLiteral("originalId"), optionalId(message.originalId)},
-        {QStringLiteral("importId"), optionalId(message.importId)},
-        {QStringLiteral("connectorMessages"), connectorMessages},
-        {QStringLiteral("attachments"), attachments},
+        {u"messageId"_s, message.messageId},
+        {u"processed"_s, message.processed},
+        {u"receivedDate"_s, timestampToJson(message.receivedDate)},
+        {u"originalId"_s, optionalId(message.originalId)},
+        {u"importId"_s, optionalId(message.importId)},
+        {u"connectorMessages"_s, connectorMessages},
+        {u"attachments"_s, attachments},
     };
 }
 

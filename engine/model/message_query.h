@@ -48,7 +48,17 @@ struct ContentCondition
 struct ColumnCondition
 {
     QString column;
-    enum class Comparison { Equal, Less, LessOrEqual, Greater, GreaterOrEqual, Within, Wildcards, Pattern, HasValue };
+    enum class Comparison {
+        Equal,
+        Less,
+        LessOrEqual,
+        Greater,
+        GreaterOrEqual,
+        Within,
+        Wildcards,
+        Pattern,
+        HasValue
+    };
     Comparison comparison = Comparison::Equal;
     /// A value of the column's type, or text for Wildcards ("ADT^*") and Pattern (a regular
     /// expression).
@@ -127,12 +137,17 @@ struct MessagePage
 inline bool MessageQuery::isSearch() const
 {
     using enum MessageStatus;
-    const auto areAll = [this](auto isOne) { return std::all_of(statuses.begin(), statuses.end(), isOne); };
+    const auto areAll = [this](auto isOne) {
+        return std::all_of(statuses.begin(), statuses.end(), isOne);
+    };
     const bool hasIndex = areAll([](MessageStatus status) { return status == Received; })
-        || areAll([](MessageStatus status) { return status == Error || status == Filtered || status == Pending || status == Queued; });
-    return !hasIndex || !withoutStatuses.empty()
-        || (!connectors.empty() && statuses.empty()) || !attempts.isEmpty() || !originalId.isEmpty() || !importId.isEmpty()
-        || hasError || hasAttachment || isProcessed.value_or(false) || !contents.empty() || !columns.empty();
+        || areAll([](MessageStatus status) {
+                              return status == Error || status == Filtered || status == Pending
+                                  || status == Queued;
+                          });
+    return !hasIndex || !withoutStatuses.empty() || (!connectors.empty() && statuses.empty())
+        || !attempts.isEmpty() || !originalId.isEmpty() || !importId.isEmpty() || hasError
+        || hasAttachment || isProcessed.value_or(false) || !contents.empty() || !columns.empty();
 }
 
 /// The messages that a job works on: `ids` if set, or else all that match `query`, ignoring its

@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/message_status.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace {
 
 QString statusName(MessageStatus status)
 {
     switch (status) {
-    case MessageStatus::Received: return QStringLiteral("RECEIVED");
-    case MessageStatus::Filtered: return QStringLiteral("FILTERED");
-    case MessageStatus::Transformed: return QStringLiteral("TRANSFORMED");
-    case MessageStatus::Sent: return QStringLiteral("SENT");
-    case MessageStatus::Queued: return QStringLiteral("QUEUED");
-    case MessageStatus::Error: return QStringLiteral("ERROR");
-    case MessageStatus::Pending: return QStringLiteral("PENDING");
+    case MessageStatus::Received: return u"RECEIVED"_s;
+    case MessageStatus::Filtered: return u"FILTERED"_s;
+    case MessageStatus::Transformed: return u"TRANSFORMED"_s;
+    case MessageStatus::Sent: return u"SENT"_s;
+    case MessageStatus::Queued: return u"QUEUED"_s;
+    case MessageStatus::Error: return u"ERROR"_s;
+    case MessageStatus::Pending: return u"PENDING"_s;
     }
     return {};
 }

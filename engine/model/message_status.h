@@ -21,8 +21,9 @@ enum class MessageStatus : char {
 };
 
 inline constexpr std::array allMessageStatuses{
-    MessageStatus::Received, MessageStatus::Filtered, MessageStatus::Transformed, MessageStatus::Sent,
-    MessageStatus::Queued,   MessageStatus::Error,    MessageStatus::Pending,
+    MessageStatus::Received, MessageStatus::Filtered, MessageStatus::Transformed,
+    MessageStatus::Sent,     MessageStatus::Queued,   MessageStatus::Error,
+    MessageStatus::Pending,
 };
 
 /// Returns the name that OIE uses, such as "RECEIVED".
@@ -35,7 +36,8 @@ std::optional<MessageStatus> statusFromLetter(QChar letter);
 /// Returns whether processing ended without an error.
 inline bool isCompleted(MessageStatus status)
 {
-    return status == MessageStatus::Filtered || status == MessageStatus::Transformed || status == MessageStatus::Sent;
+    return status == MessageStatus::Filtered || status == MessageStatus::Transformed
+        || status == MessageStatus::Sent;
 }
 
 } // namespace millrace

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/ids.h"
+#include "engine/base/literals.h"
 
 #include <QStringList>
 
@@ -15,7 +16,7 @@ namespace millrace {
 struct PrunerSettings
 {
     bool enabled = false; ///< Enables scheduled runs. Manual runs are always allowed.
-    QString schedule = QStringLiteral("0 0 * * * ?"); ///< A Quartz cron expression.
+    QString schedule = u"0 0 * * * ?"_s; ///< A Quartz cron expression.
     int blockSize = 1000; ///< Messages per block, from 50 to 10000.
     bool archives = false; ///< Whether messages are archived before removal.
     QString archiveFolder;

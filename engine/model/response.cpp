@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/response.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/json_text.h"
 
 #include <QJsonDocument>
@@ -22,7 +23,9 @@ QByteArray Response::toStored() const
     } else {
         out.append("\"messageBase64\":\"").append(message.toBase64()).append('"');
     }
-    out.append(",\"status\":\"").append(statusName(status).toLatin1()).append("\",\"statusMessage\":");
+    out.append(",\"status\":\"")
+        .append(statusName(status).toLatin1())
+        .append("\",\"statusMessage\":");
     appendJsonString(out, QStringView(statusMessage));
     return out += '}';
 }
@@ -34,7 +37,8 @@ Result<Response> Response::fromStored(const QByteArray &stored)
     const QJsonObject object = document.object();
     const auto status = statusFromName(object.value(QLatin1String("status")).toString());
     if (!document.isObject() || !status)
-        return Error{ErrorCode::Corrupt, QStringLiteral("A stored response can't be read: %1").arg(parseError.errorString())};
+        return Error{ErrorCode::Corrupt,
+                     u"A stored response can't be read: %1"_s.arg(parseError.errorString())};
     Response response;
     response.status = *status;
     response.statusMessage = object.value(QLatin1String("statusMessage")).toString();

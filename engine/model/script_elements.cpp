@@ -33,7 +33,8 @@ std::vector<size_t> scriptElementOrder(const PropertyTree &list)
         order.push_back(sequences.size());
         sequences.push_back(sequence(element));
     }
-    std::stable_sort(order.begin(), order.end(), [&](size_t a, size_t b) { return sequences[a] < sequences[b]; });
+    std::stable_sort(order.begin(), order.end(),
+                     [&](size_t a, size_t b) { return sequences[a] < sequences[b]; });
     return order;
 }
 

@@ -26,7 +26,8 @@ bool isEmptyScript(const QString &script)
     rest = rest.simplified();
     while (rest.endsWith(QLatin1Char(';')) || rest.endsWith(QLatin1Char(' ')))
         rest.chop(1);
-    return rest.isEmpty() || rest == QLatin1String("return") || rest == QLatin1String("return message");
+    return rest.isEmpty() || rest == QLatin1String("return")
+        || rest == QLatin1String("return message");
 }
 
 } // namespace millrace

@@ -47,7 +47,8 @@ struct ChannelStatistics
 struct ClearStatisticsRequest
 {
     ChannelId channelId;
-    std::vector<MessageStatus> statuses{MessageStatus::Received, MessageStatus::Filtered, MessageStatus::Sent, MessageStatus::Error};
+    std::vector<MessageStatus> statuses{MessageStatus::Received, MessageStatus::Filtered,
+                                        MessageStatus::Sent, MessageStatus::Error};
     std::optional<std::vector<MetaDataId>> connectors = {}; ///< Unset means all.
     bool channelTotals = true;
     bool includeLifetime = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/storage_settings.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/content_type.h"
 
 namespace millrace {
@@ -8,11 +9,11 @@ namespace millrace {
 QString storageModeName(StorageMode mode)
 {
     switch (mode) {
-    case StorageMode::Disabled: return QStringLiteral("DISABLED");
-    case StorageMode::Metadata: return QStringLiteral("METADATA");
-    case StorageMode::Raw: return QStringLiteral("RAW");
-    case StorageMode::Production: return QStringLiteral("PRODUCTION");
-    case StorageMode::Development: return QStringLiteral("DEVELOPMENT");
+    case StorageMode::Disabled: return u"DISABLED"_s;
+    case StorageMode::Metadata: return u"METADATA"_s;
+    case StorageMode::Raw: return u"RAW"_s;
+    case StorageMode::Production: return u"PRODUCTION"_s;
+    case StorageMode::Development: return u"DEVELOPMENT"_s;
     }
     return {};
 }

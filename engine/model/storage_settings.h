@@ -14,7 +14,8 @@ enum class ContentType;
 enum class StorageMode { Disabled = 1, Metadata = 2, Raw = 3, Production = 4, Development = 5 };
 
 inline constexpr std::array allStorageModes{
-    StorageMode::Development, StorageMode::Production, StorageMode::Raw, StorageMode::Metadata, StorageMode::Disabled,
+    StorageMode::Development, StorageMode::Production, StorageMode::Raw,
+    StorageMode::Metadata,    StorageMode::Disabled,
 };
 
 /// Returns the name used in channel files, such as "DEVELOPMENT".
@@ -54,7 +55,10 @@ struct StorageSettings
     /// Returns whether enough is stored for a source queue. If not, enabling one is an error.
     bool allowsSourceQueue() const { return enabled && storeRaw && (storeMaps || rawDurable); }
     /// Returns whether enough is stored for a destination queue.
-    bool allowsDestinationQueue() const { return enabled && storeSourceEncoded && storeSent && storeMaps; }
+    bool allowsDestinationQueue() const
+    {
+        return enabled && storeSourceEncoded && storeSent && storeMaps;
+    }
 };
 
 } // namespace millrace

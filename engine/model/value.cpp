@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/value.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/json_text.h"
 #include "engine/model/response.h"
 
@@ -28,11 +29,11 @@ Overloaded(Handlers...) -> Overloaded<Handlers...>;
 QString javaDouble(double v)
 {
     if (std::isnan(v))
-        return QStringLiteral("NaN");
+        return u"NaN"_s;
     if (std::isinf(v))
-        return v > 0 ? QStringLiteral("Infinity") : QStringLiteral("-Infinity");
+        return v > 0 ? u"Infinity"_s : u"-Infinity"_s;
     if (v == 0)
-        return std::signbit(v) ? QStringLiteral("-0.0") : QStringLiteral("0.0");
+        return std::signbit(v) ? u"-0.0"_s : u"0.0"_s;
     const double magnitude = std::fabs(v);
     if (magnitude < 1e-3 || magnitude >= 1e7) {
         QString digits = QString::number(v, 'e', QLocale::FloatingPointShortest); // "1.2345e+21"
@@ -52,7 +53,8 @@ QString dateText(DateValue date)
 {
     const QDateTime utc = QDateTime::fromMSecsSinceEpoch(date.time, Qt::UTC);
     // Milliseconds as a number, not as a fraction: 70 ms are ".70".
-    return utc.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.")) + QString::number(utc.time().msec()) + QLatin1String(" UTC");
+    return utc.toString(u"yyyy-MM-dd HH:mm:ss."_s) + QString::number(utc.time().msec())
+        + QLatin1String(" UTC");
 }
 
 QJsonObject responseObject(const Response &response)
@@ -60,9 +62,10 @@ QJsonObject responseObject(const Response &response)
     return QJsonDocument::fromJson(response.toStored()).object();
 }
 
-// The tags of the stored form. A plain JSON string, number, boolean or null is a String, Double, Boolean or null.
-const QLatin1String tagInteger("i"), tagLong("l"), tagBytes("b"), tagDate("d"), tagResponse("r"), tagList("a"),
-    tagObject("o"), tagNumber("n");
+// The tags of the stored form. A plain JSON string, number, boolean or null is a String, Double,
+// Boolean or null.
+const QLatin1String tagInteger("i"), tagLong("l"), tagBytes("b"), tagDate("d"), tagResponse("r"),
+    tagList("a"), tagObject("o"), tagNumber("n");
 
 void appendTagged(QByteArray &out, const Value &value);
 
@@ -82,48 +85,50 @@ void appendTagged(QByteArray &out, const Value &value)
     const auto text = [&out](QLatin1String tag, const QByteArray &ascii) {
         appendObjectOfOne(out, tag, [&] { appendJsonString(out, QByteArrayView(ascii)); });
     };
-    std::visit(Overloaded{
-        [&](std::monostate) { out += "null"; },
-        [&](bool v) { out += v ? "true" : "false"; },
-        [&](qint32 v) { verbatim(tagInteger, QByteArray::number(v)); },
-        [&](qint64 v) { text(tagLong, QByteArray::number(v)); },
-        [&](double v) {
-            if (std::isfinite(v))
-                appendJsonNumber(out, v);
-            else
-                text(tagNumber, javaDouble(v).toLatin1());
+    std::visit(
+        Overloaded{
+            [&](std::monostate) { out += "null"; },
+            [&](bool v) { out += v ? "true" : "false"; },
+            [&](qint32 v) { verbatim(tagInteger, QByteArray::number(v)); },
+            [&](qint64 v) { text(tagLong, QByteArray::number(v)); },
+            [&](double v) {
+                if (std::isfinite(v))
+                    appendJsonNumber(out, v);
+                else
+                    text(tagNumber, javaDouble(v).toLatin1());
+            },
+            [&](const QString &v) { appendJsonString(out, QStringView(v)); },
+            [&](const QByteArray &v) { text(tagBytes, v.toBase64()); },
+            [&](DateValue v) { text(tagDate, QByteArray::number(v.time)); },
+            [&](const std::shared_ptr<const Response> &v) { verbatim(tagResponse, v->toStored()); },
+            [&](const std::shared_ptr<const ValueList> &v) {
+                appendObjectOfOne(out, tagList, [&] {
+                    out += '[';
+                    for (size_t i = 0; i < v->size(); ++i) {
+                        if (i > 0)
+                            out += ',';
+                        appendTagged(out, (*v)[i]);
+                    }
+                    out += ']';
+                });
+            },
+            [&](const std::shared_ptr<const ValueObject> &v) {
+                appendObjectOfOne(out, tagObject, [&] {
+                    out += '{';
+                    for (const auto &[key, item] : *v) {
+                        if (&key != &v->front().first)
+                            out += ',';
+                        appendJsonString(out, QStringView(key));
+                        out += ':';
+                        appendTagged(out, item);
+                    }
+                    out += '}';
+                });
+            },
+            // As in OIE, script objects are stored as JSON text and XML as markup.
+            [&](const auto &) { appendJsonString(out, QStringView(value.toText())); },
         },
-        [&](const QString &v) { appendJsonString(out, QStringView(v)); },
-        [&](const QByteArray &v) { text(tagBytes, v.toBase64()); },
-        [&](DateValue v) { text(tagDate, QByteArray::number(v.time)); },
-        [&](const std::shared_ptr<const Response> &v) { verbatim(tagResponse, v->toStored()); },
-        [&](const std::shared_ptr<const ValueList> &v) {
-            appendObjectOfOne(out, tagList, [&] {
-                out += '[';
-                for (size_t i = 0; i < v->size(); ++i) {
-                    if (i > 0)
-                        out += ',';
-                    appendTagged(out, (*v)[i]);
-                }
-                out += ']';
-            });
-        },
-        [&](const std::shared_ptr<const ValueObject> &v) {
-            appendObjectOfOne(out, tagObject, [&] {
-                out += '{';
-                for (const auto &[key, item] : *v) {
-                    if (&key != &v->front().first)
-                        out += ',';
-                    appendJsonString(out, QStringView(key));
-                    out += ':';
-                    appendTagged(out, item);
-                }
-                out += '}';
-            });
-        },
-        // As in OIE, script objects are stored as JSON text and XML as markup.
-        [&](const auto &) { appendJsonString(out, QStringView(value.toText())); },
-    }, value.variant());
+        value.variant());
 }
 
 Value fromTagged(const QJsonValue &json)
@@ -148,10 +153,12 @@ Value fromTagged(const QJsonValue &json)
         if (tag == tagDate)
             return DateValue{content.toString().toLongLong()};
         if (tag == tagNumber)
-            return content.toString() == QLatin1String("NaN") ? std::nan("")
-                   : content.toString().startsWith(QLatin1Char('-')) ? -HUGE_VAL : HUGE_VAL;
+            return content.toString() == QLatin1String("NaN")     ? std::nan("")
+                : content.toString().startsWith(QLatin1Char('-')) ? -HUGE_VAL
+                                                                  : HUGE_VAL;
         if (tag == tagResponse) {
-            const auto response = Response::fromStored(QJsonDocument(content.toObject()).toJson(QJsonDocument::Compact));
+            const auto response = Response::fromStored(
+                QJsonDocument(content.toObject()).toJson(QJsonDocument::Compact));
             if (response)
                 return *response;
         }
@@ -176,14 +183,18 @@ Value fromTagged(const QJsonValue &json)
 QJsonValue toScriptJson(const Value &value)
 {
     return std::visit(Overloaded{
-        [](std::monostate) { return QJsonValue(QJsonValue::Null); },
-        [](bool v) { return QJsonValue(v); },
-        [](qint32 v) { return QJsonValue(v); },
-        [](qint64 v) { return QJsonValue(v); },
-        [](double v) { return std::isfinite(v) ? QJsonValue(v) : QJsonValue(QJsonValue::Null); },
-        [](const QString &v) { return QJsonValue(v); },
-        [&value](const auto &) { return QJsonValue(value.toText()); },
-    }, value.variant());
+                          [](std::monostate) { return QJsonValue(QJsonValue::Null); },
+                          [](bool v) { return QJsonValue(v); },
+                          [](qint32 v) { return QJsonValue(v); },
+                          [](qint64 v) { return QJsonValue(v); },
+                          [](double v) {
+                              return std::isfinite(v) ? QJsonValue(v)
+                                                      : QJsonValue(QJsonValue::Null);
+                          },
+                          [](const QString &v) { return QJsonValue(v); },
+                          [&value](const auto &) { return QJsonValue(value.toText()); },
+                      },
+                      value.variant());
 }
 
 void appendJson(QByteArray &out, const Value &value)
@@ -211,8 +222,10 @@ void appendJson(QByteArray &out, const Value &value)
         out += '}';
         return;
     }
-    // QJsonDocument writes arrays and objects only: write an array of one and take the brackets off.
-    const QByteArray wrapped = QJsonDocument(QJsonArray{toScriptJson(value)}).toJson(QJsonDocument::Compact);
+    // QJsonDocument writes arrays and objects only: write an array of one and take the brackets
+    // off.
+    const QByteArray wrapped =
+        QJsonDocument(QJsonArray{toScriptJson(value)}).toJson(QJsonDocument::Compact);
     out += wrapped.mid(1, wrapped.size() - 2);
 }
 
@@ -234,23 +247,25 @@ const ValueList *Value::list() const
 
 QString Value::toText() const
 {
-    return std::visit(Overloaded{
-        [](std::monostate) { return QStringLiteral("null"); },
-        [](bool v) { return v ? QStringLiteral("true") : QStringLiteral("false"); },
-        [](qint32 v) { return QString::number(v); },
-        [](qint64 v) { return QString::number(v); },
-        [](double v) { return javaDouble(v); },
-        [](const QString &v) { return v; },
-        [](const QByteArray &v) { return QString::fromLatin1(v.toBase64()); },
-        [](DateValue v) { return dateText(v); },
-        [](const std::shared_ptr<const Response> &v) { return QString::fromUtf8(v->message); },
-        [](const std::shared_ptr<const ScriptObject> &v) { return v->text(); },
-        [this](const auto &) {
-            QByteArray json;
-            appendJson(json, *this);
-            return QString::fromUtf8(json);
+    return std::visit(
+        Overloaded{
+            [](std::monostate) { return u"null"_s; },
+            [](bool v) { return v ? u"true"_s : u"false"_s; },
+            [](qint32 v) { return QString::number(v); },
+            [](qint64 v) { return QString::number(v); },
+            [](double v) { return javaDouble(v); },
+            [](const QString &v) { return v; },
+            [](const QByteArray &v) { return QString::fromLatin1(v.toBase64()); },
+            [](DateValue v) { return dateText(v); },
+            [](const std::shared_ptr<const Response> &v) { return QString::fromUtf8(v->message); },
+            [](const std::shared_ptr<const ScriptObject> &v) { return v->text(); },
+            [this](const auto &) {
+                QByteArray json;
+                appendJson(json, *this);
+                return QString::fromUtf8(json);
+            },
         },
-    }, m_v);
+        m_v);
 }
 
 QByteArray mapToStored(const ValueMap &map)
@@ -271,7 +286,9 @@ Result<ValueMap> mapFromStored(const QByteArray &stored)
     QJsonParseError error;
     const QJsonDocument document = QJsonDocument::fromJson(stored, &error);
     if (!document.isObject())
-        return Error{ErrorCode::Corrupt, QStringLiteral("A stored map can't be read: %1 at byte %2").arg(error.errorString()).arg(error.offset)};
+        return Error{ErrorCode::Corrupt,
+                     u"A stored map can't be read: %1 at byte %2"_s.arg(error.errorString())
+                         .arg(error.offset)};
     ValueMap map;
     const QJsonObject object = document.object();
     for (auto it = object.begin(); it != object.end(); ++it)

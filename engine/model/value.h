@@ -49,9 +49,10 @@ public:
 class Value
 {
 public:
-    using Variant = std::variant<std::monostate, bool, qint32, qint64, double, QString, QByteArray, DateValue,
-                                 std::shared_ptr<const Response>, std::shared_ptr<const ValueList>,
-                                 std::shared_ptr<const ValueObject>, std::shared_ptr<const ScriptObject>>;
+    using Variant =
+        std::variant<std::monostate, bool, qint32, qint64, double, QString, QByteArray, DateValue,
+                     std::shared_ptr<const Response>, std::shared_ptr<const ValueList>,
+                     std::shared_ptr<const ValueObject>, std::shared_ptr<const ScriptObject>>;
 
     Value() = default; ///< Null.
     Value(bool v) : m_v(v) {}
@@ -69,7 +70,11 @@ public:
 
     bool isNull() const { return std::holds_alternative<std::monostate>(m_v); }
     const Variant &variant() const { return m_v; }
-    template<typename T> const T *get() const { return std::get_if<T>(&m_v); }
+    template<typename T>
+    const T *get() const
+    {
+        return std::get_if<T>(&m_v);
+    }
     const Response *response() const;
     const ValueList *list() const;
 

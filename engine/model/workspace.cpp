@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/workspace.h"
 
+#include "engine/base/literals.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -21,11 +23,13 @@ Error invalid(const QString &text)
 template<typename T>
 T *sameAs(std::vector<T> &items, const T &wanted)
 {
-    const auto byId = std::find_if(items.begin(), items.end(), [&](const T &item) { return item.id == wanted.id; });
+    const auto byId = std::find_if(items.begin(), items.end(),
+                                   [&](const T &item) { return item.id == wanted.id; });
     if (byId != items.end())
         return &*byId;
-    const auto byName = std::find_if(items.begin(), items.end(),
-                                     [&](const T &item) { return item.name.compare(wanted.name, Qt::CaseInsensitive) == 0; });
+    const auto byName = std::find_if(items.begin(), items.end(), [&](const T &item) {
+        return item.name.compare(wanted.name, Qt::CaseInsensitive) == 0;
+    });
     return byName == items.end() ? nullptr : &*byName;
 }
 
@@ -46,9 +50,9 @@ Result<void> checkNames(const std::vector<T> &items, const QString &what)
     std::set<QString> names;
     for (const T &item : items) {
         if (item.id.isEmpty() || item.name.trimmed().isEmpty())
-            return invalid(QStringLiteral("A %1 needs a name").arg(what));
+            return invalid(u"A %1 needs a name"_s.arg(what));
         if (!names.insert(item.name.toCaseFolded()).second)
-            return invalid(QStringLiteral("There is already a %1 named \"%2\"").arg(what, item.name));
+            return invalid(u"There is already a %1 named \"%2\""_s.arg(what, item.name));
     }
     return {};
 }
@@ -57,8 +61,10 @@ QString columnsText(const std::vector<MetaDataColumn> &columns)
 {
     QJsonArray list;
     for (const MetaDataColumn &column : columns) {
-        list.append(QJsonObject{{QStringLiteral("name"), column.name}, {QStringLiteral("mapping"), column.mappingName},
-                                {QStringLiteral("type"), QString::fromLatin1(metaDataColumnTypeName(column.type))}});
+        list.append(
+            QJsonObject{{u"name"_s, column.name},
+                        {u"mapping"_s, column.mappingName},
+                        {u"type"_s, QString::fromLatin1(metaDataColumnTypeName(column.type))}});
     }
     return QString::fromUtf8(QJsonDocument(list).toJson(QJsonDocument::Compact));
 }
@@ -70,10 +76,12 @@ std::optional<std::vector<MetaDataColumn>> columnsFrom(const QString &text)
         return std::nullopt;
     std::vector<MetaDataColumn> columns;
     for (const QJsonValue &value : document.array()) {
-        const auto type = metaDataColumnTypeFromName(value[QLatin1String("type")].toString(QStringLiteral("STRING")).toLatin1());
+        const auto type = metaDataColumnTypeFromName(
+            value[QLatin1String("type")].toString(u"STRING"_s).toLatin1());
         if (!value.isObject() || !type)
             return std::nullopt;
-        columns.push_back({value[QLatin1String("name")].toString().toUpper(), *type, value[QLatin1String("mapping")].toString()});
+        columns.push_back({value[QLatin1String("name")].toString().toUpper(), *type,
+                           value[QLatin1String("mapping")].toString()});
     }
     return columns;
 }
@@ -83,14 +91,17 @@ std::optional<std::vector<MetaDataColumn>> columnsFrom(const QString &text)
 const std::vector<WorkspaceSetting> &workspaceSettingList()
 {
     static const std::vector<WorkspaceSetting> all{
-        {QStringLiteral("deployAtStart"), QStringLiteral("server.startupdeploy"), &WorkspaceSettings::deployAtStart},
-        {QStringLiteral("clearGlobalMapAtRedeploy"), QStringLiteral("server.clearglobalmap"), &WorkspaceSettings::clearGlobalMapAtRedeploy},
-        {QStringLiteral("scriptsMayUseFiles"), QStringLiteral("script.files"), &WorkspaceSettings::scriptsMayUseFiles},
-        {QStringLiteral("scriptsMayUseNetwork"), QStringLiteral("script.network"), &WorkspaceSettings::scriptsMayUseNetwork},
-        {QStringLiteral("scriptsMayRunPrograms"), QStringLiteral("script.programs"), &WorkspaceSettings::scriptsMayRunPrograms},
-        {QStringLiteral("scriptSeconds"), QStringLiteral("script.seconds"), &WorkspaceSettings::scriptSeconds},
-        {QStringLiteral("scriptMegabytes"), QStringLiteral("script.megabytes"), &WorkspaceSettings::scriptMegabytes},
-        {QStringLiteral("newChannelColumns"), QStringLiteral("server.defaultmetadatacolumns"), &WorkspaceSettings::newChannelColumns},
+        {u"deployAtStart"_s, u"server.startupdeploy"_s, &WorkspaceSettings::deployAtStart},
+        {u"clearGlobalMapAtRedeploy"_s, u"server.clearglobalmap"_s,
+         &WorkspaceSettings::clearGlobalMapAtRedeploy},
+        {u"scriptsMayUseFiles"_s, u"script.files"_s, &WorkspaceSettings::scriptsMayUseFiles},
+        {u"scriptsMayUseNetwork"_s, u"script.network"_s, &WorkspaceSettings::scriptsMayUseNetwork},
+        {u"scriptsMayRunPrograms"_s, u"script.programs"_s,
+         &WorkspaceSettings::scriptsMayRunPrograms},
+        {u"scriptSeconds"_s, u"script.seconds"_s, &WorkspaceSettings::scriptSeconds},
+        {u"scriptMegabytes"_s, u"script.megabytes"_s, &WorkspaceSettings::scriptMegabytes},
+        {u"newChannelColumns"_s, u"server.defaultmetadatacolumns"_s,
+         &WorkspaceSettings::newChannelColumns},
     };
     return all;
 }
@@ -98,7 +109,7 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
 QString WorkspaceSetting::text(const WorkspaceSettings &settings) const
 {
     if (const auto *const flag = std::get_if<Flag>(&value))
-        return settings.*(*flag) ? QStringLiteral("true") : QStringLiteral("false");
+        return settings.*(*flag) ? u"true"_s : u"false"_s;
     if (const auto *const columns = std::get_if<Columns>(&value))
         return columnsText(settings.*(*columns));
     return QString::number(settings.*std::get<Number>(value));
@@ -148,13 +159,14 @@ WorkspaceSettings settingsFrom(const std::map<QString, QString> &values, Workspa
 Result<void> checkSettings(const WorkspaceSettings &settings)
 {
     if (settings.scriptSeconds < 0)
-        return invalid(QStringLiteral("Scripts can't be limited to %1 seconds").arg(settings.scriptSeconds));
+        return invalid(u"Scripts can't be limited to %1 seconds"_s.arg(settings.scriptSeconds));
     if (settings.scriptMegabytes < minScriptMegabytes)
-        return invalid(QStringLiteral("Scripts need at least %1 MB of memory").arg(minScriptMegabytes));
+        return invalid(u"Scripts need at least %1 MB of memory"_s.arg(minScriptMegabytes));
     std::set<QString> names;
     for (const MetaDataColumn &column : settings.newChannelColumns) {
         if (column.name.isEmpty() || !names.insert(column.name.toUpper()).second)
-            return invalid(QStringLiteral("A default metadata column needs a unique name, not \"%1\"").arg(column.name));
+            return invalid(
+                u"A default metadata column needs a unique name, not \"%1\""_s.arg(column.name));
     }
     return {};
 }
@@ -162,22 +174,29 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
 const ChannelGroup *groupOf(const std::vector<ChannelGroup> &groups, const ChannelId &channel)
 {
     const auto found = std::find_if(groups.begin(), groups.end(), [&](const ChannelGroup &group) {
-        return std::find(group.channels.begin(), group.channels.end(), channel) != group.channels.end();
+        return std::find(group.channels.begin(), group.channels.end(), channel)
+            != group.channels.end();
     });
     return found == groups.end() ? nullptr : &*found;
 }
 
-void moveToGroup(std::vector<ChannelGroup> &groups, const std::vector<ChannelId> &channels, const QString &groupId)
+void moveToGroup(std::vector<ChannelGroup> &groups, const std::vector<ChannelId> &channels,
+                 const QString &groupId)
 {
     for (ChannelGroup &group : groups) {
         if (group.id != groupId)
-            std::erase_if(group.channels, [&](const ChannelId &id) { return std::find(channels.begin(), channels.end(), id) != channels.end(); });
+            std::erase_if(group.channels, [&](const ChannelId &id) {
+                return std::find(channels.begin(), channels.end(), id) != channels.end();
+            });
     }
-    const auto target = std::find_if(groups.begin(), groups.end(), [&](const ChannelGroup &group) { return group.id == groupId; });
+    const auto target = std::find_if(groups.begin(), groups.end(), [&](const ChannelGroup &group) {
+        return group.id == groupId;
+    });
     if (target == groups.end())
         return;
     for (const ChannelId &id : channels) {
-        if (std::find(target->channels.begin(), target->channels.end(), id) == target->channels.end())
+        if (std::find(target->channels.begin(), target->channels.end(), id)
+            == target->channels.end())
             target->channels.push_back(id);
     }
 }
@@ -201,7 +220,8 @@ void mergeGroups(std::vector<ChannelGroup> &groups, const std::vector<ChannelGro
 std::vector<ChannelTag> tagsOf(const std::vector<ChannelTag> &tags, const ChannelId &channel)
 {
     std::vector<ChannelTag> found;
-    std::copy_if(tags.begin(), tags.end(), std::back_inserter(found), [&](const ChannelTag &tag) { return tag.channels.contains(channel); });
+    std::copy_if(tags.begin(), tags.end(), std::back_inserter(found),
+                 [&](const ChannelTag &tag) { return tag.channels.contains(channel); });
     return found;
 }
 
@@ -221,7 +241,9 @@ void mergeTags(std::vector<ChannelTag> &tags, const std::vector<ChannelTag> &oth
 void mergeConfiguration(ConfigurationMap &map, const ConfigurationMap &others)
 {
     for (const ConfigurationEntry &other : others) {
-        const auto known = std::find_if(map.begin(), map.end(), [&](const ConfigurationEntry &entry) { return entry.key == other.key; });
+        const auto known = std::find_if(
+            map.begin(), map.end(),
+            [&](const ConfigurationEntry &entry) { return entry.key == other.key; });
         if (known == map.end())
             map.push_back(other);
         else
@@ -235,15 +257,15 @@ Result<void> checkGroups(const std::vector<ChannelGroup> &groups)
     for (const ChannelGroup &group : groups) {
         for (const ChannelId &id : group.channels) {
             if (!seen.insert(id).second)
-                return invalid(QStringLiteral("The channel with the id %1 is in two groups").arg(id));
+                return invalid(u"The channel with the id %1 is in two groups"_s.arg(id));
         }
     }
-    return checkNames(groups, QStringLiteral("group"));
+    return checkNames(groups, u"group"_s);
 }
 
 Result<void> checkTags(const std::vector<ChannelTag> &tags)
 {
-    return checkNames(tags, QStringLiteral("tag"));
+    return checkNames(tags, u"tag"_s);
 }
 
 Result<void> checkConfiguration(const ConfigurationMap &map)
@@ -251,9 +273,9 @@ Result<void> checkConfiguration(const ConfigurationMap &map)
     std::set<QString> keys;
     for (const ConfigurationEntry &entry : map) {
         if (entry.key.trimmed().isEmpty())
-            return invalid(QStringLiteral("A value of the configuration map needs a key"));
+            return invalid(u"A value of the configuration map needs a key"_s);
         if (!keys.insert(entry.key).second)
-            return invalid(QStringLiteral("The configuration map has the key \"%1\" twice").arg(entry.key));
+            return invalid(u"The configuration map has the key \"%1\" twice"_s.arg(entry.key));
     }
     return {};
 }

@@ -6,6 +6,7 @@
 /// and the functions are reentrant.
 
 #include "engine/base/ids.h"
+#include "engine/base/literals.h"
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/property_tree.h"
@@ -77,8 +78,9 @@ struct WorkspaceSettings
     int scriptSeconds = 0; ///< The script timeout. Zero means none.
     int scriptMegabytes = 256; ///< The memory limit per script runtime, at least 16.
     /// The default custom metadata columns of new channels.
-    std::vector<MetaDataColumn> newChannelColumns = {{QStringLiteral("SOURCE"), MetaDataColumnType::String, QStringLiteral("mirth_source")},
-                                                     {QStringLiteral("TYPE"), MetaDataColumnType::String, QStringLiteral("mirth_type")}};
+    std::vector<MetaDataColumn> newChannelColumns = {
+        {u"SOURCE"_s, MetaDataColumnType::String, u"mirth_source"_s},
+        {u"TYPE"_s, MetaDataColumnType::String, u"mirth_type"_s}};
 
     bool operator==(const WorkspaceSettings &) const = default;
 };
@@ -107,14 +109,16 @@ const std::vector<WorkspaceSetting> &workspaceSettingList();
 /// Returns the settings as text, by stored name.
 std::map<QString, QString> settingValues(const WorkspaceSettings &settings);
 /// The inverse of settingValues(). Missing or invalid values are taken from `known`.
-WorkspaceSettings settingsFrom(const std::map<QString, QString> &values, WorkspaceSettings known = {});
+WorkspaceSettings settingsFrom(const std::map<QString, QString> &values,
+                               WorkspaceSettings known = {});
 /// Fails with Invalid if a limit is out of range or a column name is empty or not unique.
 Result<void> checkSettings(const WorkspaceSettings &settings);
 
 /// Returns a pointer to the group that contains `channel`, or null.
 const ChannelGroup *groupOf(const std::vector<ChannelGroup> &groups, const ChannelId &channel);
 /// Moves `channels` to a group. An empty or unknown `groupId` leaves them in no group.
-void moveToGroup(std::vector<ChannelGroup> &groups, const std::vector<ChannelId> &channels, const QString &groupId);
+void moveToGroup(std::vector<ChannelGroup> &groups, const std::vector<ChannelId> &channels,
+                 const QString &groupId);
 /// Merges the imported groups `others` into `groups`. A group with the same ID or name is updated
 /// and keeps its channels.
 void mergeGroups(std::vector<ChannelGroup> &groups, const std::vector<ChannelGroup> &others);

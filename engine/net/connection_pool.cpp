@@ -52,9 +52,12 @@ std::optional<Socket> ConnectionPool::pick(const ConnectionKey &key, ConnectionO
 {
     const std::thread::id own = std::this_thread::get_id();
     const std::lock_guard lock(m_mutex);
-    auto found = std::find_if(m_idle.begin(), m_idle.end(), [&](const Idle &idle) { return idle.key == key && idle.thread == own; });
+    auto found = std::find_if(m_idle.begin(), m_idle.end(), [&](const Idle &idle) {
+        return idle.key == key && idle.thread == own;
+    });
     if (found == m_idle.end() && owner == ConnectionOwner::Any)
-        found = std::find_if(m_idle.begin(), m_idle.end(), [&](const Idle &idle) { return idle.key == key; });
+        found = std::find_if(m_idle.begin(), m_idle.end(),
+                             [&](const Idle &idle) { return idle.key == key; });
     if (found == m_idle.end())
         return std::nullopt;
     Socket socket = std::move(found->socket);
@@ -88,7 +91,8 @@ void ConnectionPool::closeExpired(std::stop_token stop)
             if (m_idle.empty())
                 m_changed.wait(lock, stop, [this] { return !m_idle.empty(); });
             else
-                m_changed.wait_until(lock, stop, m_idle.front().since + m_idleTime, [] { return false; });
+                m_changed.wait_until(lock, stop, m_idle.front().since + m_idleTime,
+                                     [] { return false; });
             const Clock::time_point now = Clock::now();
             while (!m_idle.empty() && m_idle.front().since + m_idleTime <= now)
                 old.splice(old.end(), m_idle, m_idle.begin());

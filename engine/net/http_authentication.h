@@ -27,7 +27,9 @@ QByteArray basicAuthorization(const HttpCredentials &credentials);
 bool asksForBasic(const HttpHeaders &headers);
 /// Returns the Authorization header value for the Digest challenge in `headers`, or nothing if
 /// there is no supported challenge. `uri` is the path and query; `clientNonce` must be random.
-std::optional<QByteArray> digestAuthorization(const HttpHeaders &headers, const HttpCredentials &credentials, const QByteArray &method,
-                                              const QByteArray &uri, const QByteArray &clientNonce);
+std::optional<QByteArray> digestAuthorization(const HttpHeaders &headers,
+                                              const HttpCredentials &credentials,
+                                              const QByteArray &method, const QByteArray &uri,
+                                              const QByteArray &clientNonce);
 
 } // namespace millrace

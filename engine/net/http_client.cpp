@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/net/http_client.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 
 #include <curl/curl.h>
@@ -14,7 +16,8 @@ using Clock = std::chrono::steady_clock;
 // Headers that say where the body ends are libcurl's.
 bool framesBody(QByteArrayView name)
 {
-    return name.compare("Content-Length", Qt::CaseInsensitive) == 0 || name.compare("Transfer-Encoding", Qt::CaseInsensitive) == 0;
+    return name.compare("Content-Length", Qt::CaseInsensitive) == 0
+        || name.compare("Transfer-Encoding", Qt::CaseInsensitive) == 0;
 }
 
 bool isToken(const QByteArray &name)
@@ -38,8 +41,9 @@ ErrorCode codeFor(CURLcode code)
 
 QByteArray headerValue(const HttpHeaders &headers, QByteArrayView name)
 {
-    const auto found = std::find_if(headers.begin(), headers.end(),
-                                    [name](const auto &header) { return name.compare(header.first, Qt::CaseInsensitive) == 0; });
+    const auto found = std::find_if(headers.begin(), headers.end(), [name](const auto &header) {
+        return name.compare(header.first, Qt::CaseInsensitive) == 0;
+    });
     return found == headers.end() ? QByteArray() : found->second;
 }
 
@@ -64,7 +68,8 @@ struct HttpClient::Transfer
     {
         auto &transfer = *static_cast<Transfer *>(self);
         transfer.lastProgress = Clock::now();
-        transfer.isTooLong = transfer.maxBytes > 0 && qint64(transfer.response.body.size() + size * count) > transfer.maxBytes;
+        transfer.isTooLong = transfer.maxBytes > 0
+            && qint64(transfer.response.body.size() + size * count) > transfer.maxBytes;
         if (transfer.isTooLong)
             return 0;
         transfer.response.body.append(data, qsizetype(size * count));
@@ -81,12 +86,14 @@ struct HttpClient::Transfer
             response.statusLine = line;
             response.headers.clear();
         } else if (const qsizetype colon = line.indexOf(':'); colon > 0) {
-            response.headers.emplace_back(line.left(colon).trimmed(), line.mid(colon + 1).trimmed());
+            response.headers.emplace_back(line.left(colon).trimmed(),
+                                          line.mid(colon + 1).trimmed());
         }
         return size * count;
     }
 
-    static int watchProgress(void *self, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent)
+    static int watchProgress(void *self, curl_off_t, curl_off_t received, curl_off_t,
+                             curl_off_t sent)
     {
         auto &transfer = *static_cast<Transfer *>(self);
         if (received + sent != transfer.moved) {
@@ -102,7 +109,8 @@ struct HttpClient::Transfer
         constexpr std::chrono::milliseconds longest(1000);
         if (timeout.count() == 0)
             return longest;
-        const auto left = std::chrono::ceil<std::chrono::milliseconds>(lastProgress + timeout - Clock::now());
+        const auto left = std::chrono::ceil<std::chrono::milliseconds>(lastProgress + timeout
+                                                                       - Clock::now());
         return left.count() > 0 ? std::optional(std::min(longest, left)) : std::nullopt;
     }
 };
@@ -130,8 +138,9 @@ Result<HttpResponse> HttpClient::exchange(const HttpRequest &request, std::stop_
     const Result<void> ran = run(transfer, stop);
     long code = 0;
     curl_easy_getinfo(m_easy, CURLINFO_RESPONSE_CODE, &code);
-    curl_multi_remove_handle(m_multi, m_easy); // closes the connection where the exchange has not ended
-    curl_easy_reset(m_easy);                   // nothing points into `transfer` or `request` any more
+    curl_multi_remove_handle(m_multi,
+                             m_easy); // closes the connection where the exchange has not ended
+    curl_easy_reset(m_easy); // nothing points into `transfer` or `request` any more
     if (!ran)
         return ran.error();
     transfer.response.statusCode = int(code);
@@ -144,17 +153,22 @@ Result<void> HttpClient::prepare(const HttpRequest &request, Transfer &transfer)
     transfer.timeout = request.timeout;
     for (const auto &[name, value] : request.headers) {
         if (!isToken(name))
-            return Error{ErrorCode::Invalid, QStringLiteral("\"%1\" is not a valid header name").arg(QString::fromUtf8(name))};
+            return Error{ErrorCode::Invalid,
+                         u"\"%1\" is not a valid header name"_s.arg(QString::fromUtf8(name))};
         if (framesBody(name))
             continue;
         // A line end in a value would begin another header.
-        const QByteArray clean = QByteArray(value).replace('\r', ' ').replace('\n', ' ').replace('\0', ' ').trimmed();
+        const QByteArray clean =
+            QByteArray(value).replace('\r', ' ').replace('\n', ' ').replace('\0', ' ').trimmed();
         const QByteArray line = clean.isEmpty() ? name + ';' : name + ": " + clean;
         transfer.headers = curl_slist_append(transfer.headers, line.constData());
     }
-    transfer.headers = curl_slist_append(transfer.headers, "Expect:"); // no second's wait before a large body
+    transfer.headers = curl_slist_append(transfer.headers,
+                                         "Expect:"); // no second's wait before a large body
 
-    const auto set = [this](CURLoption option, auto value) { curl_easy_setopt(m_easy, option, value); };
+    const auto set = [this](CURLoption option, auto value) {
+        curl_easy_setopt(m_easy, option, value);
+    };
     set(CURLOPT_URL, request.url.constData());
     set(CURLOPT_PROTOCOLS_STR, "http,https");
     set(CURLOPT_HTTP_VERSION, long(CURL_HTTP_VERSION_1_1));
@@ -163,7 +177,8 @@ Result<void> HttpClient::prepare(const HttpRequest &request, Transfer &transfer)
     set(CURLOPT_PROXY, request.proxy.constData()); // "" keeps the environment's out
     set(CURLOPT_ACCEPT_ENCODING, "gzip, deflate");
     set(CURLOPT_HTTPHEADER, transfer.headers);
-    set(CURLOPT_CONNECTTIMEOUT_MS, long(request.timeout.count() > 0 ? request.timeout.count() : 24L * 3600 * 1000));
+    set(CURLOPT_CONNECTTIMEOUT_MS,
+        long(request.timeout.count() > 0 ? request.timeout.count() : 24L * 3600 * 1000));
     set(CURLOPT_ERRORBUFFER, static_cast<char *>(transfer.errorText));
     set(CURLOPT_WRITEFUNCTION, &Transfer::takeBody);
     set(CURLOPT_WRITEDATA, &transfer);
@@ -193,15 +208,19 @@ Result<void> HttpClient::run(Transfer &transfer, std::stop_token stop)
             if (code == CURLE_OK)
                 return {};
             if (transfer.isTooLong)
-                return Error{ErrorCode::Io, QStringLiteral("the response exceeds the limit of %1 bytes").arg(transfer.maxBytes)};
-            const char *const text = transfer.errorText[0] ? transfer.errorText : curl_easy_strerror(code);
+                return Error{
+                    ErrorCode::Io,
+                    u"the response exceeds the limit of %1 bytes"_s.arg(transfer.maxBytes)};
+            const char *const text = transfer.errorText[0] ? transfer.errorText
+                                                           : curl_easy_strerror(code);
             return Error{codeFor(code), QString::fromUtf8(text)};
         }
         if (stop.stop_requested())
-            return Error{ErrorCode::Stopped, QStringLiteral("the channel was halted")};
+            return Error{ErrorCode::Stopped, u"the channel was halted"_s};
         const std::optional<std::chrono::milliseconds> wait = transfer.remaining();
         if (!wait)
-            return Error{ErrorCode::Timeout, QStringLiteral("the peer sent no data for %1 ms").arg(transfer.timeout.count())};
+            return Error{ErrorCode::Timeout,
+                         u"the peer sent no data for %1 ms"_s.arg(transfer.timeout.count())};
         curl_multi_poll(m_multi, nullptr, 0, int(wait->count()), nullptr);
     }
 }

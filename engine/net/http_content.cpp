@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/net/http_content.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/property_tree.h"
 
 #include <QUrl>
@@ -118,14 +119,17 @@ Part readPart(const QByteArray &text)
 class ContentWriter
 {
 public:
-    ContentWriter(QByteArray &out, const Charset &charset, const BinaryMimeTypes &binary, bool parseMultipart)
+    ContentWriter(QByteArray &out, const Charset &charset, const BinaryMimeTypes &binary,
+                  bool parseMultipart)
         : m_out(out), m_charset(charset), m_binary(binary), m_parseMultipart(parseMultipart)
     {}
 
-    void write(const QByteArray &element, const QByteArray &body, const HttpContentType &type, int depth)
+    void write(const QByteArray &element, const QByteArray &body, const HttpContentType &type,
+               int depth)
     {
         const QByteArray boundary = type.parameters.value("boundary");
-        if (m_parseMultipart && type.mimeType.startsWith("multipart/") && !boundary.isEmpty() && depth < maxMultipartDepth) {
+        if (m_parseMultipart && type.mimeType.startsWith("multipart/") && !boundary.isEmpty()
+            && depth < maxMultipartDepth) {
             m_out += '<' + element + '>';
             writeMultipart(body, boundary, depth);
         } else if (m_binary.contains(type.mimeType)) {
@@ -150,7 +154,9 @@ private:
                 appendElement(m_out, elementName(name), value);
             m_out += "</Headers>";
             const QByteArray type = headerValue(part.headers, "Content-Type");
-            write("Content", part.body, HttpContentType::parse(type.isEmpty() ? QByteArray("text/plain") : type), depth + 1);
+            write("Content", part.body,
+                  HttpContentType::parse(type.isEmpty() ? QByteArray("text/plain") : type),
+                  depth + 1);
             m_out += "</Part>";
         }
         m_out += "</Multipart>";
@@ -194,9 +200,12 @@ Result<BinaryMimeTypes> BinaryMimeTypes::from(const QString &text, bool isRegex)
     BinaryMimeTypes types;
     types.m_isRegex = isRegex;
     if (isRegex) {
-        types.m_pattern = QRegularExpression(QRegularExpression::anchoredPattern(text), QRegularExpression::CaseInsensitiveOption);
+        types.m_pattern = QRegularExpression(QRegularExpression::anchoredPattern(text),
+                                             QRegularExpression::CaseInsensitiveOption);
         if (!types.m_pattern.isValid())
-            return Error{ErrorCode::Invalid, QStringLiteral("responseBinaryMimeTypes is not a valid regular expression: ") + types.m_pattern.errorString()};
+            return Error{ErrorCode::Invalid,
+                         u"responseBinaryMimeTypes is not a valid regular expression: "_s
+                             + types.m_pattern.errorString()};
     } else {
         for (const QByteArray &start : text.toUtf8().toLower().split(',')) {
             if (const QByteArray trimmed = start.trimmed(); !trimmed.isEmpty())
@@ -210,7 +219,8 @@ bool BinaryMimeTypes::contains(const QByteArray &mimeType) const
 {
     if (m_isRegex)
         return m_pattern.match(QString::fromLatin1(mimeType)).hasMatch();
-    return std::any_of(m_starts.begin(), m_starts.end(), [&mimeType](const QByteArray &start) { return mimeType.startsWith(start); });
+    return std::any_of(m_starts.begin(), m_starts.end(),
+                       [&mimeType](const QByteArray &start) { return mimeType.startsWith(start); });
 }
 
 QByteArray encodedForm(const HttpHeaders &parameters, const Charset &charset)
@@ -224,11 +234,15 @@ QByteArray encodedForm(const HttpHeaders &parameters, const Charset &charset)
     return out;
 }
 
-std::pair<QByteArray, QByteArray> multipartBody(const QByteArray &content, const QByteArray &contentType, const QByteArray &partName,
+std::pair<QByteArray, QByteArray> multipartBody(const QByteArray &content,
+                                                const QByteArray &contentType,
+                                                const QByteArray &partName,
                                                 const QByteArray &boundary)
 {
-    const QByteArray body = "--" + boundary + "\r\nContent-Disposition: form-data; name=\"" + partName + "\"; filename=\"" + partName
-        + "\"\r\nContent-Type: " + contentType + "\r\nContent-Transfer-Encoding: binary\r\n\r\n" + content + "\r\n--" + boundary + "--\r\n";
+    const QByteArray body = "--" + boundary + "\r\nContent-Disposition: form-data; name=\""
+        + partName + "\"; filename=\"" + partName + "\"\r\nContent-Type: " + contentType
+        + "\r\nContent-Transfer-Encoding: binary\r\n\r\n" + content + "\r\n--" + boundary
+        + "--\r\n";
     return {body, "multipart/form-data; boundary=" + boundary};
 }
 
@@ -236,10 +250,12 @@ QByteArray gzipped(const QByteArray &content)
 {
     z_stream stream = {};
     constexpr int gzipWindow = 15 + 16;
-    if (deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, gzipWindow, 8, Z_DEFAULT_STRATEGY) != Z_OK)
+    if (deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, gzipWindow, 8, Z_DEFAULT_STRATEGY)
+        != Z_OK)
         return {};
     QByteArray out(qsizetype(deflateBound(&stream, uLong(content.size()))) + 32, Qt::Uninitialized);
-    stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(content.constData())); // zlib only reads it
+    stream.next_in = reinterpret_cast<Bytef *>(
+        const_cast<char *>(content.constData())); // zlib only reads it
     stream.avail_in = uInt(content.size());
     stream.next_out = reinterpret_cast<Bytef *>(out.data());
     stream.avail_out = uInt(out.size());
@@ -249,7 +265,8 @@ QByteArray gzipped(const QByteArray &content)
     return out;
 }
 
-QByteArray responseXml(const HttpResponse &response, const Charset &charset, const BinaryMimeTypes &binary, const ResponseXmlOptions &options)
+QByteArray responseXml(const HttpResponse &response, const Charset &charset,
+                       const BinaryMimeTypes &binary, const ResponseXmlOptions &options)
 {
     QByteArray out = "<HttpResponse>";
     if (options.includeMetadata) {
@@ -265,7 +282,8 @@ QByteArray responseXml(const HttpResponse &response, const Charset &charset, con
     }
     const QByteArray type = headerValue(response.headers, "Content-Type");
     ContentWriter writer(out, charset, binary, options.parseMultipart);
-    writer.write("Body", response.body, HttpContentType::parse(type.isEmpty() ? QByteArray("text/plain") : type), 0);
+    writer.write("Body", response.body,
+                 HttpContentType::parse(type.isEmpty() ? QByteArray("text/plain") : type), 0);
     return out + "</HttpResponse>";
 }
 

@@ -5,8 +5,8 @@
 /// Encodes and decodes HTTP bodies. Parsing is lenient: malformed input gives partial results, not
 /// errors. The functions can be called from any thread.
 
-#include "engine/text/charset.h"
 #include "engine/net/http_client.h"
+#include "engine/text/charset.h"
 
 #include <QByteArray>
 #include <QHash>
@@ -44,7 +44,9 @@ private:
 /// Encodes `parameters` as application/x-www-form-urlencoded in `charset`.
 QByteArray encodedForm(const HttpHeaders &parameters, const Charset &charset);
 /// Returns a multipart/form-data body with `content` as its only part, and its content type.
-std::pair<QByteArray, QByteArray> multipartBody(const QByteArray &content, const QByteArray &contentType, const QByteArray &partName,
+std::pair<QByteArray, QByteArray> multipartBody(const QByteArray &content,
+                                                const QByteArray &contentType,
+                                                const QByteArray &partName,
                                                 const QByteArray &boundary);
 /// Compresses `content` in gzip format.
 QByteArray gzipped(const QByteArray &content);
@@ -56,6 +58,7 @@ struct ResponseXmlOptions
     bool includeMetadata = false;
 };
 /// Converts `response` to OIE's `<HttpResponse>` XML. `charset` applies to text that declares none.
-QByteArray responseXml(const HttpResponse &response, const Charset &charset, const BinaryMimeTypes &binary, const ResponseXmlOptions &options);
+QByteArray responseXml(const HttpResponse &response, const Charset &charset,
+                       const BinaryMimeTypes &binary, const ResponseXmlOptions &options);
 
 } // namespace millrace

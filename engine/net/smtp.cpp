@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/net/smtp.h"
 
-#include <QLocale>
+#include "engine/base/literals.h"
+
 #include <QDateTime>
+#include <QLocale>
 #include <QStringConverter>
 
 #include <algorithm>
@@ -17,7 +19,8 @@ namespace {
 
 bool isPlain(const QString &text)
 {
-    return std::all_of(text.begin(), text.end(), [](QChar c) { return c.unicode() >= 0x20 && c.unicode() < 0x7F; });
+    return std::all_of(text.begin(), text.end(),
+                       [](QChar c) { return c.unicode() >= 0x20 && c.unicode() < 0x7F; });
 }
 
 // RFC 2047: words of at most 75 characters.
@@ -29,7 +32,8 @@ QByteArray headerText(const QString &text)
     QString word;
     const auto flush = [&] {
         if (!word.isEmpty())
-            result += (result.isEmpty() ? "" : "\r\n ") + QByteArray("=?UTF-8?B?") + word.toUtf8().toBase64() + "?=";
+            result += (result.isEmpty() ? "" : "\r\n ") + QByteArray("=?UTF-8?B?")
+                + word.toUtf8().toBase64() + "?=";
         word.clear();
     };
     for (const QChar c : text) {
@@ -46,7 +50,9 @@ QByteArray bareAddress(const QString &address)
 {
     const qsizetype open = address.lastIndexOf(QLatin1Char('<'));
     const qsizetype close = address.indexOf(QLatin1Char('>'), open);
-    return (open >= 0 && close > open ? address.mid(open + 1, close - open - 1) : address).trimmed().toUtf8();
+    return (open >= 0 && close > open ? address.mid(open + 1, close - open - 1) : address)
+        .trimmed()
+        .toUtf8();
 }
 
 struct Sending
@@ -79,7 +85,8 @@ size_t dropReply(char *, size_t size, size_t count, void *)
 void setSecurity(CURL *curl, const SmtpServer &server)
 {
     const bool isTls = server.security == SmtpServer::Security::Tls;
-    const QByteArray url = (isTls ? "smtps://" : "smtp://") + server.host.toUtf8() + ':' + QByteArray::number(server.port);
+    const QByteArray url = (isTls ? "smtps://" : "smtp://") + server.host.toUtf8() + ':'
+        + QByteArray::number(server.port);
     curl_easy_setopt(curl, CURLOPT_URL, url.constData());
     if (server.security == SmtpServer::Security::StartTls)
         curl_easy_setopt(curl, CURLOPT_USE_SSL, long(CURLUSESSL_ALL));
@@ -94,45 +101,52 @@ void setSecurity(CURL *curl, const SmtpServer &server)
 Result<QByteArray> mailText(const Mail &mail, const QString &date)
 {
     if (mail.to.isEmpty() && mail.cc.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("The mail has no recipient")};
+        return Error{ErrorCode::Invalid, u"The mail has no recipient"_s};
     QStringList headers = mail.to + mail.cc;
     headers << mail.from << mail.subject;
     for (const QString &header : std::as_const(headers)) {
         if (header.contains(QLatin1Char('\r')) || header.contains(QLatin1Char('\n')))
-            return Error{ErrorCode::Invalid, QStringLiteral("An address or the subject contains a line break")};
+            return Error{ErrorCode::Invalid, u"An address or the subject contains a line break"_s};
     }
     QStringEncoder encoder(mail.charset.toLatin1().constData());
     if (!encoder.isValid())
-        return Error{ErrorCode::Invalid, QStringLiteral("The character set %1 is not known").arg(mail.charset)};
+        return Error{ErrorCode::Invalid, u"The character set %1 is not known"_s.arg(mail.charset)};
     const QByteArray encoded = QByteArray(encoder.encode(mail.body)).toBase64();
     QByteArray text = "Date: " + date.toLatin1() + "\r\nFrom: " + headerText(mail.from) + "\r\n";
     if (!mail.to.isEmpty())
-        text += "To: " + headerText(mail.to.join(QStringLiteral(", "))) + "\r\n";
+        text += "To: " + headerText(mail.to.join(u", "_s)) + "\r\n";
     if (!mail.cc.isEmpty())
-        text += "Cc: " + headerText(mail.cc.join(QStringLiteral(", "))) + "\r\n";
-    text += "Subject: " + headerText(mail.subject) + "\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; charset=" + mail.charset.toLatin1()
-            + "\r\nContent-Transfer-Encoding: base64\r\n\r\n";
+        text += "Cc: " + headerText(mail.cc.join(u", "_s)) + "\r\n";
+    text += "Subject: " + headerText(mail.subject)
+        + "\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; charset=" + mail.charset.toLatin1()
+        + "\r\nContent-Transfer-Encoding: base64\r\n\r\n";
     for (qsizetype i = 0; i < encoded.size(); i += 76)
         text += encoded.mid(i, 76) + "\r\n";
     return text;
 }
 
-Result<void> sendMail(const SmtpServer &server, const Mail &mail, const std::function<bool()> &shouldStop)
+Result<void> sendMail(const SmtpServer &server, const Mail &mail,
+                      const std::function<bool()> &shouldStop)
 {
     static std::once_flag once;
     std::call_once(once, [] { curl_global_init(CURL_GLOBAL_DEFAULT); });
-    const Result<QByteArray> text = mailText(mail, QDateTime::currentDateTime().toString(Qt::RFC2822Date));
+    const Result<QByteArray> text = mailText(
+        mail, QDateTime::currentDateTime().toString(Qt::RFC2822Date));
     if (!text)
         return text.error();
-    const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl(curl_easy_init(), curl_easy_cleanup);
+    const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl(curl_easy_init(),
+                                                                   curl_easy_cleanup);
     if (!curl)
-        return Error{ErrorCode::Io, QStringLiteral("There is no memory for a connection")};
-    std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> recipients(nullptr, curl_slist_free_all);
+        return Error{ErrorCode::Io, u"There is no memory for a connection"_s};
+    std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> recipients(nullptr,
+                                                                           curl_slist_free_all);
     for (const QString &address : mail.to + mail.cc)
-        recipients.reset(curl_slist_append(recipients.release(), ('<' + bareAddress(address) + '>').constData()));
+        recipients.reset(curl_slist_append(recipients.release(),
+                                           ('<' + bareAddress(address) + '>').constData()));
     Sending sending{*text, 0, shouldStop};
     setSecurity(curl.get(), server);
-    curl_easy_setopt(curl.get(), CURLOPT_MAIL_FROM, ('<' + bareAddress(mail.from) + '>').constData());
+    curl_easy_setopt(curl.get(), CURLOPT_MAIL_FROM,
+                     ('<' + bareAddress(mail.from) + '>').constData());
     curl_easy_setopt(curl.get(), CURLOPT_MAIL_RCPT, recipients.get());
     curl_easy_setopt(curl.get(), CURLOPT_UPLOAD, 1L);
     curl_easy_setopt(curl.get(), CURLOPT_READFUNCTION, readMail);
@@ -147,9 +161,11 @@ Result<void> sendMail(const SmtpServer &server, const Mail &mail, const std::fun
     curl_easy_setopt(curl.get(), CURLOPT_ERRORBUFFER, error);
     const CURLcode code = curl_easy_perform(curl.get());
     if (code == CURLE_ABORTED_BY_CALLBACK)
-        return Error{ErrorCode::Stopped, QStringLiteral("The mail was not sent: the script was stopped")};
+        return Error{ErrorCode::Stopped, u"The mail was not sent: the script was stopped"_s};
     if (code != CURLE_OK)
-        return Error{ErrorCode::Io, QStringLiteral("The mail was not sent: %1").arg(QString::fromUtf8(error[0] ? error : curl_easy_strerror(code)))};
+        return Error{ErrorCode::Io,
+                     u"The mail was not sent: %1"_s.arg(
+                         QString::fromUtf8(error[0] ? error : curl_easy_strerror(code)))};
     return {};
 }
 

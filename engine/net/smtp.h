@@ -3,6 +3,7 @@
 
 // Sends a mail by SMTP, for SMTPConnectionFactory. By libcurl. Waits for the server; any thread.
 
+#include "engine/base/literals.h"
 #include "engine/base/result.h"
 
 #include <QByteArray>
@@ -31,14 +32,16 @@ struct Mail
     QStringList cc;
     QString subject;
     QString body;
-    QString charset = QStringLiteral("UTF-8");
+    QString charset = u"UTF-8"_s;
 };
 
-// The mail as it goes over the wire: headers and body. Error: Invalid, for a line break in a header, no recipient, or a
-// character set that is not known.
+// The mail as it goes over the wire: headers and body. Error: Invalid, for a line break in a
+// header, no recipient, or a character set that is not known.
 Result<QByteArray> mailText(const Mail &mail, const QString &date);
 
-// `shouldStop` is asked while it waits. Errors: Invalid; Io, in the server's or libcurl's words; Stopped.
-Result<void> sendMail(const SmtpServer &server, const Mail &mail, const std::function<bool()> &shouldStop);
+// `shouldStop` is asked while it waits. Errors: Invalid; Io, in the server's or libcurl's words;
+// Stopped.
+Result<void> sendMail(const SmtpServer &server, const Mail &mail,
+                      const std::function<bool()> &shouldStop);
 
 } // namespace millrace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/net/socket.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
@@ -26,7 +28,8 @@ constexpr ssize_t maxDiscardedBytes = 1 << 20;
 
 QString systemText(int error)
 {
-    return QString::fromStdString(std::generic_category().message(error)); // strerror is not safe with threads
+    return QString::fromStdString(
+        std::generic_category().message(error)); // strerror is not safe with threads
 }
 
 struct AddressListDeleter
@@ -44,11 +47,13 @@ Result<AddressList> resolve(const QString &host, quint16 port, int flags)
     const QByteArray name = host.toUtf8();
     const QByteArray service = QByteArray::number(port);
     addrinfo *list = nullptr;
-    const int error = getaddrinfo(name.isEmpty() ? nullptr : name.constData(), service.constData(), &hints, &list);
+    const int error = getaddrinfo(name.isEmpty() ? nullptr : name.constData(), service.constData(),
+                                  &hints, &list);
     if (error == 0)
         return AddressList(list);
-    const QString why = error == EAI_SYSTEM ? systemText(errno) : QString::fromUtf8(gai_strerror(error));
-    return Error{ErrorCode::Invalid, QStringLiteral("address %1 is not known: %2").arg(host, why)};
+    const QString why = error == EAI_SYSTEM ? systemText(errno)
+                                            : QString::fromUtf8(gai_strerror(error));
+    return Error{ErrorCode::Invalid, u"address %1 is not known: %2"_s.arg(host, why)};
 }
 
 SocketAddress addressOf(const sockaddr_storage &storage)
@@ -66,7 +71,9 @@ SocketAddress addressOf(const sockaddr_storage &storage)
 
 FileDescriptor newSocket(const addrinfo &address)
 {
-    return FileDescriptor(::socket(address.ai_family, address.ai_socktype | SOCK_NONBLOCK | SOCK_CLOEXEC, address.ai_protocol));
+    return FileDescriptor(::socket(address.ai_family,
+                                   address.ai_socktype | SOCK_NONBLOCK | SOCK_CLOEXEC,
+                                   address.ai_protocol));
 }
 
 void turnOn(const FileDescriptor &fd, int level, int option)
@@ -88,22 +95,28 @@ Result<void> bindTo(const FileDescriptor &fd, const QString &host, quint16 port)
         return local.error();
     turnOn(fd, SOL_SOCKET, SO_REUSEADDR);
     if (::bind(fd.get(), (*local)->ai_addr, (*local)->ai_addrlen) != 0)
-        return Error{ErrorCode::Io, QStringLiteral("cannot use the local address %1:%2: %3").arg(host).arg(port).arg(systemText(errno))};
+        return Error{
+            ErrorCode::Io,
+            u"cannot use the local address %1:%2: %3"_s.arg(host).arg(port).arg(systemText(errno))};
     return {};
 }
 
 Error listenError(const QString &host, quint16 port, int error)
 {
-    const QString place = host.isEmpty() ? QStringLiteral("all addresses") : host;
+    const QString place = host.isEmpty() ? u"all addresses"_s : host;
     switch (error) {
     case EADDRINUSE:
-        return {ErrorCode::Busy, QStringLiteral("port %1 on %2 is already in use").arg(port).arg(place)};
+        return {ErrorCode::Busy, u"port %1 on %2 is already in use"_s.arg(port).arg(place)};
     case EADDRNOTAVAIL:
-        return {ErrorCode::Invalid, QStringLiteral("cannot listen on %1:%2: this machine has no such address").arg(place).arg(port)};
+        return {ErrorCode::Invalid,
+                u"cannot listen on %1:%2: this machine has no such address"_s.arg(place).arg(port)};
     case EACCES:
-        return {ErrorCode::Io, QStringLiteral("cannot listen on %1:%2: ports below 1024 require privileges").arg(place).arg(port)};
+        return {
+            ErrorCode::Io,
+            u"cannot listen on %1:%2: ports below 1024 require privileges"_s.arg(place).arg(port)};
     default:
-        return {ErrorCode::Io, QStringLiteral("cannot listen on %1:%2: %3").arg(place).arg(port).arg(systemText(error))};
+        return {ErrorCode::Io,
+                u"cannot listen on %1:%2: %3"_s.arg(place).arg(port).arg(systemText(error))};
     }
 }
 
@@ -152,19 +165,22 @@ Result<Socket> Socket::listenOn(const QString &host, quint16 port)
 {
     const Result<AddressList> list = resolve(host, port, AI_PASSIVE);
     if (!list)
-        return Error{list.error().code, QStringLiteral("cannot listen on port %1: %2").arg(port).arg(list.error().message)};
+        return Error{list.error().code,
+                     u"cannot listen on port %1: %2"_s.arg(port).arg(list.error().message)};
     const addrinfo &address = **list;
     FileDescriptor fd = newSocket(address);
     if (!fd.isOpen())
         return listenError(host, port, errno);
-    turnOn(fd, SOL_SOCKET, SO_REUSEADDR); // else a restart has to wait until old connections have timed out
-    if (::bind(fd.get(), address.ai_addr, address.ai_addrlen) != 0 || ::listen(fd.get(), backlog) != 0)
+    turnOn(fd, SOL_SOCKET,
+           SO_REUSEADDR); // else a restart has to wait until old connections have timed out
+    if (::bind(fd.get(), address.ai_addr, address.ai_addrlen) != 0
+        || ::listen(fd.get(), backlog) != 0)
         return listenError(host, port, errno);
     return Socket(std::move(fd));
 }
 
-Result<Socket> Socket::connectTo(const QString &host, quint16 port, const QString &localHost, quint16 localPort, Timeout timeout,
-                                 const StopSignal &stop)
+Result<Socket> Socket::connectTo(const QString &host, quint16 port, const QString &localHost,
+                                 quint16 localPort, Timeout timeout, const StopSignal &stop)
 {
     const Result<AddressList> list = resolve(host, port, 0);
     if (!list)
@@ -187,11 +203,13 @@ Result<Socket> Socket::connectTo(const QString &host, quint16 port, const QStrin
         if (error == EINPROGRESS) {
             const SocketOutcome outcome = socket.waitFor(POLLOUT, timeout, stop);
             if (outcome == SocketOutcome::Stopped)
-                return Error{ErrorCode::Stopped, QStringLiteral("stopped while connecting")};
+                return Error{ErrorCode::Stopped, u"stopped while connecting"_s};
             if (outcome == SocketOutcome::TimedOut)
-                return Error{ErrorCode::Timeout, QStringLiteral("no connection within %1 ms").arg(timeout.count())};
+                return Error{ErrorCode::Timeout,
+                             u"no connection within %1 ms"_s.arg(timeout.count())};
             socklen_t size = sizeof error;
-            if (getsockopt(socket.m_fd.get(), SOL_SOCKET, SO_ERROR, &error, &size) == 0 && error == 0)
+            if (getsockopt(socket.m_fd.get(), SOL_SOCKET, SO_ERROR, &error, &size) == 0
+                && error == 0)
                 return socket;
         }
         last.message = systemText(error);
@@ -239,7 +257,8 @@ std::optional<Socket> Socket::accept(const StopSignal &stop)
     return Socket(std::move(fd));
 }
 
-SocketOutcome Socket::receive(QByteArray &buffer, QByteArrayView &received, Timeout timeout, const StopSignal &stop)
+SocketOutcome Socket::receive(QByteArray &buffer, QByteArrayView &received, Timeout timeout,
+                              const StopSignal &stop)
 {
     received = {};
     for (;;) {
@@ -255,7 +274,8 @@ SocketOutcome Socket::receive(QByteArray &buffer, QByteArrayView &received, Time
             return SocketOutcome::Closed;
         if (errno != EAGAIN && errno != EWOULDBLOCK && errno != EINTR)
             return failed();
-        if (const SocketOutcome outcome = waitFor(POLLIN, timeout, stop); outcome != SocketOutcome::Done)
+        if (const SocketOutcome outcome = waitFor(POLLIN, timeout, stop);
+            outcome != SocketOutcome::Done)
             return outcome;
     }
 }
@@ -271,7 +291,8 @@ SocketOutcome Socket::send(const QByteArray &bytes, Timeout stall, const StopSig
         }
         if (errno != EAGAIN && errno != EWOULDBLOCK && errno != EINTR)
             return failed();
-        if (const SocketOutcome outcome = waitFor(POLLOUT, stall, stop); outcome != SocketOutcome::Done)
+        if (const SocketOutcome outcome = waitFor(POLLOUT, stall, stop);
+            outcome != SocketOutcome::Done)
             return outcome;
     }
     return SocketOutcome::Done;

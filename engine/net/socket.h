@@ -75,14 +75,15 @@ public:
     static Result<Socket> listenOn(const QString &host, quint16 port);
     /// Connects, trying each address of `host`. An empty `localHost` and a `localPort` of 0 let the
     /// system choose. Fails with Timeout, Stopped, Io or Invalid (unknown local address).
-    static Result<Socket> connectTo(const QString &host, quint16 port, const QString &localHost, quint16 localPort, Timeout timeout,
-                                    const StopSignal &stop);
+    static Result<Socket> connectTo(const QString &host, quint16 port, const QString &localHost,
+                                    quint16 localPort, Timeout timeout, const StopSignal &stop);
 
     /// Waits for a connection. Returns nothing if `stop` is raised or accepting fails.
     std::optional<Socket> accept(const StopSignal &stop);
     /// Waits for at least one byte and reads into `buffer`, up to its size. `received` views the
     /// bytes read and is empty unless the outcome is Done. `stop` takes precedence over data.
-    SocketOutcome receive(QByteArray &buffer, QByteArrayView &received, Timeout timeout, const StopSignal &stop);
+    SocketOutcome receive(QByteArray &buffer, QByteArrayView &received, Timeout timeout,
+                          const StopSignal &stop);
     /// Sends all of `bytes`. Times out if the peer accepts nothing for `stall`.
     SocketOutcome send(const QByteArray &bytes, Timeout stall, const StopSignal &stop);
     /// Discards pending input without blocking. Returns Closed or Failed if the peer is gone, or

@@ -27,7 +27,8 @@ struct ElementProblem
 
 /// Returns at most one problem for each enabled element, whereas the compiler stops at the first.
 /// Reads the files of External Scripts.
-std::vector<ElementProblem> checkElements(const std::vector<ScriptElement> &elements, ElementList list);
+std::vector<ElementProblem> checkElements(const std::vector<ScriptElement> &elements,
+                                          ElementList list);
 
 /// Returns true if the user wrote the element's script, and false if it is generated from a form.
 bool hasOwnScript(const ScriptElement &element);

@@ -32,7 +32,8 @@ std::optional<MemberPath> parse(const QByteArray &expression)
         return std::nullopt;
     MemberPath path;
     path.root = token.text.toByteArray();
-    for (token = lexer.next(token.end); token.kind != TokenKind::End; token = lexer.next(token.end)) {
+    for (token = lexer.next(token.end); token.kind != TokenKind::End;
+         token = lexer.next(token.end)) {
         if (token.is("[")) {
             const qsizetype end = closingBracket(lexer, token);
             if (end < 0)

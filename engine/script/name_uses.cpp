@@ -15,16 +15,20 @@ namespace millrace {
 namespace {
 
 constexpr std::array keywords{
-    "if", "for", "while", "switch", "catch", "with", "return", "typeof", "function", "new", "delete", "in", "of", "instanceof", "void", "throw", "yield",
-    "await", "else", "do", "case", "super", "import", "each", "var", "let", "const", "try", "finally", "default", "async",
+    "if",       "for",   "while",  "switch", "catch",   "with",       "return", "typeof",
+    "function", "new",   "delete", "in",     "of",      "instanceof", "void",   "throw",
+    "yield",    "await", "else",   "do",     "case",    "super",      "import", "each",
+    "var",      "let",   "const",  "try",    "finally", "default",    "async",
 };
 
 bool isKeyword(QByteArrayView name)
 {
-    return std::any_of(keywords.begin(), keywords.end(), [&](const char *word) { return name == QByteArrayView(word); });
+    return std::any_of(keywords.begin(), keywords.end(),
+                       [&](const char *word) { return name == QByteArrayView(word); });
 }
 
-// The tokens of a script; regular expressions, XML literals and templates are one String token each, without a value.
+// The tokens of a script; regular expressions, XML literals and templates are one String token
+// each, without a value.
 class Tokens
 {
 public:
@@ -52,7 +56,8 @@ public:
     std::optional<QString> text(size_t i) const
     {
         const Token &token = (*this)[i];
-        const bool isQuoted = token.kind == TokenKind::String && (token.text.front() == '\'' || token.text.front() == '"');
+        const bool isQuoted = token.kind == TokenKind::String
+            && (token.text.front() == '\'' || token.text.front() == '"');
         if (!isQuoted || token.text.contains('\\'))
             return std::nullopt;
         return QString::fromUtf8(token.text.sliced(1, token.text.size() - 2));
@@ -97,7 +102,8 @@ private:
         if (token.text.front() == '/')
             return m_lexer.regularExpressionEnd(token.start);
         const char next = token.start + 1 < source.size() ? source[token.start + 1] : '\0';
-        if (token.is("<") && (isNameStart(next) || next == '>' || next == '!' || next == '?' || next == '{'))
+        if (token.is("<")
+            && (isNameStart(next) || next == '>' || next == '!' || next == '?' || next == '{'))
             return xmlEnd(token.start);
         return std::nullopt;
     }
@@ -143,7 +149,9 @@ private:
     qsizetype xmlEnd(qsizetype start) const
     {
         const QByteArrayView source = m_lexer.source();
-        const auto startsWith = [&](qsizetype at, const char *text) { return source.sliced(at).startsWith(QByteArrayView(text)); };
+        const auto startsWith = [&](qsizetype at, const char *text) {
+            return source.sliced(at).startsWith(QByteArrayView(text));
+        };
         int depth = 0;
         for (qsizetype i = start; i < source.size();) {
             if (startsWith(i, "<!--")) {
@@ -204,23 +212,38 @@ struct MapName
     std::optional<In> reads; // Empty if the map is also filled from outside the channel.
 };
 
-constexpr std::array<MapName, 7> mapObjects{{{"channelMap", In::ChannelMap}, {"connectorMap", In::ConnectorMap}, {"responseMap", In::ResponseMap},
-                                             {"globalMap", {}}, {"globalChannelMap", {}}, {"sourceMap", {}}, {"configurationMap", {}}}};
-constexpr std::array<MapName, 8> mapFunctions{{{"$", In::AllMaps}, {"$c", In::ChannelMap}, {"$co", In::ConnectorMap}, {"$r", In::ResponseMap},
-                                               {"$g", {}}, {"$gc", {}}, {"$s", {}}, {"$cfg", {}}}};
-constexpr std::array mapGetters{"getChannelMap", "getConnectorMap", "getResponseMap", "getSourceMap"};
+constexpr std::array<MapName, 7> mapObjects{{{"channelMap", In::ChannelMap},
+                                             {"connectorMap", In::ConnectorMap},
+                                             {"responseMap", In::ResponseMap},
+                                             {"globalMap", {}},
+                                             {"globalChannelMap", {}},
+                                             {"sourceMap", {}},
+                                             {"configurationMap", {}}}};
+constexpr std::array<MapName, 8> mapFunctions{{{"$", In::AllMaps},
+                                               {"$c", In::ChannelMap},
+                                               {"$co", In::ConnectorMap},
+                                               {"$r", In::ResponseMap},
+                                               {"$g", {}},
+                                               {"$gc", {}},
+                                               {"$s", {}},
+                                               {"$cfg", {}}}};
+constexpr std::array mapGetters{"getChannelMap", "getConnectorMap", "getResponseMap",
+                                "getSourceMap"};
 
 template<typename Table>
 const MapName *mapNamed(const Table &table, QByteArrayView name)
 {
-    const auto found = std::find_if(table.begin(), table.end(), [&](const MapName &row) { return name == QByteArrayView(row.name); });
+    const auto found = std::find_if(table.begin(), table.end(), [&](const MapName &row) {
+        return name == QByteArrayView(row.name);
+    });
     return found == table.end() ? nullptr : &*found;
 }
 
 class NameFinder
 {
 public:
-    NameFinder(const QByteArray &script, const Tokens &tokens) : m_script(script), m_tokens(tokens) {}
+    NameFinder(const QByteArray &script, const Tokens &tokens) : m_script(script), m_tokens(tokens)
+    {}
 
     NameUses find()
     {
@@ -235,7 +258,12 @@ public:
     }
 
 private:
-    bool isMember(size_t i) const { return i > 0 && (m_tokens.is(i - 1, ".") || m_tokens.is(i - 1, "?.") || m_tokens.is(i - 1, "..") || m_tokens.is(i - 1, "::") || m_tokens.is(i - 1, "@")); }
+    bool isMember(size_t i) const
+    {
+        return i > 0
+            && (m_tokens.is(i - 1, ".") || m_tokens.is(i - 1, "?.") || m_tokens.is(i - 1, "..")
+                || m_tokens.is(i - 1, "::") || m_tokens.is(i - 1, "@"));
+    }
 
     void name(size_t i)
     {
@@ -285,7 +313,8 @@ private:
         if (method == "get") {
             if (isWhole && reads)
                 use(*reads, *key);
-        } else if (method == "put" || method == "containsKey" || method == "putIfAbsent" || method == "getOrDefault") {
+        } else if (method == "put" || method == "containsKey" || method == "putIfAbsent"
+                   || method == "getOrDefault") {
             if (isWhole)
                 m_names.put.insert(*key);
             else
@@ -333,8 +362,9 @@ private:
         const size_t end = m_tokens.closing(next + 2);
         for (size_t i = next + 3; i < end; ++i) {
             const auto destination = m_tokens.text(i);
-            const bool isAlone = (m_tokens.is(i - 1, "(") || m_tokens.is(i - 1, "[") || m_tokens.is(i - 1, ","))
-                                 && (m_tokens.is(i + 1, ")") || m_tokens.is(i + 1, "]") || m_tokens.is(i + 1, ","));
+            const bool isAlone = (m_tokens.is(i - 1, "(") || m_tokens.is(i - 1, "[")
+                                  || m_tokens.is(i - 1, ","))
+                && (m_tokens.is(i + 1, ")") || m_tokens.is(i + 1, "]") || m_tokens.is(i + 1, ","));
             if (destination && isAlone)
                 use(In::Destinations, *destination);
         }
@@ -346,7 +376,9 @@ private:
         if (text == "put") {
             if (const auto key = m_tokens.text(i + 2); key && m_tokens.is(i + 1, "("))
                 m_names.put.insert(*key); // of whatever map
-        } else if (std::any_of(mapGetters.begin(), mapGetters.end(), [&](const char *getter) { return text == QByteArrayView(getter); })) {
+        } else if (std::any_of(mapGetters.begin(), mapGetters.end(), [&](const char *getter) {
+                       return text == QByteArrayView(getter);
+                   })) {
             if (m_tokens.is(i + 1, "(") && m_tokens.is(i + 2, ")"))
                 mapObject(i + 3, {});
         }
@@ -356,8 +388,10 @@ private:
     {
         const QString function = QString::fromUtf8(m_tokens[i].text);
         const size_t close = m_tokens.closing(i + 1);
-        const bool declares = (i > 0 && (m_tokens.is(i - 1, "function") || m_tokens.is(i - 1, "new") || m_tokens.is(i - 1, "*")))
-                              || (m_tokens.is(close + 1, "{"));
+        const bool declares = (i > 0
+                               && (m_tokens.is(i - 1, "function") || m_tokens.is(i - 1, "new")
+                                   || m_tokens.is(i - 1, "*")))
+            || (m_tokens.is(close + 1, "{"));
         if (declares)
             m_names.mentioned.insert(function);
         else if (!isInXmlFilter(i))
@@ -368,7 +402,8 @@ private:
     bool isInXmlFilter(size_t i)
     {
         for (; m_filterChecked < i; ++m_filterChecked) {
-            if (m_filterChecked > 0 && m_tokens.is(m_filterChecked, "(") && m_tokens.is(m_filterChecked - 1, "."))
+            if (m_filterChecked > 0 && m_tokens.is(m_filterChecked, "(")
+                && m_tokens.is(m_filterChecked - 1, "."))
                 m_filterEnd = std::max(m_filterEnd, m_tokens.closing(m_filterChecked));
         }
         return i < m_filterEnd;
@@ -413,11 +448,30 @@ bool isKnownFunction(const QString &name)
         QSet<QString> names;
         for (const ScriptName &row : scriptNames())
             names.insert(row.name.section(QLatin1Char('.'), 0, 0));
-        for (const char *builtIn : {"Object", "Array", "String", "Number", "Boolean", "Date", "RegExp", "Error", "TypeError", "RangeError", "SyntaxError",
-                                 "ReferenceError", "EvalError", "URIError", "Symbol", "BigInt", "Map", "Set", "WeakMap", "WeakSet", "Promise", "Proxy",
-                                 "parseInt", "parseFloat", "isNaN", "isFinite", "encodeURI", "encodeURIComponent", "decodeURI", "decodeURIComponent",
-                                 "escape", "unescape", "XML", "XMLList", "QName", "Namespace", "isXMLName", "importPackage", "importClass",
-                                 "JavaImporter", "JavaAdapter", "uneval", "ArrayBuffer", "DataView", "Int8Array", "Uint8Array", "Iterator", "StopIteration"})
+        for (const char *builtIn : {"Object",      "Array",
+                                    "String",      "Number",
+                                    "Boolean",     "Date",
+                                    "RegExp",      "Error",
+                                    "TypeError",   "RangeError",
+                                    "SyntaxError", "ReferenceError",
+                                    "EvalError",   "URIError",
+                                    "Symbol",      "BigInt",
+                                    "Map",         "Set",
+                                    "WeakMap",     "WeakSet",
+                                    "Promise",     "Proxy",
+                                    "parseInt",    "parseFloat",
+                                    "isNaN",       "isFinite",
+                                    "encodeURI",   "encodeURIComponent",
+                                    "decodeURI",   "decodeURIComponent",
+                                    "escape",      "unescape",
+                                    "XML",         "XMLList",
+                                    "QName",       "Namespace",
+                                    "isXMLName",   "importPackage",
+                                    "importClass", "JavaImporter",
+                                    "JavaAdapter", "uneval",
+                                    "ArrayBuffer", "DataView",
+                                    "Int8Array",   "Uint8Array",
+                                    "Iterator",    "StopIteration"})
             names.insert(QString::fromLatin1(builtIn));
         return names;
     }();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/quickjs_pool.h"
 
+#include "engine/base/literals.h"
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/reader_object.h"
 #include "engine/script/host/response_object.h"
@@ -9,7 +10,9 @@
 
 namespace millrace {
 
-std::unique_ptr<ScriptPool> ScriptPool::create(const QString &channelName, const ScriptLimits &limits, std::vector<CodeTemplate> templates)
+std::unique_ptr<ScriptPool> ScriptPool::create(const QString &channelName,
+                                               const ScriptLimits &limits,
+                                               std::vector<CodeTemplate> templates)
 {
     return std::make_unique<QuickJsPool>(channelName, limits, std::move(templates));
 }
@@ -51,7 +54,8 @@ void QuickJsPool::releaseRealm(std::unique_ptr<ScriptRealm> realm)
 const QuickJsPool::Script *QuickJsPool::find(ScriptId id) const
 {
     const std::lock_guard lock(m_mutex);
-    return id.valid() && size_t(id.number) < m_scripts.size() ? &m_scripts[size_t(id.number)] : nullptr;
+    return id.valid() && size_t(id.number) < m_scripts.size() ? &m_scripts[size_t(id.number)]
+                                                              : nullptr;
 }
 
 namespace {
@@ -86,7 +90,9 @@ std::optional<QByteArray> outgoingText(ScriptRealm &realm, JSValueConst value)
     if (isXmlValue(value))
         return xmlToText(context, value);
     JSValueConst arguments[] = {value};
-    const js::Owned text(context, JS_Call(context, realm.host().helper(HostHelper::Outgoing), JS_UNDEFINED, 1, arguments));
+    const js::Owned text(
+        context,
+        JS_Call(context, realm.host().helper(HostHelper::Outgoing), JS_UNDEFINED, 1, arguments));
     return text.isException() ? std::nullopt : resultText(context, text);
 }
 
@@ -94,8 +100,7 @@ std::optional<QByteArray> outgoingText(ScriptRealm &realm, JSValueConst value)
 JSValue messageToScript(JSContext *context, const QByteArray &message, MessageForm form)
 {
     switch (form) {
-    case MessageForm::Xml:
-        return xmlFromText(context, message);
+    case MessageForm::Xml: return xmlFromText(context, message);
     case MessageForm::Json:
         return JS_ParseJSON(context, message.constData(), size_t(message.size()), "message");
     case MessageForm::Raw: {
@@ -113,11 +118,14 @@ std::optional<bool> passes(ScriptRealm &realm, JSValueConst result)
 {
     JSContext *context = realm.context();
     JSValueConst arguments[] = {result};
-    const js::Owned answer(context, JS_Call(context, realm.host().helper(HostHelper::Passes), JS_UNDEFINED, 1, arguments));
+    const js::Owned answer(
+        context,
+        JS_Call(context, realm.host().helper(HostHelper::Passes), JS_UNDEFINED, 1, arguments));
     return answer.isException() ? std::nullopt : std::optional(JS_ToBool(context, answer) == 1);
 }
 
-// A rule and the steps each start with the default namespace of the message's root: a `default xml namespace` is local.
+// A rule and the steps each start with the default namespace of the message's root: a `default xml
+// namespace` is local.
 void startNamespace(ScriptRealm &realm)
 {
     const js::Owned message(realm.context(), realm.host().global("msg"));
@@ -125,8 +133,10 @@ void startNamespace(ScriptRealm &realm)
         setDefaultNamespaceFrom(realm.context(), message);
 }
 
-// Rules joined from left to right; AND binds tighter than OR, and both stop as soon as the answer is known.
-std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions, const std::vector<RuleOperator> &operators)
+// Rules joined from left to right; AND binds tighter than OR, and both stop as soon as the answer
+// is known.
+std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions,
+                             const std::vector<RuleOperator> &operators)
 {
     bool group = true; // The value of the current AND group.
     for (size_t i = 0; i < operators.size(); ++i) {
@@ -139,7 +149,8 @@ std::optional<bool> runRules(ScriptRealm &realm, JSValueConst functions, const s
             continue;
         startNamespace(realm);
         const js::Owned result(realm.context(), callFunction(realm, functions, int(i)));
-        const std::optional<bool> passed = result.isException() ? std::nullopt : passes(realm, result);
+        const std::optional<bool> passed = result.isException() ? std::nullopt
+                                                                : passes(realm, result);
         if (!passed)
             return std::nullopt;
         group = *passed;
@@ -179,13 +190,17 @@ std::optional<std::optional<QByteArray>> optionalText(ScriptRealm &realm, JSValu
 } // namespace
 
 template<typename T, typename Body>
-ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptStage stage, const char *loggerName, Body body)
+ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptStage stage,
+                                  const char *loggerName, Body body)
 {
     if (m_stop)
-        return {std::nullopt, ScriptFailure{ScriptFailure::Kind::Stopped, QStringLiteral("Scripts are stopped"), {}, {}}};
+        return {std::nullopt,
+                ScriptFailure{ScriptFailure::Kind::Stopped, u"Scripts are stopped"_s, {}, {}}};
     const Lease realm(*this);
     if (!realm)
-        return {std::nullopt, ScriptFailure{ScriptFailure::Kind::OutOfMemory, ScriptRealm::noMemoryText(), {}, {}}};
+        return {
+            std::nullopt,
+            ScriptFailure{ScriptFailure::Kind::OutOfMemory, ScriptRealm::noMemoryText(), {}, {}}};
 
     const Script *script = find(id);
     HostRun run;
@@ -198,10 +213,13 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     if (script)
         addFunctionSources(realm->context(), script->functions);
     if (script && script->usesLegacyRegExp)
-        JS_FreeValue(realm->context(), JS_Call(realm->context(), realm->host().helper(HostHelper::LegacyRegExp), JS_UNDEFINED, 0, nullptr));
+        JS_FreeValue(realm->context(),
+                     JS_Call(realm->context(), realm->host().helper(HostHelper::LegacyRegExp),
+                             JS_UNDEFINED, 0, nullptr));
 
     ScriptOutcome<T> outcome;
-    const JSValueConst functions = script ? realm->functions(script->number, script->bytecode) : JS_UNDEFINED;
+    const JSValueConst functions = script ? realm->functions(script->number, script->bytecode)
+                                          : JS_UNDEFINED;
     if (!JS_IsException(functions))
         outcome.value = body(*realm, script, functions);
     if (!outcome.value) {
@@ -222,8 +240,9 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     return outcome;
 }
 
-std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(ScriptRealm &realm, const Script *script, JSValueConst functions,
-                                                                       const FilterTransformerInput &input)
+std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
+    ScriptRealm &realm, const Script *script, JSValueConst functions,
+    const FilterTransformerInput &input)
 {
     JSContext *context = realm.context();
     Host &host = realm.host();
@@ -232,7 +251,8 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(ScriptRea
         return std::nullopt;
     host.setGlobal("msg", message);
     if (input.outboundTemplate) {
-        const JSValue outbound = messageToScript(context, *input.outboundTemplate, input.outboundForm);
+        const JSValue outbound = messageToScript(context, *input.outboundTemplate,
+                                                 input.outboundForm);
         if (JS_IsException(outbound))
             return std::nullopt;
         host.setGlobal("tmp", outbound);
@@ -249,12 +269,14 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(ScriptRea
     host.setPhase("transformer");
     if (output.accepted && script && script->hasSteps) {
         startNamespace(realm);
-        const js::Owned result(context, callFunction(realm, functions, int(script->ruleOperators.size())));
+        const js::Owned result(context,
+                               callFunction(realm, functions, int(script->ruleOperators.size())));
         if (result.isException())
             return std::nullopt;
     }
     const js::Owned outgoing(context, host.global(input.outboundTemplate ? "tmp" : "msg"));
-    std::optional<QByteArray> text = outgoing.isException() ? std::nullopt : outgoingText(realm, outgoing);
+    std::optional<QByteArray> text = outgoing.isException() ? std::nullopt
+                                                            : outgoingText(realm, outgoing);
     if (!text)
         return std::nullopt;
     output.message = std::move(*text);
@@ -270,7 +292,8 @@ void setResponseVariables(ScriptRealm &realm, const Response &response)
     host.setGlobal("response", newResponseObject(context, response));
     host.setGlobal("responseStatus", JS_DupValue(context, host.status(response.status)));
     host.setGlobal("responseStatusMessage", js::newString(context, response.statusMessage));
-    host.setGlobal("responseErrorMessage", response.error.isEmpty() ? JS_NULL : js::newString(context, response.error));
+    host.setGlobal("responseErrorMessage",
+                   response.error.isEmpty() ? JS_NULL : js::newString(context, response.error));
 }
 
 std::optional<QString> responseText(ScriptRealm &realm, const char *name)
@@ -292,7 +315,7 @@ bool readResponseVariables(ScriptRealm &realm, Response &response, QString *stat
         return false;
     response.statusMessage = *statusMessage;
     response.error = *error;
-    QString name = QStringLiteral("null");
+    QString name = u"null"_s;
     if (const auto known = statusOf(status))
         name = statusName(*known);
     else if (!isAbsent(status) && !js::toQString(realm.context(), status, name))
@@ -306,113 +329,141 @@ bool readResponseVariables(ScriptRealm &realm, Response &response, QString *stat
 
 } // namespace
 
-ScriptOutcome<FilterTransformerOutput> QuickJsPool::runFilterTransformer(ScriptId id, ScriptContext &context, const FilterTransformerInput &input)
+ScriptOutcome<FilterTransformerOutput> QuickJsPool::runFilterTransformer(
+    ScriptId id, ScriptContext &context, const FilterTransformerInput &input)
 {
-    const ScriptStage stage = input.response ? ScriptStage::ResponseTransformer : ScriptStage::FilterTransformer;
-    return run<FilterTransformerOutput>(id, context, stage, "transformer", [&](ScriptRealm &realm, const Script *script, JSValueConst functions) {
-        if (input.response)
-            setResponseVariables(realm, *input.response);
-        std::optional<FilterTransformerOutput> output = filterAndTransform(realm, script, functions, input);
-        if (output && input.response && !readResponseVariables(realm, *input.response, input.responseStatusText))
-            output.reset();
-        return output;
-    });
+    const ScriptStage stage = input.response ? ScriptStage::ResponseTransformer
+                                             : ScriptStage::FilterTransformer;
+    return run<FilterTransformerOutput>(
+        id, context, stage, "transformer",
+        [&](ScriptRealm &realm, const Script *script, JSValueConst functions) {
+            if (input.response)
+                setResponseVariables(realm, *input.response);
+            std::optional<FilterTransformerOutput> output = filterAndTransform(realm, script,
+                                                                               functions, input);
+            if (output && input.response
+                && !readResponseVariables(realm, *input.response, input.responseStatusText))
+                output.reset();
+            return output;
+        });
 }
 
-ScriptOutcome<std::optional<QByteArray>> QuickJsPool::runPreprocessor(ScriptId id, ScriptContext &context, const QByteArray &message)
+ScriptOutcome<std::optional<QByteArray>> QuickJsPool::runPreprocessor(ScriptId id,
+                                                                      ScriptContext &context,
+                                                                      const QByteArray &message)
 {
     using Output = std::optional<QByteArray>;
-    return run<Output>(id, context, ScriptStage::Preprocessor, "preprocessor",
-                       [&](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
-        realm.host().setGlobal("message", js::newUtf8(realm.context(), message));
-        return optionalText(realm, functions);
-    });
+    return run<Output>(
+        id, context, ScriptStage::Preprocessor, "preprocessor",
+        [&](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
+            realm.host().setGlobal("message", js::newUtf8(realm.context(), message));
+            return optionalText(realm, functions);
+        });
 }
 
-ScriptOutcome<std::optional<Response>> QuickJsPool::runPostprocessor(ScriptId id, ScriptContext &context)
+ScriptOutcome<std::optional<Response>> QuickJsPool::runPostprocessor(ScriptId id,
+                                                                     ScriptContext &context)
 {
     using Output = std::optional<Response>;
-    return run<Output>(id, context, ScriptStage::Postprocessor, "postprocessor",
-                       [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
-        const js::Owned result(realm.context(), callFunction(realm, functions, 0));
-        if (result.isException())
-            return std::nullopt;
-        if (isAbsent(result))
-            return Output();
-        if (const Response *response = responseOf(result))
-            return Output(*response);
-        const std::optional<Value> value = valueFromScript(realm.host(), result);
-        if (!value)
-            return std::nullopt;
-        Response response;
-        response.message = value->toText().toUtf8();
-        return Output(response);
-    });
+    return run<Output>(
+        id, context, ScriptStage::Postprocessor, "postprocessor",
+        [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
+            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+            if (result.isException())
+                return std::nullopt;
+            if (isAbsent(result))
+                return Output();
+            if (const Response *response = responseOf(result))
+                return Output(*response);
+            const std::optional<Value> value = valueFromScript(realm.host(), result);
+            if (!value)
+                return std::nullopt;
+            Response response;
+            response.message = value->toText().toUtf8();
+            return Output(response);
+        });
 }
 
-ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptContext &context, const QByteArray &message, ContentForm form)
+ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptContext &context,
+                                                            const QByteArray &message,
+                                                            ContentForm form)
 {
-    return run<QByteArray>(id, context, ScriptStage::AttachmentHandler, "attachment",
-                           [&](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<QByteArray> {
-        realm.host().setGlobal("message", js::newUtf8(realm.context(), message));
-        realm.host().setGlobal("binary", JS_NewBool(realm.context(), form == ContentForm::Binary));
-        const js::Owned result(realm.context(), callFunction(realm, functions, 0));
-        return result.isException() ? std::nullopt : outgoingText(realm, result);
-    });
+    return run<QByteArray>(
+        id, context, ScriptStage::AttachmentHandler, "attachment",
+        [&](ScriptRealm &realm, const Script *,
+            JSValueConst functions) -> std::optional<QByteArray> {
+            realm.host().setGlobal("message", js::newUtf8(realm.context(), message));
+            realm.host().setGlobal("binary",
+                                   JS_NewBool(realm.context(), form == ContentForm::Binary));
+            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+            return result.isException() ? std::nullopt : outgoingText(realm, result);
+        });
 }
 
 ScriptOutcome<JavaScriptWriterResult> QuickJsPool::runWriter(ScriptId id, ScriptContext &context)
 {
-    return run<JavaScriptWriterResult>(id, context, ScriptStage::Writer, "js-connector",
-                                       [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<JavaScriptWriterResult> {
-        const js::Owned result(realm.context(), callFunction(realm, functions, 0));
-        if (result.isException())
-            return std::nullopt;
-        JavaScriptWriterResult output;
-        if (const Response *response = responseOf(result)) {
-            output.response = *response;
-            return output;
-        }
-        output.response.statusMessage = QStringLiteral("JavaScript evaluation successful.");
-        if (const auto status = statusOf(result)) {
-            output.response.status = *status;
-        } else if (!isAbsent(result)) {
-            const std::optional<QByteArray> text = resultText(realm.context(), result);
-            if (!text)
+    return run<JavaScriptWriterResult>(
+        id, context, ScriptStage::Writer, "js-connector",
+        [](ScriptRealm &realm, const Script *,
+           JSValueConst functions) -> std::optional<JavaScriptWriterResult> {
+            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+            if (result.isException())
                 return std::nullopt;
-            output.response.message = *text;
-        }
-        return output;
-    });
+            JavaScriptWriterResult output;
+            if (const Response *response = responseOf(result)) {
+                output.response = *response;
+                return output;
+            }
+            output.response.statusMessage = u"JavaScript evaluation successful."_s;
+            if (const auto status = statusOf(result)) {
+                output.response.status = *status;
+            } else if (!isAbsent(result)) {
+                const std::optional<QByteArray> text = resultText(realm.context(), result);
+                if (!text)
+                    return std::nullopt;
+                output.response.message = *text;
+            }
+            return output;
+        });
 }
 
 ScriptOutcome<std::vector<RawMessage>> QuickJsPool::runReader(ScriptId id, ScriptContext &context)
 {
     using Output = std::vector<RawMessage>;
-    return run<Output>(id, context, ScriptStage::Reader, "js-connector", [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
-        const js::Owned result(realm.context(), callFunction(realm, functions, 0));
-        return result.isException() ? std::nullopt : rawMessagesFromResult(realm.host(), result);
-    });
+    return run<Output>(
+        id, context, ScriptStage::Reader, "js-connector",
+        [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
+            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+            return result.isException() ? std::nullopt
+                                        : rawMessagesFromResult(realm.host(), result);
+        });
 }
 
-ScriptOutcome<std::optional<QByteArray>> QuickJsPool::runBatchScript(ScriptId id, ScriptContext &context, TextReader &reader)
+ScriptOutcome<std::optional<QByteArray>> QuickJsPool::runBatchScript(ScriptId id,
+                                                                     ScriptContext &context,
+                                                                     TextReader &reader)
 {
     using Output = std::optional<QByteArray>;
-    return run<Output>(id, context, ScriptStage::Batch, "batch",
-                       [&reader, &context](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
-        realm.host().setGlobal("reader", newReaderObject(realm.context(), reader));
-        for (auto it = context.variables.begin(); it != context.variables.end(); ++it)
-            realm.host().setGlobal(it.key().toLatin1().constData(), plainValue(realm.host(), it.value()));
-        return optionalText(realm, functions);
-    });
+    return run<Output>(
+        id, context, ScriptStage::Batch, "batch",
+        [&reader, &context](ScriptRealm &realm, const Script *,
+                            JSValueConst functions) -> std::optional<Output> {
+            realm.host().setGlobal("reader", newReaderObject(realm.context(), reader));
+            for (auto it = context.variables.begin(); it != context.variables.end(); ++it)
+                realm.host().setGlobal(it.key().toLatin1().constData(),
+                                       plainValue(realm.host(), it.value()));
+            return optionalText(realm, functions);
+        });
 }
 
 ScriptOutcome<bool> QuickJsPool::runLifecycle(ScriptId id, ScriptContext &context)
 {
-    return run<bool>(id, context, ScriptStage::Lifecycle, "deploy", [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<bool> {
-        const js::Owned result(realm.context(), callFunction(realm, functions, 0));
-        return result.isException() ? std::nullopt : std::optional(true);
-    });
+    return run<bool>(
+        id, context, ScriptStage::Lifecycle, "deploy",
+        [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<bool> {
+            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+            return result.isException() ? std::nullopt : std::optional(true);
+        });
 }
 
 } // namespace millrace

@@ -18,20 +18,28 @@ namespace millrace {
 class QuickJsPool final : public ScriptPool
 {
 public:
-    QuickJsPool(const QString &channelName, const ScriptLimits &limits, std::vector<CodeTemplate> templates)
+    QuickJsPool(const QString &channelName, const ScriptLimits &limits,
+                std::vector<CodeTemplate> templates)
         : m_channelName(channelName), m_limits(limits), m_templates(std::move(templates))
     {}
 
     Result<ScriptId> compileFilterTransformer(const FilterTransformerSource &source) override;
-    Result<ScriptId> compileScript(const QString &place, const QString &script, CodeContext context) override;
+    Result<ScriptId> compileScript(const QString &place, const QString &script,
+                                   CodeContext context) override;
 
-    ScriptOutcome<FilterTransformerOutput> runFilterTransformer(ScriptId id, ScriptContext &context, const FilterTransformerInput &input) override;
-    ScriptOutcome<std::optional<QByteArray>> runPreprocessor(ScriptId id, ScriptContext &context, const QByteArray &message) override;
-    ScriptOutcome<std::optional<Response>> runPostprocessor(ScriptId id, ScriptContext &context) override;
-    ScriptOutcome<QByteArray> runAttachmentHandler(ScriptId id, ScriptContext &context, const QByteArray &message, ContentForm form) override;
+    ScriptOutcome<FilterTransformerOutput> runFilterTransformer(
+        ScriptId id, ScriptContext &context, const FilterTransformerInput &input) override;
+    ScriptOutcome<std::optional<QByteArray>> runPreprocessor(ScriptId id, ScriptContext &context,
+                                                             const QByteArray &message) override;
+    ScriptOutcome<std::optional<Response>> runPostprocessor(ScriptId id,
+                                                            ScriptContext &context) override;
+    ScriptOutcome<QByteArray> runAttachmentHandler(ScriptId id, ScriptContext &context,
+                                                   const QByteArray &message,
+                                                   ContentForm form) override;
     ScriptOutcome<JavaScriptWriterResult> runWriter(ScriptId id, ScriptContext &context) override;
     ScriptOutcome<std::vector<RawMessage>> runReader(ScriptId id, ScriptContext &context) override;
-    ScriptOutcome<std::optional<QByteArray>> runBatchScript(ScriptId id, ScriptContext &context, TextReader &reader) override;
+    ScriptOutcome<std::optional<QByteArray>> runBatchScript(ScriptId id, ScriptContext &context,
+                                                            TextReader &reader) override;
     ScriptOutcome<bool> runLifecycle(ScriptId id, ScriptContext &context) override;
 
     void requestStop() override { m_stop = true; }
@@ -72,7 +80,8 @@ private:
     };
 
     template<typename T, typename Body>
-    ScriptOutcome<T> run(ScriptId id, ScriptContext &context, ScriptStage stage, const char *loggerName, Body body);
+    ScriptOutcome<T> run(ScriptId id, ScriptContext &context, ScriptStage stage,
+                         const char *loggerName, Body body);
 
     std::vector<ScriptFragment> templatesFor(CodeContext context) const;
     // `pieces` are compiled one by one first, so that an error names its own script.
@@ -81,7 +90,9 @@ private:
     void releaseRealm(std::unique_ptr<ScriptRealm> realm);
     const Script *find(ScriptId id) const;
 
-    std::optional<FilterTransformerOutput> filterAndTransform(ScriptRealm &realm, const Script *script, JSValueConst functions,
+    std::optional<FilterTransformerOutput> filterAndTransform(ScriptRealm &realm,
+                                                              const Script *script,
+                                                              JSValueConst functions,
                                                               const FilterTransformerInput &input);
 
     const QString m_channelName;
@@ -90,7 +101,7 @@ private:
     std::atomic<bool> m_stop = false;
     mutable std::mutex m_mutex;
     std::vector<std::unique_ptr<ScriptRealm>> m_idle; // guarded by m_mutex
-    std::deque<Script> m_scripts;                     // guarded by m_mutex; a script never changes once it is in
+    std::deque<Script> m_scripts; // guarded by m_mutex; a script never changes once it is in
     RuntimeCode m_runtimeCode;
 };
 

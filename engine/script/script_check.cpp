@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/script_check.h"
 
+#include "engine/base/literals.h"
 #include "engine/script/e4x/rewriter.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/script_heap.h"
@@ -40,7 +41,8 @@ QByteArray lineOf(const QByteArray &text, int line)
 // Returns the program line and column from QuickJS's "at script:3:11".
 std::pair<int, int> placeIn(const QString &stack)
 {
-    static const QRegularExpression frame(QStringLiteral("\\b%1:(\\d+)(?::(\\d+))?").arg(QLatin1String(programFileName)));
+    static const QRegularExpression frame(
+        u"\\b%1:(\\d+)(?::(\\d+))?"_s.arg(QLatin1String(programFileName)));
     const QRegularExpressionMatch match = frame.match(stack);
     return {match.capturedView(1).toInt(), match.capturedView(2).toInt()};
 }
@@ -59,8 +61,10 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
     ScriptProgram program;
     program.addFunction({{QString(), script, {}}});
     const QByteArray source = program.source();
-    const js::Owned function(context.get(), JS_Eval(context.get(), source.constData(), size_t(source.size()), programFileName,
-                                                    JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
+    const js::Owned function(context.get(),
+                             JS_Eval(context.get(), source.constData(), size_t(source.size()),
+                                     programFileName,
+                                     JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
     if (!function.isException())
         return {};
     const js::Owned exception(context.get(), JS_GetException(context.get()));
@@ -88,10 +92,12 @@ std::optional<ScriptProblem> checkScript(const QString &script)
     const QByteArray source = script.toUtf8();
     const RewrittenScript rewritten = rewriteScript(source, XmlValues::None);
     if (rewritten.problem && rewritten.usesE4x)
-        return ScriptProblem{rewritten.problem->line, rewritten.problem->column, rewritten.problem->message};
+        return ScriptProblem{rewritten.problem->line, rewritten.problem->column,
+                             rewritten.problem->message};
     std::optional<ScriptProblem> problem = compileProblem(rewritten.source);
     if (problem && rewritten.problem) // The rewriter's position and message are more precise.
-        return ScriptProblem{rewritten.problem->line, rewritten.problem->column, rewritten.problem->message};
+        return ScriptProblem{rewritten.problem->line, rewritten.problem->column,
+                             rewritten.problem->message};
     // Where the line was rewritten, its columns are not the script's.
     if (problem && lineOf(source, problem->line) != lineOf(rewritten.source, problem->line))
         problem->column = 0;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "engine/base/literals.h"
 #include "engine/model/script_text.h"
 #include "engine/script/e4x/rewriter.h"
 #include "engine/script/element_check.h"
@@ -15,7 +16,9 @@ namespace {
 
 Error scriptError(const QString &place, const QString &where, const QString &message)
 {
-    return {ErrorCode::Invalid, QStringLiteral("%1%2: %3").arg(place, where.isEmpty() ? QString() : QLatin1String(", ") + where, message)};
+    return {ErrorCode::Invalid,
+            u"%1%2: %3"_s.arg(place, where.isEmpty() ? QString() : QLatin1String(", ") + where,
+                              message)};
 }
 
 // Compiles in `realm`; the bytecode is empty and the exception pending on failure.
@@ -23,8 +26,10 @@ QByteArray compileProgram(ScriptRealm &realm, const ScriptProgram &program)
 {
     JSContext *context = realm.context();
     const QByteArray source = program.source();
-    const js::Owned function(context, JS_Eval(context, source.constData(), size_t(source.size()), programFileName,
-                                              JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
+    const js::Owned function(context,
+                             JS_Eval(context, source.constData(), size_t(source.size()),
+                                     programFileName,
+                                     JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
     if (function.isException())
         return {};
     size_t size = 0;
@@ -52,10 +57,14 @@ struct FragmentRewriter
         for (ScriptFragment &piece : pieces) {
             const RewrittenScript rewritten = rewriteScript(piece.source, values);
             if (rewritten.problem) {
-                piece.parseWarning = QStringLiteral("%1line %2: %3").arg(piece.name.isEmpty() ? QString() : piece.name + QLatin1String(", "))
-                                  .arg(rewritten.problem->line).arg(rewritten.problem->message);
+                piece.parseWarning =
+                    u"%1line %2: %3"_s
+                        .arg(piece.name.isEmpty() ? QString() : piece.name + QLatin1String(", "))
+                        .arg(rewritten.problem->line)
+                        .arg(rewritten.problem->message);
                 if (rewritten.usesE4x)
-                    return Error{ErrorCode::Invalid, place + QLatin1String(", ") + piece.parseWarning};
+                    return Error{ErrorCode::Invalid,
+                                 place + QLatin1String(", ") + piece.parseWarning};
             }
             piece.source = rewritten.source;
             mayChangeBuiltIns |= rewritten.mayChangeBuiltIns;
@@ -87,7 +96,9 @@ Result<ScriptId> QuickJsPool::compile(Script script, const std::vector<ScriptFra
         if (!compileProgram(*realm, alone).isEmpty())
             continue;
         const Error error = failed(alone);
-        return piece.parseWarning.isEmpty() ? error : Error{ErrorCode::Invalid, script.place + QLatin1String(", ") + piece.parseWarning};
+        return piece.parseWarning.isEmpty()
+            ? error
+            : Error{ErrorCode::Invalid, script.place + QLatin1String(", ") + piece.parseWarning};
     }
     script.bytecode = compileProgram(*realm, script.program);
     if (script.bytecode.isEmpty())
@@ -103,7 +114,8 @@ std::vector<ScriptFragment> QuickJsPool::templatesFor(CodeContext context) const
     std::vector<ScriptFragment> pieces;
     for (const CodeTemplate &codeTemplate : m_templates) {
         if (codeTemplate.contexts.contains(context))
-            pieces.push_back({QStringLiteral("code template '%1'").arg(codeTemplate.name), codeTemplate.code, {}});
+            pieces.push_back(
+                {u"code template '%1'"_s.arg(codeTemplate.name), codeTemplate.code, {}});
     }
     return pieces;
 }
@@ -113,7 +125,9 @@ Result<ScriptId> QuickJsPool::compileFilterTransformer(const FilterTransformerSo
     Script script;
     script.place = source.place;
     std::vector<ScriptFragment> pieces;
-    const auto collect = [&](const std::vector<ScriptElement> &elements, ElementList list, Result<QByteArray> (*generate)(const ScriptElement &)) -> Result<size_t> {
+    const auto collect =
+        [&](const std::vector<ScriptElement> &elements, ElementList list,
+            Result<QByteArray> (*generate)(const ScriptElement &)) -> Result<size_t> {
         size_t count = 0;
         for (size_t i = 0; i < elements.size(); ++i) {
             if (!elements[i].enabled)
@@ -162,7 +176,8 @@ Result<ScriptId> QuickJsPool::compileFilterTransformer(const FilterTransformerSo
     return compile(std::move(script), all);
 }
 
-Result<ScriptId> QuickJsPool::compileScript(const QString &place, const QString &source, CodeContext context)
+Result<ScriptId> QuickJsPool::compileScript(const QString &place, const QString &source,
+                                            CodeContext context)
 {
     if (isEmptyScript(source))
         return ScriptId{};

@@ -21,8 +21,16 @@ namespace millrace {
 class SharedMap
 {
 public:
-    Value get(const QString &key) const { const std::lock_guard lock(m_mutex); return m_values.value(key); }
-    bool contains(const QString &key) const { const std::lock_guard lock(m_mutex); return m_values.contains(key); }
+    Value get(const QString &key) const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_values.value(key);
+    }
+    bool contains(const QString &key) const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_values.contains(key);
+    }
     Value put(const QString &key, const Value &value)
     {
         const std::lock_guard lock(m_mutex);
@@ -30,9 +38,21 @@ public:
         m_values.insert(key, value);
         return old;
     }
-    Value remove(const QString &key) { const std::lock_guard lock(m_mutex); return m_values.take(key); }
-    void clear() { const std::lock_guard lock(m_mutex); m_values.clear(); }
-    ValueMap snapshot() const { const std::lock_guard lock(m_mutex); return m_values; }
+    Value remove(const QString &key)
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_values.take(key);
+    }
+    void clear()
+    {
+        const std::lock_guard lock(m_mutex);
+        m_values.clear();
+    }
+    ValueMap snapshot() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_values;
+    }
 
 private:
     mutable std::mutex m_mutex;
@@ -44,7 +64,11 @@ private:
 class ConfigurationValues
 {
 public:
-    std::shared_ptr<const ValueMap> current() const { const std::lock_guard lock(m_mutex); return m_values; }
+    std::shared_ptr<const ValueMap> current() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_values;
+    }
     void replace(ValueMap values)
     {
         auto replacement = std::make_shared<const ValueMap>(std::move(values));
@@ -54,7 +78,8 @@ public:
 
 private:
     mutable std::mutex m_mutex;
-    std::shared_ptr<const ValueMap> m_values = std::make_shared<const ValueMap>(); // guarded by m_mutex
+    std::shared_ptr<const ValueMap> m_values =
+        std::make_shared<const ValueMap>(); // guarded by m_mutex
 };
 
 /// The variable maps that a script can access. The raw pointers are not owned, and null means that
@@ -84,7 +109,8 @@ struct ScriptMaps
 
 /// Implements `router.routeMessage()`: sends a message to another channel and waits for the
 /// response.
-using ScriptRouter = std::function<Response(const QString &channelNameOrId, bool byId, RawMessage message)>;
+using ScriptRouter =
+    std::function<Response(const QString &channelNameOrId, bool byId, RawMessage message)>;
 
 /// Gives scripts access to stored attachments, for AttachmentUtil. Each call is a separate
 /// transaction on the script's thread and can fail with Io or Corrupt.
@@ -93,13 +119,17 @@ class ScriptAttachments
 public:
     virtual ~ScriptAttachments() = default;
     /// Returns an empty list for an unknown channel or message.
-    virtual Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId, MessageId messageId) = 0;
+    virtual Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId,
+                                                     MessageId messageId) = 0;
     /// Fails with NotFound if the attachment does not exist.
-    virtual Result<Attachment> read(const ChannelId &channelId, MessageId messageId, const QString &id) = 0;
+    virtual Result<Attachment> read(const ChannelId &channelId, MessageId messageId,
+                                    const QString &id) = 0;
     /// Inserts or replaces an attachment. Fails with NotFound for an unknown channel or message.
-    virtual Result<void> store(const ChannelId &channelId, MessageId messageId, Attachment attachment) = 0;
+    virtual Result<void> store(const ChannelId &channelId, MessageId messageId,
+                               Attachment attachment) = 0;
     /// Returns `text` with its attachment tokens replaced, as when the given message is sent.
-    virtual Result<QByteArray> reattached(MessageId messageId, const QByteArray &text, Reattach what) = 0;
+    virtual Result<QByteArray> reattached(MessageId messageId, const QByteArray &text,
+                                          Reattach what) = 0;
 };
 
 /// Publishes an error event, which can trigger alerts. Must not block.

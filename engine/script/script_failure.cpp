@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/script_failure.h"
 
+#include "engine/base/literals.h"
 #include "engine/script/host/host.h"
 
 #include <QRegularExpression>
@@ -21,7 +22,8 @@ QString property(JSContext *context, JSValueConst object, const char *name)
 // Maps program lines to script lines: "(script:12:5)" becomes "(step 2 'edit', line 3)".
 QString translatedStack(const QString &stack, const ScriptProgram &program, QString &firstPlace)
 {
-    static const QRegularExpression frame(QStringLiteral("\\(?\\b%1:(\\d+)(?::\\d+)?\\)?").arg(QLatin1String(programFileName)));
+    static const QRegularExpression frame(
+        u"\\(?\\b%1:(\\d+)(?::\\d+)?\\)?"_s.arg(QLatin1String(programFileName)));
     QString result;
     qsizetype done = 0;
     auto matches = frame.globalMatch(stack);
@@ -31,7 +33,7 @@ QString translatedStack(const QString &stack, const ScriptProgram &program, QStr
         if (firstPlace.isEmpty())
             firstPlace = place;
         result += QStringView(stack).mid(done, match.capturedStart() - done);
-        result += place.isEmpty() ? QStringLiteral("(engine)") : QLatin1Char('(') + place + QLatin1Char(')');
+        result += place.isEmpty() ? u"(engine)"_s : QLatin1Char('(') + place + QLatin1Char(')');
         done = match.capturedEnd();
     }
     result += QStringView(stack).mid(done);
@@ -48,15 +50,17 @@ ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program)
     const js::Owned exception(context, JS_GetException(context));
     if (!js::toQString(context, exception, failure.message)) {
         JS_FreeValue(context, JS_GetException(context));
-        failure.message = QStringLiteral("The script threw something that cannot be printed");
+        failure.message = u"The script threw something that cannot be printed"_s;
     }
     if (JS_IsError(context, exception)) {
-        failure.stack = translatedStack(property(context, exception, "stack"), program, failure.place);
+        failure.stack = translatedStack(property(context, exception, "stack"), program,
+                                        failure.place);
         if (failure.message == QLatin1String("InternalError: out of memory"))
             failure.kind = ScriptFailure::Kind::OutOfMemory;
         else if (property(context, exception, "name") == QLatin1String("SyntaxError"))
             failure.kind = ScriptFailure::Kind::SyntaxError;
-    } else if (const HostRun *run = Host::of(context).run(); run && run->thrown == ThrownValue(exception)) {
+    } else if (const HostRun *run = Host::of(context).run();
+               run && run->thrown == ThrownValue(exception)) {
         translatedStack(run->throwStack, program, failure.place);
     }
     return failure;

@@ -111,7 +111,8 @@ const std::vector<Type> &types()
              {"isProcessed", "()", "Whether processing is complete."},
              {"getReceivedDate", "()", "When it was received."},
              {"getConnectorMessages", "()", "A map of connector messages by metadata ID."},
-             {"getMergedConnectorMessage", "()", "A connector message with the merged maps of all connectors."},
+             {"getMergedConnectorMessage", "()",
+              "A connector message with the merged maps of all connectors."},
          }},
         {"Response",
          {
@@ -148,7 +149,8 @@ const std::vector<Type> &types()
              {"padEnd", "(length, filler)", "Pads the end of the string."},
              {"padStart", "(length, filler)", "Pads the start of the string."},
              {"repeat", "(count)", "Several times."},
-             {"replace", "(pattern, replacement)", "Replaces the first match, or all matches with /…/g."},
+             {"replace", "(pattern, replacement)",
+              "Replaces the first match, or all matches with /…/g."},
              {"search", "(pattern)", "The index of the first match, or -1."},
              {"slice", "(start, end)", "A range; negative indexes count from the end."},
              {"split", "(separator)", "Splits the string into an array."},
@@ -220,7 +222,8 @@ const std::vector<ScriptMember> &scriptMembers()
         std::vector<ScriptMember> result;
         for (const Type &type : types()) {
             for (const MemberRow &row : type.rows)
-                result.push_back({QString::fromUtf8(type.name), QString::fromUtf8(row.name), QString::fromUtf8(row.signature), QString::fromUtf8(row.text)});
+                result.push_back({QString::fromUtf8(type.name), QString::fromUtf8(row.name),
+                                  QString::fromUtf8(row.signature), QString::fromUtf8(row.text)});
         }
         return result;
     }();

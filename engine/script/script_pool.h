@@ -24,7 +24,7 @@ struct ScriptFailure
     enum class Kind { Threw, SyntaxError, TimedOut, OutOfMemory, Stopped };
     Kind kind = Kind::Threw;
     QString message; ///< For example, "TypeError: x is undefined".
-    QString place;   // "step 2 'edit', line 3"; empty where unknown
+    QString place; // "step 2 'edit', line 3"; empty where unknown
     QString stack;
     bool inFilter = false; ///< A filter rule failed, rather than a transformer step.
 
@@ -105,7 +105,9 @@ public:
     virtual ~ScriptPool() = default;
 
     /// Creates an empty pool whose scripts can call the given code templates.
-    static std::unique_ptr<ScriptPool> create(const QString &channelName, const ScriptLimits &limits, std::vector<CodeTemplate> templates = {});
+    static std::unique_ptr<ScriptPool> create(const QString &channelName,
+                                              const ScriptLimits &limits,
+                                              std::vector<CodeTemplate> templates = {});
 
     /// Compiles the enabled rules and steps, or returns an invalid ID if there are none. Fails with
     /// Invalid on a syntax error or unusable element, for example "Source, step 2 'edit', line 3:
@@ -113,26 +115,37 @@ public:
     virtual Result<ScriptId> compileFilterTransformer(const FilterTransformerSource &source) = 0;
     /// Compiles a function body; the first argument names it in errors. Returns an invalid ID if it
     /// has only comments and `return;` or `return message;`. Fails with Invalid on a syntax error.
-    virtual Result<ScriptId> compileScript(const QString &place, const QString &script, CodeContext context = CodeContext::None) = 0;
+    virtual Result<ScriptId> compileScript(const QString &place, const QString &script,
+                                           CodeContext context = CodeContext::None) = 0;
 
     /// Runs the rules and, if they accept the message, the steps.
-    virtual ScriptOutcome<FilterTransformerOutput> runFilterTransformer(ScriptId id, ScriptContext &context, const FilterTransformerInput &input) = 0;
+    virtual ScriptOutcome<FilterTransformerOutput> runFilterTransformer(
+        ScriptId id, ScriptContext &context, const FilterTransformerInput &input) = 0;
     /// Returns the new message, or std::nullopt if the script returned null or undefined.
-    virtual ScriptOutcome<std::optional<QByteArray>> runPreprocessor(ScriptId id, ScriptContext &context, const QByteArray &message) = 0;
+    virtual ScriptOutcome<std::optional<QByteArray>> runPreprocessor(ScriptId id,
+                                                                     ScriptContext &context,
+                                                                     const QByteArray &message) = 0;
     /// Returns the script's Response, or std::nullopt for null or undefined. Any other value
     /// becomes the text of a SENT response.
-    virtual ScriptOutcome<std::optional<Response>> runPostprocessor(ScriptId id, ScriptContext &context) = 0;
+    virtual ScriptOutcome<std::optional<Response>> runPostprocessor(ScriptId id,
+                                                                    ScriptContext &context) = 0;
     /// Returns the script's result as text, even "undefined". A binary message is passed in as
     /// Base64. New attachments are added to `context.extracted`.
-    virtual ScriptOutcome<QByteArray> runAttachmentHandler(ScriptId id, ScriptContext &context, const QByteArray &message, ContentForm form) = 0;
+    virtual ScriptOutcome<QByteArray> runAttachmentHandler(ScriptId id, ScriptContext &context,
+                                                           const QByteArray &message,
+                                                           ContentForm form) = 0;
     /// Runs the script of a JavaScript Writer.
-    virtual ScriptOutcome<JavaScriptWriterResult> runWriter(ScriptId id, ScriptContext &context) = 0;
+    virtual ScriptOutcome<JavaScriptWriterResult> runWriter(ScriptId id,
+                                                            ScriptContext &context) = 0;
     /// Runs the script of a JavaScript Reader, which may return a string, a RawMessage or a list of
     /// them. Null, undefined and empty strings yield no message.
-    virtual ScriptOutcome<std::vector<RawMessage>> runReader(ScriptId id, ScriptContext &context) = 0;
+    virtual ScriptOutcome<std::vector<RawMessage>> runReader(ScriptId id,
+                                                             ScriptContext &context) = 0;
     /// Returns the next message of a batch, or std::nullopt if the script returned null or
     /// undefined.
-    virtual ScriptOutcome<std::optional<QByteArray>> runBatchScript(ScriptId id, ScriptContext &context, TextReader &reader) = 0;
+    virtual ScriptOutcome<std::optional<QByteArray>> runBatchScript(ScriptId id,
+                                                                    ScriptContext &context,
+                                                                    TextReader &reader) = 0;
     /// Runs a deploy or undeploy script.
     virtual ScriptOutcome<bool> runLifecycle(ScriptId id, ScriptContext &context) = 0;
 

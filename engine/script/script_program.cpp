@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/script_program.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 
 namespace millrace {
@@ -41,7 +43,8 @@ void ScriptProgram::addFunction(const std::vector<ScriptFragment> &pieces)
 
 SourceLocation ScriptProgram::placeOf(int line) const
 {
-    const auto after = std::find_if(m_sections.begin(), m_sections.end(), [&](const Section &s) { return s.firstLine > line; });
+    const auto after = std::find_if(m_sections.begin(), m_sections.end(),
+                                    [&](const Section &s) { return s.firstLine > line; });
     if (after == m_sections.begin())
         return {};
     const Section &section = *std::prev(after);
@@ -53,7 +56,7 @@ QString ScriptProgram::place(int line) const
     const SourceLocation place = placeOf(line);
     if (place.line == 0)
         return {};
-    const QString own = QStringLiteral("line %1").arg(place.line);
+    const QString own = u"line %1"_s.arg(place.line);
     return place.name.isEmpty() ? own : place.name + QLatin1String(", ") + own;
 }
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The JavaScript that is compiled for one place of a channel: an array of functions, put together from the scripts that
-// people wrote. Keeps which line of the whole belongs to which line of which script. spec/scripting.md, "Scope and runs".
-// Used by the deploying thread; const from then on: any thread.
+// The JavaScript that is compiled for one place of a channel: an array of functions, put together
+// from the scripts that people wrote. Keeps which line of the whole belongs to which line of which
+// script. spec/scripting.md, "Scope and runs". Used by the deploying thread; const from then on:
+// any thread.
 
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
@@ -20,7 +21,8 @@ struct ScriptFragment
 {
     QString name; // "step 2 'edit'"; empty for a script that is alone in its place
     QByteArray source;
-    // What the rewriter found wrong with it, with its place: "step 2 'edit', line 3: unexpected '}'". QuickJS may disagree.
+    // What the rewriter found wrong with it, with its place: "step 2 'edit', line 3: unexpected
+    // '}'". QuickJS may disagree.
     QString parseWarning;
 };
 
@@ -33,19 +35,21 @@ struct SourceLocation
 class ScriptProgram
 {
 public:
-    // Scripts around all functions, which see what these declare: code templates. Before any function.
+    // Scripts around all functions, which see what these declare: code templates. Before any
+    // function.
     void addShared(const std::vector<ScriptFragment> &pieces);
     // A function whose body is `pieces`, one after the other.
     void addFunction(const std::vector<ScriptFragment> &pieces);
 
-    // The whole, to be compiled as one script. It evaluates to an array of functions; with shared scripts to a function that
-    // runs these and returns the array.
+    // The whole, to be compiled as one script. It evaluates to an array of functions; with shared
+    // scripts to a function that runs these and returns the array.
     QByteArray source() const { return m_source + (m_hasShared ? "]})" : "]"); }
     int functionCount() const { return m_functionCount; }
 
     // The script that a line of the whole belongs to, and the line in it.
     SourceLocation placeOf(int line) const;
-    // "step 2 'edit', line 3", or "line 3". A line behind a script, where an error shows that began in it, is its last.
+    // "step 2 'edit', line 3", or "line 3". A line behind a script, where an error shows that began
+    // in it, is its last.
     QString place(int line) const;
 
 private:

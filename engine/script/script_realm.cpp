@@ -1,30 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/script_realm.h"
 
+#include "engine/base/literals.h"
 #include "engine/script/script_failure.h"
 
 namespace millrace {
 
 namespace {
 
-constexpr size_t stackBytes = 1u << 20;     // of the leasing thread's stack; deeper recursion is a RangeError
-constexpr size_t garbageThreshold = 4u << 20; // cycles are looked for when the heap has grown past it
+constexpr size_t stackBytes =
+    1u << 20; // of the leasing thread's stack; deeper recursion is a RangeError
+constexpr size_t garbageThreshold = 4u
+    << 20; // cycles are looked for when the heap has grown past it
 
 QString interruptionText(ScriptFailure::Kind kind)
 {
     switch (kind) {
-    case ScriptFailure::Kind::TimedOut:
-        return QStringLiteral("The script took longer than its time limit");
-    case ScriptFailure::Kind::OutOfMemory:
-        return QStringLiteral("The script needed more memory than its limit");
-    default:
-        return QStringLiteral("The script was stopped");
+    case ScriptFailure::Kind::TimedOut: return u"The script took longer than its time limit"_s;
+    case ScriptFailure::Kind::OutOfMemory: return u"The script needed more memory than its limit"_s;
+    default: return u"The script was stopped"_s;
     }
 }
 
 } // namespace
 
-std::unique_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits, const std::atomic<bool> &stop, RuntimeCode &code)
+std::unique_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
+                                                 const std::atomic<bool> &stop, RuntimeCode &code)
 {
     std::unique_ptr<ScriptRealm> realm(new ScriptRealm(limits, stop));
     realm->m_runtime = realm->m_heap.newRuntime();
@@ -42,7 +43,9 @@ std::unique_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits, con
     realm->m_host = Host::install(realm->m_context, code);
     if (!realm->m_host)
         return nullptr;
-    realm->m_host->setEnvironment({realm->m_xmlLimits.shouldStop, [raw = realm.get()] { return raw->memoryLeft(); }, limits.memoryBytes, limits.access});
+    realm->m_host->setEnvironment({realm->m_xmlLimits.shouldStop,
+                                   [raw = realm.get()] { return raw->memoryLeft(); },
+                                   limits.memoryBytes, limits.access});
     return realm;
 }
 
@@ -64,8 +67,9 @@ JSValueConst ScriptRealm::functions(int number, const QByteArray &bytecode)
         m_functions.resize(index + 1, JS_UNDEFINED);
     if (!JS_IsUndefined(m_functions[index]))
         return m_functions[index];
-    const JSValue compiled = JS_ReadObject(m_context, reinterpret_cast<const uint8_t *>(bytecode.constData()), size_t(bytecode.size()),
-                                           JS_READ_OBJ_BYTECODE);
+    const JSValue compiled = JS_ReadObject(m_context,
+                                           reinterpret_cast<const uint8_t *>(bytecode.constData()),
+                                           size_t(bytecode.size()), JS_READ_OBJ_BYTECODE);
     if (JS_IsException(compiled))
         return JS_EXCEPTION;
     const JSValue evaluated = JS_EvalFunction(m_context, compiled);
@@ -105,14 +109,16 @@ void ScriptRealm::enter()
 {
     JS_UpdateStackTop(m_runtime);
     m_interruption.reset();
-    m_deadline = m_limits.timeout.count() > 0 ? std::chrono::steady_clock::now() + m_limits.timeout : std::chrono::steady_clock::time_point::max();
+    m_deadline = m_limits.timeout.count() > 0 ? std::chrono::steady_clock::now() + m_limits.timeout
+                                              : std::chrono::steady_clock::time_point::max();
 }
 
 bool ScriptRealm::finishJobs()
 {
     JSContext *context = nullptr;
     while (JS_IsJobPending(m_runtime)) {
-        if (shouldStop()) { // a job that was interrupted is a rejected promise, and the next job goes on
+        if (shouldStop()) { // a job that was interrupted is a rejected promise, and the next job
+                            // goes on
             JS_ThrowInternalError(m_context, "interrupted");
             return false;
         }
@@ -126,7 +132,8 @@ bool ScriptRealm::shouldStop()
 {
     if (m_stop.load(std::memory_order_relaxed))
         m_interruption = ScriptFailure::Kind::Stopped;
-    else if (m_deadline != std::chrono::steady_clock::time_point::max() && std::chrono::steady_clock::now() >= m_deadline)
+    else if (m_deadline != std::chrono::steady_clock::time_point::max()
+             && std::chrono::steady_clock::now() >= m_deadline)
         m_interruption = ScriptFailure::Kind::TimedOut;
     else if (m_heap.used() + m_xmlLimits.bytes > m_heap.limit())
         m_interruption = ScriptFailure::Kind::OutOfMemory;

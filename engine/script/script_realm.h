@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/runtime_code.h"
@@ -24,8 +25,9 @@ class ScriptRealm
 public:
     /// Creates a realm, or returns null if the memory limit is too small. Setting `stop` interrupts
     /// the running script. `stop` and `code` must outlive the realm.
-    static std::unique_ptr<ScriptRealm> create(const ScriptLimits &limits, const std::atomic<bool> &stop, RuntimeCode &code);
-    static QString noMemoryText() { return QStringLiteral("There is not enough memory to run a script"); }
+    static std::unique_ptr<ScriptRealm> create(const ScriptLimits &limits,
+                                               const std::atomic<bool> &stop, RuntimeCode &code);
+    static QString noMemoryText() { return u"There is not enough memory to run a script"_s; }
     ~ScriptRealm();
     ScriptRealm(const ScriptRealm &) = delete;
     ScriptRealm &operator=(const ScriptRealm &) = delete;
@@ -58,7 +60,9 @@ public:
     bool isInvalidated() const { return m_isInvalidated; }
 
 private:
-    ScriptRealm(const ScriptLimits &limits, const std::atomic<bool> &stop) : m_limits(limits), m_stop(stop), m_heap(limits.memoryBytes) {}
+    ScriptRealm(const ScriptLimits &limits, const std::atomic<bool> &stop)
+        : m_limits(limits), m_stop(stop), m_heap(limits.memoryBytes)
+    {}
 
     bool shouldStop();
     size_t memoryLeft() const;

@@ -6,6 +6,7 @@
 /// Except for ScriptDatabase, implementations must be thread-safe.
 
 #include "engine/base/ids.h"
+#include "engine/base/literals.h"
 #include "engine/base/result.h"
 #include "engine/model/value.h"
 
@@ -34,12 +35,17 @@ public:
     virtual TextPairs defaults(const QString &dataType, Direction direction) const = 0;
     /// Serializes a message to XML; `properties` override the defaults. Returns std::nullopt if the
     /// data type has no XML form. Fails with Invalid on malformed input.
-    virtual Result<std::optional<QByteArray>> toXml(const QString &dataType, const TextPairs &properties, const QByteArray &message) const = 0;
+    virtual Result<std::optional<QByteArray>> toXml(const QString &dataType,
+                                                    const TextPairs &properties,
+                                                    const QByteArray &message) const = 0;
     /// The inverse of toXml().
-    virtual Result<std::optional<QByteArray>> fromXml(const QString &dataType, const TextPairs &properties, const QByteArray &xml) const = 0;
+    virtual Result<std::optional<QByteArray>> fromXml(const QString &dataType,
+                                                      const TextPairs &properties,
+                                                      const QByteArray &xml) const = 0;
     /// Adds pixel data, whole or in fragments, to a DICOM file and returns it as Base64. Fails with
     /// Invalid.
-    virtual Result<QByteArray> withPixelData(const QByteArray &dicom, std::vector<QByteArray> pieces) const = 0;
+    virtual Result<QByteArray> withPixelData(const QByteArray &dicom,
+                                             std::vector<QByteArray> pieces) const = 0;
     /// Returns the number of image frames. Fails with Invalid.
     virtual Result<int> frameCount(const QByteArray &dicom) const = 0;
     /// Returns those of "type", "version" and "source" that the message contains.
@@ -48,14 +54,15 @@ public:
     /// The arguments of ACKGenerator.
     struct Acknowledgement
     {
-        QString dataType = QStringLiteral("HL7V2");
+        QString dataType = u"HL7V2"_s;
         QString code;
         QString text;
-        QString dateFormat = QStringLiteral("yyyyMMddHHmmss");
+        QString dateFormat = u"yyyyMMddHHmmss"_s;
         QString error;
     };
     /// Builds an acknowledgment of `message`. Fails with Invalid if it has no header.
-    virtual Result<QByteArray> acknowledge(const QByteArray &message, const Acknowledgement &answer) const = 0;
+    virtual Result<QByteArray> acknowledge(const QByteArray &message,
+                                           const Acknowledgement &answer) const = 0;
 };
 
 /// Channel status and control, for ChannelUtil.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/step_generator.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/script_elements.h"
 #include "engine/script/member_path.h"
 
@@ -58,7 +59,8 @@ QByteArray replacements(const ScriptElement &element)
     QByteArray result = "[";
     if (const PropertyTree *list = element.properties.child("replacements")) {
         for (const PropertyTree &pair : list->children)
-            result += "[" + expression(pair.value("left")) + ", " + expression(pair.value("right")) + "], ";
+            result += "[" + expression(pair.value("left")) + ", " + expression(pair.value("right"))
+                + "], ";
     }
     return result + "]";
 }
@@ -79,7 +81,7 @@ Result<QByteArray> fileText(const ScriptElement &element)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
         return Error{file.exists() ? ErrorCode::Io : ErrorCode::NotFound,
-                     QStringLiteral("the script file %1 cannot be read: %2").arg(path, file.errorString())};
+                     u"the script file %1 cannot be read: %2"_s.arg(path, file.errorString())};
     }
     QByteArray text = file.readAll();
     if (text.startsWith("\xEF\xBB\xBF"))
@@ -98,7 +100,8 @@ Result<QByteArray> externalScript(const ScriptElement &step, ElementScope &)
 }
 
 // Puts the expression `value` into a map or, inside an Iterator, appends it to the collected array.
-QByteArray putIntoMap(ElementScope &place, const QByteArray &map, const QByteArray &key, const QByteArray &value)
+QByteArray putIntoMap(ElementScope &place, const QByteArray &map, const QByteArray &key,
+                      const QByteArray &value)
 {
     if (!place.inIterator)
         return map + ".put(" + key + ", " + value + ");";
@@ -110,41 +113,45 @@ QByteArray putIntoMap(ElementScope &place, const QByteArray &map, const QByteArr
 
 Result<QByteArray> mapper(const ScriptElement &step, ElementScope &place)
 {
-    static const QList<std::pair<QByteArray, QByteArray>> maps{{"CONNECTOR", "connectorMap"},
-                                                               {"CHANNEL", "channelMap"},
-                                                               {"GLOBAL_CHANNEL", "globalChannelMap"},
-                                                               {"GLOBAL", "globalMap"},
-                                                               {"RESPONSE", "responseMap"}};
+    static const QList<std::pair<QByteArray, QByteArray>> maps{
+        {"CONNECTOR", "connectorMap"},
+        {"CHANNEL", "channelMap"},
+        {"GLOBAL_CHANNEL", "globalChannelMap"},
+        {"GLOBAL", "globalMap"},
+        {"RESPONSE", "responseMap"}};
     const QByteArray scope = step.properties.value("scope", "CHANNEL").trimmed();
     for (const auto &[name, map] : maps) {
         if (name != scope)
             continue;
         // An error in the mapping gives the default; one in the default or a pattern is an error.
-        return "var mapping; try { mapping = " + expression(step.properties.value("mapping")) + "; } catch (e) { mapping = ''; }\n"
-               + putIntoMap(place, map, quoted(step.properties.value("variable")),
-                            "validate(mapping, " + expression(step.properties.value("defaultValue")) + ", " + replacements(step) + ")");
+        return "var mapping; try { mapping = " + expression(step.properties.value("mapping"))
+            + "; } catch (e) { mapping = ''; }\n"
+            + putIntoMap(place, map, quoted(step.properties.value("variable")),
+                         "validate(mapping, " + expression(step.properties.value("defaultValue"))
+                             + ", " + replacements(step) + ")");
     }
-    return Error{ErrorCode::Invalid, QStringLiteral("unknown scope %1").arg(QString::fromUtf8(scope))};
+    return Error{ErrorCode::Invalid, u"unknown scope %1"_s.arg(QString::fromUtf8(scope))};
 }
 
 Result<QByteArray> messageBuilder(const ScriptElement &step, ElementScope &place)
 {
     const QByteArray target = step.properties.value("messageSegment");
     if (target.trimmed().isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("the message segment is empty")};
+        return Error{ErrorCode::Invalid, u"the message segment is empty"_s};
     QByteArray parents;
     const std::optional<MemberPath> path = memberPath(target);
     if (place.inIterator && path) // Elsewhere, E4X handles missing parents.
         parents = "__steps.makeParents(" + path->root + ", [" + path->keys.join(", ") + "]);\n";
     return parents + target + " = validate(" + expression(step.properties.value("mapping")) + ", "
-           + expression(step.properties.value("defaultValue")) + ", " + replacements(step) + ");";
+        + expression(step.properties.value("defaultValue")) + ", " + replacements(step) + ");";
 }
 
 // The custom factory setting does not apply: there is only one XSLT processor.
 Result<QByteArray> xslt(const ScriptElement &step, ElementScope &place)
 {
     return putIntoMap(place, "channelMap", quoted(step.properties.value("resultVariable")),
-                      "__steps.xslt(" + expression(step.properties.value("sourceXml")) + ", " + expression(step.properties.value("template")) + ")");
+                      "__steps.xslt(" + expression(step.properties.value("sourceXml")) + ", "
+                          + expression(step.properties.value("template")) + ")");
 }
 
 Result<QByteArray> generateStep(const ScriptElement &step, ElementScope &place);
@@ -167,7 +174,8 @@ struct IteratorHead
     // The length is evaluated on every iteration, because the body may change it.
     QByteArray loop() const
     {
-        return "for (var " + indexVariable + " = 0; " + indexVariable + " < getArrayOrXmlLength(" + target + "); " + indexVariable + "++)";
+        return "for (var " + indexVariable + " = 0; " + indexVariable + " < getArrayOrXmlLength("
+            + target + "); " + indexVariable + "++)";
     }
 
     QByteArray target = "undefined";
@@ -179,13 +187,13 @@ struct IteratorHead
 
 Error inChild(const ScriptElement &child, Error error)
 {
-    error.message = QStringLiteral("'%1' in it: %2").arg(child.name, error.message);
+    error.message = u"'%1' in it: %2"_s.arg(child.name, error.message);
     return error;
 }
 
 Error noIndexVariable()
 {
-    return {ErrorCode::Invalid, QStringLiteral("the Iterator has no index variable")};
+    return {ErrorCode::Invalid, u"the Iterator has no index variable"_s};
 }
 
 Result<QByteArray> iterator(const ScriptElement &step, ElementScope &place)
@@ -210,17 +218,21 @@ Result<QByteArray> iterator(const ScriptElement &step, ElementScope &place)
     return (std::exchange(place.before, {}) << loop << std::exchange(place.after, {})).join('\n');
 }
 
-// The condition that a Rule Builder or Destination Set Filter asks of `field`. `length` is how EXISTS counts.
-Result<QByteArray> condition(const ScriptElement &element, const QByteArray &field, const QByteArray &length)
+// The condition that a Rule Builder or Destination Set Filter asks of `field`. `length` is how
+// EXISTS counts.
+Result<QByteArray> condition(const ScriptElement &element, const QByteArray &field,
+                             const QByteArray &length)
 {
     const QByteArray name = element.properties.value("condition", "EXISTS").trimmed();
     QList<QByteArray> wanted = values(element);
-    const auto joined = [&](const QByteArray &before, const QByteArray &after, const QByteArray &separator) {
+    const auto joined = [&](const QByteArray &before, const QByteArray &after,
+                            const QByteArray &separator) {
         if (wanted.isEmpty())
             wanted << "''";
         QByteArray result;
         for (const QByteArray &value : std::as_const(wanted))
-            result += (result.isEmpty() ? QByteArray() : separator) + "(" + field + before + expression(value) + after + ")";
+            result += (result.isEmpty() ? QByteArray() : separator) + "(" + field + before
+                + expression(value) + after + ")";
         return "(" + result + ")";
     };
     if (name == "EXISTS")
@@ -235,7 +247,7 @@ Result<QByteArray> condition(const ScriptElement &element, const QByteArray &fie
         return joined(".indexOf(", ") != -1", " || ");
     if (name == "NOT_CONTAIN")
         return joined(".indexOf(", ") == -1", " && ");
-    return Error{ErrorCode::Invalid, QStringLiteral("unknown condition %1").arg(QString::fromUtf8(name))};
+    return Error{ErrorCode::Invalid, u"unknown condition %1"_s.arg(QString::fromUtf8(name))};
 }
 
 Result<QByteArray> ruleBuilder(const ScriptElement &rule)
@@ -265,7 +277,7 @@ Result<QByteArray> destinationSetFilter(const ScriptElement &step, ElementScope 
     else if (behavior == "REMOVE_ALL")
         call = "destinationSet.removeAll()";
     else
-        return Error{ErrorCode::Invalid, QStringLiteral("unknown behavior %1").arg(QString::fromUtf8(behavior))};
+        return Error{ErrorCode::Invalid, u"unknown behavior %1"_s.arg(QString::fromUtf8(behavior))};
     return "if " + test.value() + " " + call + ";";
 }
 
@@ -301,15 +313,17 @@ Result<QByteArray> iteratorRule(const ScriptElement &rule)
     // The result that ends the loop.
     const QByteArray decisive = head.intersects ? "false" : "true";
     const QByteArray start = head.intersects ? "true" : "false";
-    return "var __result = " + start + ";\n" + head.loop() + " {\nif ((" + test + ") === " + decisive + ") {\n__result = " + decisive + ";\n"
-           + (head.breaksEarly ? "break;\n" : "") + "}\n}\nreturn __result;";
+    return "var __result = " + start + ";\n" + head.loop() + " {\nif ((" + test
+        + ") === " + decisive + ") {\n__result = " + decisive + ";\n"
+        + (head.breaksEarly ? "break;\n" : "") + "}\n}\nreturn __result;";
 }
 
 constexpr Kind<StepGenerator> stepKinds[] = {
     {"com.mirth.connect.plugins.javascriptstep.JavaScriptStep", javaScript},
     {"com.mirth.connect.plugins.mapper.MapperStep", mapper},
     {"com.mirth.connect.plugins.messagebuilder.MessageBuilderStep", messageBuilder},
-    {"com.mirth.connect.plugins.destinationsetfilter.DestinationSetFilterStep", destinationSetFilter},
+    {"com.mirth.connect.plugins.destinationsetfilter.DestinationSetFilterStep",
+     destinationSetFilter},
     {"com.mirth.connect.plugins.xsltstep.XsltStep", xslt},
     {"com.mirth.connect.plugins.scriptfilestep.ExternalScriptStep", externalScript},
     {"com.mirth.connect.model.IteratorStep", iterator},
@@ -324,7 +338,8 @@ constexpr Kind<RuleGenerator> ruleKinds[] = {
 
 Error unsupported(const QString &what, const ScriptElement &element)
 {
-    return {ErrorCode::Invalid, QStringLiteral("%1 %2 is not supported").arg(what, QString::fromUtf8(elementKind(element)))};
+    return {ErrorCode::Invalid,
+            u"%1 %2 is not supported"_s.arg(what, QString::fromUtf8(elementKind(element)))};
 }
 
 Result<QByteArray> generateStep(const ScriptElement &step, ElementScope &place)
@@ -333,7 +348,7 @@ Result<QByteArray> generateStep(const ScriptElement &step, ElementScope &place)
         if (kind.className == step.className)
             return kind.generate(step, place);
     }
-    return unsupported(QStringLiteral("a step of the kind"), step);
+    return unsupported(u"a step of the kind"_s, step);
 }
 
 } // namespace
@@ -350,19 +365,23 @@ Result<QByteArray> ruleScript(const ScriptElement &rule)
         if (kind.className == rule.className)
             return kind.generate(rule);
     }
-    return unsupported(QStringLiteral("a rule of the kind"), rule);
+    return unsupported(u"a rule of the kind"_s, rule);
 }
 
 std::vector<ScriptElement> childElements(const ScriptElement &element)
 {
-    const bool isIterator = element.className == "com.mirth.connect.model.IteratorStep" || element.className == "com.mirth.connect.model.IteratorRule";
-    const PropertyTree *list = isIterator ? element.properties.find("properties/children") : nullptr;
+    const bool isIterator = element.className == "com.mirth.connect.model.IteratorStep"
+        || element.className == "com.mirth.connect.model.IteratorRule";
+    const PropertyTree *list = isIterator ? element.properties.find("properties/children")
+                                          : nullptr;
     return list ? readScriptElements(*list) : std::vector<ScriptElement>();
 }
 
 Result<QByteArray> elementScript(const ScriptElement &element)
 {
-    const bool isRule = std::any_of(std::begin(ruleKinds), std::end(ruleKinds), [&](const Kind<RuleGenerator> &kind) { return kind.className == element.className; });
+    const bool isRule = std::any_of(
+        std::begin(ruleKinds), std::end(ruleKinds),
+        [&](const Kind<RuleGenerator> &kind) { return kind.className == element.className; });
     return isRule ? ruleScript(element) : stepScript(element);
 }
 

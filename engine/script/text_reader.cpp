@@ -53,7 +53,9 @@ std::optional<QString> TextReader::readLine()
     QString line;
     do {
         const auto from = m_text.cbegin() + m_at;
-        const auto end = std::find_if(from, m_text.cend(), [](QChar c) { return c == QLatin1Char('\n') || c == QLatin1Char('\r'); });
+        const auto end = std::find_if(from, m_text.cend(), [](QChar c) {
+            return c == QLatin1Char('\n') || c == QLatin1Char('\r');
+        });
         line.append(&*from, end - from);
         m_at = end - m_text.cbegin();
         if (end != m_text.cend()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script_database/sql_script_databases.h"
 
+#include "engine/base/literals.h"
 #include "engine/db/jdbc_url.h"
 
 #include <QDateTime>
@@ -20,7 +21,8 @@ namespace {
 
 Error sqlError(const QSqlError &error)
 {
-    return {ErrorCode::Io, error.text().trimmed().isEmpty() ? QStringLiteral("The database failed") : error.text().trimmed()};
+    return {ErrorCode::Io,
+            error.text().trimmed().isEmpty() ? u"The database failed"_s : error.text().trimmed()};
 }
 
 QVariant toVariant(const Value &value)
@@ -44,7 +46,8 @@ QVariant toVariant(const Value &value)
 
 QString timeText(const QDateTime &time)
 {
-    return time.toString(time.time().msec() ? QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz") : QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+    return time.toString(time.time().msec() ? u"yyyy-MM-dd HH:mm:ss.zzz"_s
+                                            : u"yyyy-MM-dd HH:mm:ss"_s);
 }
 
 Value fromVariant(const QVariant &value)
@@ -52,38 +55,34 @@ Value fromVariant(const QVariant &value)
     if (value.isNull())
         return {};
     switch (value.typeId()) {
-    case QMetaType::Bool:
-        return value.toBool();
+    case QMetaType::Bool: return value.toBool();
     case QMetaType::Double:
-    case QMetaType::Float:
-        return value.toDouble();
-    case QMetaType::QByteArray:
-        return value.toByteArray();
-    case QMetaType::QDateTime:
-        return timeText(value.toDateTime());
-    case QMetaType::QDate:
-        return value.toDate().toString(Qt::ISODate);
+    case QMetaType::Float: return value.toDouble();
+    case QMetaType::QByteArray: return value.toByteArray();
+    case QMetaType::QDateTime: return timeText(value.toDateTime());
+    case QMetaType::QDate: return value.toDate().toString(Qt::ISODate);
     case QMetaType::Int:
     case QMetaType::UInt:
     case QMetaType::LongLong:
     case QMetaType::ULongLong: {
         const qint64 number = value.toLongLong();
-        const bool fits = number >= std::numeric_limits<qint32>::min() && number <= std::numeric_limits<qint32>::max();
+        const bool fits = number >= std::numeric_limits<qint32>::min()
+            && number <= std::numeric_limits<qint32>::max();
         return fits ? Value(qint32(number)) : Value(number);
     }
-    default:
-        return value.toString();
+    default: return value.toString();
     }
 }
 
 class SqlScriptDatabase final : public ScriptDatabase
 {
 public:
-    explicit SqlScriptDatabase(const JdbcUrl &url) : m_isPostgres(url.driver == JdbcUrl::Driver::PostgreSql)
+    explicit SqlScriptDatabase(const JdbcUrl &url)
+        : m_isPostgres(url.driver == JdbcUrl::Driver::PostgreSql)
     {
         static std::atomic<quint64> count = 0;
-        m_name = QStringLiteral("script-%1").arg(++count);
-        m_database = QSqlDatabase::addDatabase(m_isPostgres ? QStringLiteral("QPSQL") : QStringLiteral("QSQLITE"), m_name);
+        m_name = u"script-%1"_s.arg(++count);
+        m_database = QSqlDatabase::addDatabase(m_isPostgres ? u"QPSQL"_s : u"QSQLITE"_s, m_name);
         m_database.setDatabaseName(url.database);
         m_database.setHostName(url.host);
         if (url.port > 0)
@@ -118,23 +117,30 @@ public:
     Result<Rows> insertedKeys(const QString &statement, const ValueList &parameters) override
     {
         if (m_isPostgres && !statement.contains(QLatin1String("returning"), Qt::CaseInsensitive))
-            return query(statement + QStringLiteral(" RETURNING *"), parameters);
+            return query(statement + u" RETURNING *"_s, parameters);
         QSqlQuery query(m_database);
         if (const auto done = run(query, statement, parameters); !done)
             return done.error();
         if (query.isSelect())
             return rowsOf(query);
-        return Rows{{QStringLiteral("last_insert_rowid()")}, {{fromVariant(query.lastInsertId())}}};
+        return Rows{{u"last_insert_rowid()"_s}, {{fromVariant(query.lastInsertId())}}};
     }
 
     Result<void> setCommit(Commit commit) override
     {
         if ((commit == Commit::Manual) == m_isInTransaction)
             return {};
-        return ended(m_isInTransaction ? m_database.commit() : m_database.transaction(), commit == Commit::Manual);
+        return ended(m_isInTransaction ? m_database.commit() : m_database.transaction(),
+                     commit == Commit::Manual);
     }
-    Result<void> commit() override { return m_isInTransaction ? next(m_database.commit()) : Result<void>(); }
-    Result<void> rollback() override { return m_isInTransaction ? next(m_database.rollback()) : Result<void>(); }
+    Result<void> commit() override
+    {
+        return m_isInTransaction ? next(m_database.commit()) : Result<void>();
+    }
+    Result<void> rollback() override
+    {
+        return m_isInTransaction ? next(m_database.rollback()) : Result<void>();
+    }
 
     void close() override
     {
@@ -152,7 +158,7 @@ private:
     Result<void> run(QSqlQuery &query, const QString &statement, const ValueList &parameters)
     {
         if (m_name.isEmpty())
-            return Error{ErrorCode::Io, QStringLiteral("The connection is closed")};
+            return Error{ErrorCode::Io, u"The connection is closed"_s};
         query.setForwardOnly(true);
         bool ran;
         if (parameters.empty()) {
@@ -211,8 +217,11 @@ Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(const Addres
         url->user = address.user;
     if (!address.password.isEmpty())
         url->password = address.password;
-    if (url->driver == JdbcUrl::Driver::PostgreSql && !QSqlDatabase::isDriverAvailable(QStringLiteral("QPSQL"))) {
-        return Error{ErrorCode::NotFound, QStringLiteral("PostgreSQL needs Qt's driver for it, which is not installed (Debian: libqt6sql6-psql)")};
+    if (url->driver == JdbcUrl::Driver::PostgreSql
+        && !QSqlDatabase::isDriverAvailable(u"QPSQL"_s)) {
+        return Error{ErrorCode::NotFound,
+                     u"PostgreSQL needs Qt's driver for it, which is not installed "
+                     "(Debian: libqt6sql6-psql)"_s};
     }
     auto database = std::make_unique<SqlScriptDatabase>(*url);
     if (const auto opened = database->open(); !opened)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/alert_manager.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel_xml/workspace_parts.h"
@@ -14,22 +15,24 @@ namespace millrace {
 
 namespace {
 
-const QString alertCategory = QStringLiteral("alert"); // Maps alert IDs to XML.
+const QString alertCategory = u"alert"_s; // Maps alert IDs to XML.
 
 const Alert *find(const std::vector<Alert> &alerts, const QString &id)
 {
-    const auto found = std::find_if(alerts.begin(), alerts.end(), [&id](const Alert &alert) { return alert.id == id; });
+    const auto found = std::find_if(alerts.begin(), alerts.end(),
+                                    [&id](const Alert &alert) { return alert.id == id; });
     return found == alerts.end() ? nullptr : &*found;
 }
 
 Error noSuchAlert(const QString &id)
 {
-    return Error{ErrorCode::NotFound, QStringLiteral("There is no alert with the id %1").arg(id)};
+    return Error{ErrorCode::NotFound, u"There is no alert with the id %1"_s.arg(id)};
 }
 
 void sortByName(std::vector<Alert> &alerts)
 {
-    std::sort(alerts.begin(), alerts.end(), [](const Alert &a, const Alert &b) { return a.name.localeAwareCompare(b.name) < 0; });
+    std::sort(alerts.begin(), alerts.end(),
+              [](const Alert &a, const Alert &b) { return a.name.localeAwareCompare(b.name) < 0; });
 }
 
 // Returns the variables for the subject and body templates, as a channel map.
@@ -38,19 +41,19 @@ ConnectorMessage variables(const Alert &alert, const ErrorEvent &error, const QS
     const QDateTime now = QDateTime::currentDateTime();
     ConnectorMessage scope;
     scope.channelMap = {
-        {QStringLiteral("alertId"), alert.id},
-        {QStringLiteral("alertName"), alert.name},
-        {QStringLiteral("serverId"), serverId},
-        {QStringLiteral("date"), now.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"))},
-        {QStringLiteral("systemTime"), QString::number(now.toMSecsSinceEpoch())},
-        {QStringLiteral("channelId"), error.channelId},
-        {QStringLiteral("channelName"), error.channelName},
-        {QStringLiteral("connectorName"), error.connectorName},
-        {QStringLiteral("connectorType"), error.connectorType},
-        {QStringLiteral("error"), error.error},
-        {QStringLiteral("errorMessage"), errorMessageLine(error.error)},
-        {QStringLiteral("errorType"), errorEventTypeName(error.type)},
-        {QStringLiteral("messageId"), error.messageId ? QString::number(*error.messageId) : QString()},
+        {u"alertId"_s, alert.id},
+        {u"alertName"_s, alert.name},
+        {u"serverId"_s, serverId},
+        {u"date"_s, now.toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s)},
+        {u"systemTime"_s, QString::number(now.toMSecsSinceEpoch())},
+        {u"channelId"_s, error.channelId},
+        {u"channelName"_s, error.channelName},
+        {u"connectorName"_s, error.connectorName},
+        {u"connectorType"_s, error.connectorType},
+        {u"error"_s, error.error},
+        {u"errorMessage"_s, errorMessageLine(error.error)},
+        {u"errorType"_s, errorEventTypeName(error.type)},
+        {u"messageId"_s, error.messageId ? QString::number(*error.messageId) : QString()},
     };
     return scope;
 }
@@ -70,7 +73,7 @@ AlertManager::~AlertManager() = default;
 
 Result<void> AlertManager::load()
 {
-    if (const auto id = m_store.setting(QStringLiteral("core"), QStringLiteral("server.id")); id && *id)
+    if (const auto id = m_store.setting(u"core"_s, u"server.id"_s); id && *id)
         m_serverId = **id;
     const auto stored = m_store.settings(alertCategory);
     if (!stored)
@@ -81,7 +84,10 @@ Result<void> AlertManager::load()
         if (alert)
             alerts.push_back(std::move(*alert));
         else
-            Log::error("engine", QStringLiteral("A stored alert can't be read; it is preserved but not used. ") + alert.error().message, {{"alert", id}});
+            Log::error("engine",
+                       u"A stored alert can't be read; it is preserved but not used. "_s
+                           + alert.error().message,
+                       {{"alert", id}});
     }
     sortByName(alerts);
     const std::lock_guard lock(m_mutex);
@@ -91,19 +97,20 @@ Result<void> AlertManager::load()
 
 void AlertManager::start()
 {
-    m_listener = m_events.listen(QStringLiteral("Alert Worker Thread"), {EventKind::Error}, [this](const EventBus::Events &events) -> Result<void> {
-        for (const auto &event : events) {
-            const ErrorEvent &error = std::get<ErrorEvent>(*event);
-            if (error.isFromAlert)
-                continue; // Prevents an endless loop of alerts.
-            const auto alerts = current();
-            for (const Alert &alert : *alerts) {
-                if (alert.enabled && alert.trigger.matches(error))
-                    dispatch(alert, error);
-            }
-        }
-        return {};
-    });
+    m_listener = m_events.listen(u"Alert Worker Thread"_s, {EventKind::Error},
+                                 [this](const EventBus::Events &events) -> Result<void> {
+                                     for (const auto &event : events) {
+                                         const ErrorEvent &error = std::get<ErrorEvent>(*event);
+                                         if (error.isFromAlert)
+                                             continue; // Prevents an endless loop of alerts.
+                                         const auto alerts = current();
+                                         for (const Alert &alert : *alerts) {
+                                             if (alert.enabled && alert.trigger.matches(error))
+                                                 dispatch(alert, error);
+                                         }
+                                     }
+                                     return {};
+                                 });
 }
 
 std::shared_ptr<const AlertManager::Alerts> AlertManager::current() const
@@ -119,7 +126,9 @@ std::vector<Alert> AlertManager::alerts() const
 
 Result<void> AlertManager::store(Alert alert)
 {
-    if (auto saved = m_store.saveSetting(alertCategory, alert.id, QString::fromUtf8(writeAlert(alert))); !saved)
+    if (auto saved = m_store.saveSetting(alertCategory, alert.id,
+                                         QString::fromUtf8(writeAlert(alert)));
+        !saved)
         return saved;
     Alerts alerts = *current();
     std::erase_if(alerts, [&alert](const Alert &other) { return other.id == alert.id; });
@@ -135,7 +144,9 @@ Result<void> AlertManager::save(Alert alert)
     const std::lock_guard saving(m_saveMutex);
     for (const Alert &other : *current()) {
         if (other.name == alert.name && other.id != alert.id)
-            return Error{ErrorCode::Invalid, QStringLiteral("There is already an alert named \"%1\" (id %2)").arg(alert.name, other.id)};
+            return Error{
+                ErrorCode::Invalid,
+                u"There is already an alert named \"%1\" (id %2)"_s.arg(alert.name, other.id)};
     }
     return store(std::move(alert));
 }
@@ -170,31 +181,39 @@ void AlertManager::dispatch(const Alert &alert, const ErrorEvent &error)
 {
     const ConnectorMessage scope = variables(alert, error, m_serverId);
     for (const AlertActionGroup &group : alert.actionGroups) {
-        const QString subject = group.subject.trimmed().isEmpty() ? QStringLiteral("Millrace Alert")
-                                                                  : QString::fromUtf8(renderTemplate(group.subject, scope));
+        const QString subject = group.subject.trimmed().isEmpty()
+            ? u"Millrace Alert"_s
+            : QString::fromUtf8(renderTemplate(group.subject, scope));
         const QByteArray text = renderTemplate(group.bodyTemplate, scope);
         for (const AlertAction &action : group.actions) {
             const auto sent = send(alert, action, text);
             if (!sent)
-                Log::warning("alerts", sent.error().message, {{"alert", alert.name}, {"recipient", action.recipient}});
-            m_events.publish(auditEvent(QStringLiteral("Alert Dispatched"), sent,
-                                        {{QStringLiteral("alertId"), alert.id}, {QStringLiteral("alertName"), alert.name},
-                                         {QStringLiteral("protocol"), action.protocol}, {QStringLiteral("recipient"), action.recipient},
-                                         {QStringLiteral("subject"), subject}, {QStringLiteral("channelId"), error.channelId},
-                                         {QStringLiteral("errorType"), errorEventTypeName(error.type)}}));
+                Log::warning("alerts", sent.error().message,
+                             {{"alert", alert.name}, {"recipient", action.recipient}});
+            m_events.publish(auditEvent(u"Alert Dispatched"_s, sent,
+                                        {{u"alertId"_s, alert.id},
+                                         {u"alertName"_s, alert.name},
+                                         {u"protocol"_s, action.protocol},
+                                         {u"recipient"_s, action.recipient},
+                                         {u"subject"_s, subject},
+                                         {u"channelId"_s, error.channelId},
+                                         {u"errorType"_s, errorEventTypeName(error.type)}}));
         }
     }
 }
 
-Result<void> AlertManager::send(const Alert &alert, const AlertAction &action, const QByteArray &text)
+Result<void> AlertManager::send(const Alert &alert, const AlertAction &action,
+                                const QByteArray &text)
 {
     if (!isActionSupported(action))
-        return Error{ErrorCode::Invalid, QStringLiteral("%1 was not sent: email alerts are not supported yet").arg(action.protocol)};
+        return Error{ErrorCode::Invalid,
+                     u"%1 was not sent: email alerts are not supported yet"_s.arg(action.protocol)};
     const ChannelId named = m_directory.channelIdByName(action.recipient);
     RawMessage message;
     message.content = text;
     message.sourceMap.insert(MapKey::alertId, alert.id);
-    const auto sent = m_directory.routeMessage(named.isEmpty() ? action.recipient : named, std::move(message));
+    const auto sent = m_directory.routeMessage(named.isEmpty() ? action.recipient : named,
+                                               std::move(message));
     return sent ? Result<void>() : Result<void>(sent.error());
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/channel_directory.h"
 #include "engine/events/event_bus.h"
 #include "engine/model/alert.h"
+#include "engine/services/channel_directory.h"
 #include "engine/store/configuration_store.h"
 
 #include <memory>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ChannelDirectory's half that builds channels, brings them up and takes them down.
+#include "engine/base/literals.h"
 #include "engine/services/channel_directory.h"
 
 #include "engine/base/log.h"
@@ -16,22 +17,34 @@ namespace {
 
 Error goesOnAsItIs(const ChannelConfig &config, const ChannelProblem &problem)
 {
-    return {ErrorCode::Invalid, QStringLiteral("Channel \"%1\" was not deployed; the previous version keeps running. %2").arg(config.name, problem.sentence())};
+    return {ErrorCode::Invalid,
+            u"Channel \"%1\" was not deployed; the previous version keeps running. %2"_s.arg(
+                config.name, problem.sentence())};
 }
 
 // A channel seldom has libraries of its own: then those of the workspace need no copy.
-std::vector<CodeTemplate> templatesFor(const ChannelConfig &config, const std::vector<CodeTemplateLibrary> &libraries)
+std::vector<CodeTemplate> templatesFor(const ChannelConfig &config,
+                                       const std::vector<CodeTemplateLibrary> &libraries)
 {
     const bool hasOwn = config.document.find("exportData/codeTemplateLibraries");
-    return hasOwn ? codeTemplatesOf(config.id, withBundledLibraries(config, libraries)) : codeTemplatesOf(config.id, libraries);
+    return hasOwn ? codeTemplatesOf(config.id, withBundledLibraries(config, libraries))
+                  : codeTemplatesOf(config.id, libraries);
 }
 
 } // namespace
 
 ChannelServices ChannelDirectory::servicesFor(const ChannelConfig &config)
 {
-    return {m_stores.messages, m_connectors, m_dataTypes, *this, m_globalMap, m_workspace.configurationValues(), m_workspace.scriptLimits(),
-            m_globalScripts.texts(), &m_events, {&m_scriptDataTypes, &m_scriptChannels, &m_scriptDatabases, &m_scriptKeys},
+    return {m_stores.messages,
+            m_connectors,
+            m_dataTypes,
+            *this,
+            m_globalMap,
+            m_workspace.configurationValues(),
+            m_workspace.scriptLimits(),
+            m_globalScripts.texts(),
+            &m_events,
+            {&m_scriptDataTypes, &m_scriptChannels, &m_scriptDatabases, &m_scriptKeys},
             templatesFor(config, m_workspace.libraries())};
 }
 
@@ -60,7 +73,8 @@ void ChannelDirectory::compareCode() const
         }
         if (!deployed)
             continue;
-        const QStringList changed = deployed->changesTo(SharedCode(templatesFor(*config, libraries), globalScripts));
+        const QStringList changed = deployed->changesTo(
+            SharedCode(templatesFor(*config, libraries), globalScripts));
         const std::lock_guard lock(m_mutex);
         if (entry->deployedCode != deployed)
             continue; // deployed anew meanwhile
@@ -80,7 +94,10 @@ ValidationContext ChannelDirectory::surroundings(const ChannelId &id) const
         const ChannelState state = channel ? channel->state() : ChannelState::Undeployed;
         const bool isRunning = state == ChannelState::Started || state == ChannelState::Starting;
         // Of a running one, what it was deployed with: it lives as long as its channel.
-        around.otherChannels.push_back({isRunning ? std::shared_ptr<const ChannelConfig>(entry->channel, &channel->config()) : entry->config, isRunning});
+        around.otherChannels.push_back(
+            {isRunning ? std::shared_ptr<const ChannelConfig>(entry->channel, &channel->config())
+                       : entry->config,
+             isRunning});
     }
     return around;
 }
@@ -91,8 +108,8 @@ std::vector<ChannelProblem> ChannelDirectory::check(const ChannelConfig &config)
 }
 
 // With what among channels keeps it from running.
-ChannelBuild ChannelDirectory::build(const ChannelConfig &config, const ChannelServices &services, SharedMap &globalChannelMap,
-                                     const ValidationContext &around)
+ChannelBuild ChannelDirectory::build(const ChannelConfig &config, const ChannelServices &services,
+                                     SharedMap &globalChannelMap, const ValidationContext &around)
 {
     ChannelBuild build = buildChannel(config, services, globalChannelMap);
     for (ChannelProblem &problem : checkChannelConflicts(config, m_connectors, around))
@@ -100,7 +117,9 @@ ChannelBuild ChannelDirectory::build(const ChannelConfig &config, const ChannelS
     return build;
 }
 
-std::optional<Error> ChannelDirectory::refuseRedeploy(const ChannelId &id, const std::vector<ChannelId> &along, const std::vector<ChannelId> &before)
+std::optional<Error> ChannelDirectory::refuseRedeploy(const ChannelId &id,
+                                                      const std::vector<ChannelId> &along,
+                                                      const std::vector<ChannelId> &before)
 {
     const std::shared_ptr<Entry> entry = find(id);
     const View now = entry ? view(*entry) : View();
@@ -125,8 +144,8 @@ std::optional<Error> ChannelDirectory::refuseRedeploy(const ChannelId &id, const
         entry->problem = error.message;
     }
     Log::error("engine", error.message, {{"channel", now.config->name}});
-    m_events.publish(auditEvent(QStringLiteral("Deploy channel"), error,
-                                {{QStringLiteral("channel"), now.config->name}, {QStringLiteral("channelId"), id}}));
+    m_events.publish(auditEvent(u"Deploy channel"_s, error,
+                                {{u"channel"_s, now.config->name}, {u"channelId"_s, id}}));
     return error;
 }
 
@@ -136,12 +155,15 @@ Result<void> ChannelDirectory::deploy(const std::shared_ptr<Entry> &entry, Scope
     const ChannelConfig &config = *now.config;
     const auto notDeployedBecause = [this, &config](const Error &error) {
         publishState(config, ChannelState::Undeployed);
-        return Error{error.code, QStringLiteral("Channel \"%1\" was not deployed. %2").arg(config.name, error.message)};
+        return Error{error.code,
+                     u"Channel \"%1\" was not deployed. %2"_s.arg(config.name, error.message)};
     };
     // What runs is taken down only for what can take its place.
     const ChannelServices services = servicesFor(config);
-    ChannelBuild newVersion = build(config, services, entry->globalChannelMap, surroundings(config.id));
-    if (const ChannelProblem *const problem = firstError(newVersion.problems); problem && now.channel)
+    ChannelBuild newVersion = build(config, services, entry->globalChannelMap,
+                                    surroundings(config.id));
+    if (const ChannelProblem *const problem = firstError(newVersion.problems);
+        problem && now.channel)
         return goesOnAsItIs(config, *problem);
     undeploy(entry, scope);
     if (scope == Scope::Alone)
@@ -155,7 +177,8 @@ Result<void> ChannelDirectory::deploy(const std::shared_ptr<Entry> &entry, Scope
         const std::lock_guard lock(m_mutex);
         entry->channel = channel; // from here on a halt reaches it, its deploy script too
         entry->deployedDate = QDateTime::currentMSecsSinceEpoch();
-        entry->deployedCode = std::make_shared<const SharedCode>(services.codeTemplates, services.globalScripts);
+        entry->deployedCode = std::make_shared<const SharedCode>(services.codeTemplates,
+                                                                 services.globalScripts);
         entry->changedCode.clear();
         entry->comparedWith = {};
     }
@@ -176,14 +199,18 @@ Result<void> ChannelDirectory::deploy(const std::shared_ptr<Entry> &entry, Scope
     else
         publishState(config, ChannelState::Stopped);
     if (!started)
-        return Error{started.error().code, QStringLiteral("Channel \"%1\" was not started. %2").arg(config.name, started.error().message)};
-    Log::info("engine", QStringLiteral("Channel deployed"), {{"channel", config.name}, {"revision", QString::number(config.revision)}});
+        return Error{
+            started.error().code,
+            u"Channel \"%1\" was not started. %2"_s.arg(config.name, started.error().message)};
+    Log::info("engine", u"Channel deployed"_s,
+              {{"channel", config.name}, {"revision", QString::number(config.revision)}});
     return {};
 }
 
 void ChannelDirectory::publishState(const ChannelConfig &config, ChannelState state)
 {
-    m_events.publish(DeployedStateEvent{QDateTime::currentMSecsSinceEpoch(), config.id, config.name, state});
+    m_events.publish(
+        DeployedStateEvent{QDateTime::currentMSecsSinceEpoch(), config.id, config.name, state});
 }
 
 void ChannelDirectory::undeploy(const std::shared_ptr<Entry> &entry, Scope scope)
@@ -211,7 +238,8 @@ Result<void> ChannelDirectory::remove(const std::shared_ptr<Entry> &entry)
     const ChannelId id = view(*entry).config->id;
     undeploy(entry, Scope::Alone);
     // Messages first: a channel that is half removed can be removed again.
-    if (auto removed = m_stores.messages.removeChannel(id); !removed && removed.error().code != ErrorCode::NotFound)
+    if (auto removed = m_stores.messages.removeChannel(id);
+        !removed && removed.error().code != ErrorCode::NotFound)
         return removed;
     if (auto removed = m_stores.configuration.removeStoredChannel(id); !removed)
         return removed;

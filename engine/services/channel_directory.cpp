@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/channel_directory.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel_xml/channel_reader.h"
@@ -21,26 +22,26 @@ constexpr size_t eventsKept = 1000; // spec section 23, connection log
 
 Error noSuchChannel(const ChannelId &id)
 {
-    return Error{ErrorCode::NotFound, QStringLiteral("There is no channel with the id %1").arg(id)};
+    return Error{ErrorCode::NotFound, u"There is no channel with the id %1"_s.arg(id)};
 }
 
 Error notDeployed(const QString &name)
 {
-    return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" is not deployed").arg(name)};
+    return Error{ErrorCode::Stopped, u"Channel \"%1\" is not deployed"_s.arg(name)};
 }
 
 QString taskWord(ChannelDirectory::Task task)
 {
     switch (task) {
-    case ChannelDirectory::Task::Deploy: return QStringLiteral("Deploy");
-    case ChannelDirectory::Task::Undeploy: return QStringLiteral("Undeploy");
+    case ChannelDirectory::Task::Deploy: return u"Deploy"_s;
+    case ChannelDirectory::Task::Undeploy: return u"Undeploy"_s;
     case ChannelDirectory::Task::StartConnector:
-    case ChannelDirectory::Task::Start: return QStringLiteral("Start");
+    case ChannelDirectory::Task::Start: return u"Start"_s;
     case ChannelDirectory::Task::StopConnector:
-    case ChannelDirectory::Task::Stop: return QStringLiteral("Stop");
-    case ChannelDirectory::Task::Pause: return QStringLiteral("Pause");
-    case ChannelDirectory::Task::Halt: return QStringLiteral("Halt");
-    case ChannelDirectory::Task::Remove: return QStringLiteral("Remove");
+    case ChannelDirectory::Task::Stop: return u"Stop"_s;
+    case ChannelDirectory::Task::Pause: return u"Pause"_s;
+    case ChannelDirectory::Task::Halt: return u"Halt"_s;
+    case ChannelDirectory::Task::Remove: return u"Remove"_s;
     }
     return {};
 }
@@ -64,10 +65,11 @@ std::optional<ChannelState> transitionOf(ChannelDirectory::Task task)
 
 } // namespace
 
-ChannelDirectory::ChannelDirectory(Stores stores, const ConnectorRegistry &connectors, const DataTypeRegistry &dataTypes, WorkspaceRepository &workspace,
-                                   EventBus &events)
-    : m_stores(stores), m_connectors(connectors), m_dataTypes(dataTypes), m_workspace(workspace), m_events(events)
-    , m_globalScripts(stores.configuration, events, workspace, m_globalMap)
+ChannelDirectory::ChannelDirectory(Stores stores, const ConnectorRegistry &connectors,
+                                   const DataTypeRegistry &dataTypes,
+                                   WorkspaceRepository &workspace, EventBus &events)
+    : m_stores(stores), m_connectors(connectors), m_dataTypes(dataTypes), m_workspace(workspace),
+      m_events(events), m_globalScripts(stores.configuration, events, workspace, m_globalMap)
 {}
 
 ChannelDirectory::~ChannelDirectory()
@@ -79,17 +81,20 @@ ChannelDirectory::~ChannelDirectory()
         going = m_entries;
         removed = m_removed;
     }
-    // Each on its own task thread, behind what that still has to do, all side by side; an entry's end waits for its tasks.
+    // Each on its own task thread, behind what that still has to do, all side by side; an entry's
+    // end waits for its tasks.
     for (const auto &[id, entry] : going) {
-        entry->tasks.post(QStringLiteral("Channel UndeployTask Thread on (%1)").arg(id), [this, self = std::weak_ptr(entry)] {
-            if (const auto alive = self.lock())
-                undeploy(alive, Scope::PartOfSet);
-        });
+        entry->tasks.post(u"Channel UndeployTask Thread on (%1)"_s.arg(id),
+                          [this, self = std::weak_ptr(entry)] {
+                              if (const auto alive = self.lock())
+                                  undeploy(alive, Scope::PartOfSet);
+                          });
     }
     for (const auto &[id, entry] : going)
         entry->tasks.finish();
     for (const auto &entry : removed)
-        entry->tasks.finish(); // its removal may have been told and still be on its thread, which must not be the last to hold it
+        entry->tasks.finish(); // its removal may have been told and still be on its thread, which
+                               // must not be the last to hold it
 }
 
 Result<void> ChannelDirectory::load()
@@ -102,14 +107,19 @@ Result<void> ChannelDirectory::load()
     for (const StoredChannel &row : *stored) {
         auto file = readChannels(row.xml);
         if (!file || file->channels.size() != 1) {
-            Log::error("engine", QStringLiteral("A stored channel can't be read; it is preserved but not used. ")
-                                     + (file ? QStringLiteral("It holds %1 channels").arg(file->channels.size()) : file.error().message),
+            Log::error("engine",
+                       u"A stored channel can't be read; it is preserved but not used. "_s
+                           + (file ? u"It holds %1 channels"_s.arg(file->channels.size())
+                                   : file.error().message),
                        {{"channel", row.name}});
             continue;
         }
         ChannelConfig &config = file->channels.front();
         const auto moved = moveBundled(config, row);
-        for (const QString &note : moved ? *moved : QStringList(QStringLiteral("Code templates and tags stay with the channel: ") + moved.error().message))
+        for (const QString &note : moved
+                 ? *moved
+                 : QStringList(u"Code templates and tags stay with the channel: "_s
+                               + moved.error().message))
             Log::warning("engine", note, {{"channel", row.name}});
         auto entry = std::make_shared<Entry>();
         entry->config = std::make_shared<const ChannelConfig>(std::move(config));
@@ -126,7 +136,9 @@ Result<QStringList> ChannelDirectory::moveBundled(ChannelConfig &config, const S
     auto taken = takeBundled(config);
     if (!taken || config.document == asStored)
         return taken;
-    if (auto saved = m_stores.configuration.saveChannel({row.id, row.name, row.revision, writeChannel(config)}); !saved)
+    if (auto saved = m_stores.configuration.saveChannel(
+            {row.id, row.name, row.revision, writeChannel(config)});
+        !saved)
         return saved.error();
     return taken;
 }
@@ -141,7 +153,8 @@ std::shared_ptr<ChannelDirectory::Entry> ChannelDirectory::find(const ChannelId 
 ChannelDirectory::View ChannelDirectory::view(const Entry &entry) const
 {
     const std::lock_guard lock(m_mutex);
-    return {entry.config, entry.channel, entry.removed, entry.transition, entry.problem, entry.deployedDate, entry.changedCode, entry.connections};
+    return {entry.config,  entry.channel,      entry.removed,     entry.transition,
+            entry.problem, entry.deployedDate, entry.changedCode, entry.connections};
 }
 
 ChannelSnapshot ChannelDirectory::snapshot(const View &view) const
@@ -169,23 +182,27 @@ ChannelSnapshot ChannelDirectory::snapshot(const View &view) const
     const auto describe = [&](const ConnectorConfig &config) {
         ConnectorSnapshot connector;
         connector.metaDataId = config.metaDataId;
-        connector.name = config.isSource() ? QStringLiteral("Source") : config.name;
+        connector.name = config.isSource() ? u"Source"_s : config.name;
         connector.transportName = config.transportName;
         connector.enabled = config.enabled;
         connector.state = shot.state;
         if (!channel)
             connector.endpoint = m_connectors.fixedEndpoint(config);
-        if (const auto found = statistics.connectors.find(config.metaDataId); found != statistics.connectors.end())
+        if (const auto found = statistics.connectors.find(config.metaDataId);
+            found != statistics.connectors.end())
             connector.statistics = found->second;
-        if (const auto found = view.connections.find(config.metaDataId); found != view.connections.end())
+        if (const auto found = view.connections.find(config.metaDataId);
+            found != view.connections.end())
             connector.connection = found->second;
         return connector;
     };
     shot.connectors.push_back(describe(shown.source));
     if (channel) {
         shot.connectors.front().endpoint = channel->parts().source->endpoint();
-        shot.connectors.front().connectionCount = std::max(0, channel->parts().source->connectionCount());
-        const qint64 waiting = channel->sourceQueueSize(); // in no counter: a RECEIVED source is queued only with the queue on
+        shot.connectors.front().connectionCount = std::max(
+            0, channel->parts().source->connectionCount());
+        const qint64 waiting = channel->sourceQueueSize(); // in no counter: a RECEIVED source is
+                                                           // queued only with the queue on
         shot.connectors.front().statistics.current.queued += waiting;
         shot.statistics.current.queued += waiting;
     }
@@ -205,8 +222,11 @@ ChannelSnapshot ChannelDirectory::snapshot(const View &view) const
         connector.orderId = places[destination.metaDataId].orderId;
         if (const Destination *running = destinations[destination.metaDataId]) {
             connector.endpoint = running->connector().endpoint();
-            const bool channelRuns = shot.state == ChannelState::Started || shot.state == ChannelState::Paused;
-            connector.state = !channelRuns ? shot.state : running->isStarted() ? ChannelState::Started : ChannelState::Stopped;
+            const bool channelRuns = shot.state == ChannelState::Started
+                || shot.state == ChannelState::Paused;
+            connector.state = !channelRuns ? shot.state
+                : running->isStarted()     ? ChannelState::Started
+                                           : ChannelState::Stopped;
         }
         shot.connectors.push_back(std::move(connector));
     }
@@ -224,7 +244,9 @@ std::vector<ChannelSnapshot> ChannelDirectory::snapshots() const
     std::vector<ChannelSnapshot> shots;
     for (const auto &entry : entries)
         shots.push_back(snapshot(view(*entry)));
-    std::sort(shots.begin(), shots.end(), [](const ChannelSnapshot &a, const ChannelSnapshot &b) { return a.name.localeAwareCompare(b.name) < 0; });
+    std::sort(shots.begin(), shots.end(), [](const ChannelSnapshot &a, const ChannelSnapshot &b) {
+        return a.name.localeAwareCompare(b.name) < 0;
+    });
     return shots;
 }
 
@@ -239,8 +261,10 @@ Result<ChannelConfig> ChannelDirectory::config(const ChannelId &id) const
 Result<QStringList> ChannelDirectory::save(ChannelConfig config)
 {
     const std::lock_guard saving(m_saveMutex);
-    if (const ChannelId other = channelIdByName(config.name); !other.isEmpty() && other != config.id)
-        return Error{ErrorCode::Invalid, QStringLiteral("There is already a channel named \"%1\" (id %2)").arg(config.name, other)};
+    if (const ChannelId other = channelIdByName(config.name);
+        !other.isEmpty() && other != config.id)
+        return Error{ErrorCode::Invalid,
+                     u"There is already a channel named \"%1\" (id %2)"_s.arg(config.name, other)};
     if (auto checked = checkDependencies(config); !checked)
         return checked.error();
     auto taken = takeBundled(config);
@@ -378,7 +402,9 @@ Result<void> ChannelDirectory::checkDependencies(const ChannelConfig &config) co
     const QString circle = describeDependencyCycle(config, all);
     if (circle.isEmpty())
         return {};
-    return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\": the channels would depend on each other: %2").arg(config.name, circle)};
+    return Error{
+        ErrorCode::Invalid,
+        u"Channel \"%1\": the channels would depend on each other: %2"_s.arg(config.name, circle)};
 }
 
 Error ChannelDirectory::leaveOut(const ChannelId &id, Task task, const ChannelId &because)
@@ -388,8 +414,12 @@ Error ChannelDirectory::leaveOut(const ChannelId &id, Task task, const ChannelId
         return entry ? view(*entry).config->name : channel;
     };
     const bool goesUp = task == Task::Deploy || task == Task::Start;
-    const Error error{ErrorCode::Stopped, goesUp ? QStringLiteral("Channel \"%1\" was skipped: it depends on \"%2\", which did not start").arg(nameOf(id), nameOf(because))
-                                                 : QStringLiteral("Channel \"%1\" keeps running: \"%2\", which depends on it, did not stop").arg(nameOf(id), nameOf(because))};
+    const Error error{
+        ErrorCode::Stopped,
+        goesUp ? u"Channel \"%1\" was skipped: it depends on \"%2\", which did not start"_s.arg(
+                     nameOf(id), nameOf(because))
+               : u"Channel \"%1\" keeps running: \"%2\", which depends on it, did not stop"_s.arg(
+                     nameOf(id), nameOf(because))};
     if (const std::shared_ptr<Entry> entry = find(id); entry && goesUp) {
         const std::lock_guard lock(m_mutex);
         entry->problem = error.message;
@@ -398,7 +428,8 @@ Error ChannelDirectory::leaveOut(const ChannelId &id, Task task, const ChannelId
     return error;
 }
 
-void ChannelDirectory::post(const ChannelId &id, Task task, Scope scope, Done done, MetaDataId connector)
+void ChannelDirectory::post(const ChannelId &id, Task task, Scope scope, Done done,
+                            MetaDataId connector)
 {
     const std::shared_ptr<Entry> entry = find(id);
     if (!entry) {
@@ -413,31 +444,35 @@ void ChannelDirectory::post(const ChannelId &id, Task task, Scope scope, Done do
         const std::lock_guard lock(m_mutex);
         ++entry->tasksLeft;
     }
-    entry->tasks.post(QStringLiteral("Channel %1Task Thread on (%2)").arg(taskWord(task), id), [this, self = std::weak_ptr(entry), task, scope, connector, done = std::move(done)] {
-        const std::shared_ptr<Entry> alive = self.lock();
-        if (!alive) {
-            done(Error{ErrorCode::Stopped, QStringLiteral("The engine is closing")});
-            return;
-        }
-        {
-            const std::lock_guard lock(m_mutex);
-            if (!alive->removed)
-                alive->transition = transitionOf(task);
-        }
-        auto outcome = run(alive, task, scope, connector);
-        const auto config = view(*alive).config;
-        {
-            const std::lock_guard lock(m_mutex);
-            --alive->tasksLeft;
-            alive->transition.reset();
-            alive->problem = outcome ? QString() : outcome.error().message;
-        }
-        if (!outcome)
-            Log::error("engine", outcome.error().message, {{"channel", config->name}, {"task", taskWord(task)}});
-        m_events.publish(auditEvent(taskWord(task) + QStringLiteral(" channel"), outcome,
-                                    {{QStringLiteral("channel"), config->name}, {QStringLiteral("channelId"), config->id}}));
-        done(std::move(outcome));
-    });
+    entry->tasks.post(
+        u"Channel %1Task Thread on (%2)"_s.arg(taskWord(task), id),
+        [this, self = std::weak_ptr(entry), task, scope, connector, done = std::move(done)] {
+            const std::shared_ptr<Entry> alive = self.lock();
+            if (!alive) {
+                done(Error{ErrorCode::Stopped, u"The engine is closing"_s});
+                return;
+            }
+            {
+                const std::lock_guard lock(m_mutex);
+                if (!alive->removed)
+                    alive->transition = transitionOf(task);
+            }
+            auto outcome = run(alive, task, scope, connector);
+            const auto config = view(*alive).config;
+            {
+                const std::lock_guard lock(m_mutex);
+                --alive->tasksLeft;
+                alive->transition.reset();
+                alive->problem = outcome ? QString() : outcome.error().message;
+            }
+            if (!outcome)
+                Log::error("engine", outcome.error().message,
+                           {{"channel", config->name}, {"task", taskWord(task)}});
+            m_events.publish(
+                auditEvent(taskWord(task) + u" channel"_s, outcome,
+                           {{u"channel"_s, config->name}, {u"channelId"_s, config->id}}));
+            done(std::move(outcome));
+        });
 }
 
 Result<void> ChannelDirectory::runJob(const ChannelId &id, const QString &word, Job job)
@@ -447,29 +482,29 @@ Result<void> ChannelDirectory::runJob(const ChannelId &id, const QString &word, 
         return noSuchChannel(id);
     const auto outcome = std::make_shared<std::promise<Result<void>>>();
     std::future<Result<void>> done = outcome->get_future();
-    entry->tasks.post(QStringLiteral("Channel %1Task Thread on (%2)").arg(word, id), [this, id, self = std::weak_ptr(entry), job = std::move(job), outcome] {
-        const std::shared_ptr<Entry> alive = self.lock();
-        const View now = alive ? view(*alive) : View();
-        outcome->set_value(!alive ? Error{ErrorCode::Stopped, QStringLiteral("The engine is closing")}
-                           : now.removed ? noSuchChannel(id) : job(now.channel.get()));
-    });
+    entry->tasks.post(u"Channel %1Task Thread on (%2)"_s.arg(word, id),
+                      [this, id, self = std::weak_ptr(entry), job = std::move(job), outcome] {
+                          const std::shared_ptr<Entry> alive = self.lock();
+                          const View now = alive ? view(*alive) : View();
+                          outcome->set_value(
+                              !alive ? Error{ErrorCode::Stopped, u"The engine is closing"_s}
+                                  : now.removed ? noSuchChannel(id)
+                                                : job(now.channel.get()));
+                      });
     return done.get();
 }
 
-Result<void> ChannelDirectory::run(const std::shared_ptr<Entry> &entry, Task task, Scope scope, MetaDataId connector)
+Result<void> ChannelDirectory::run(const std::shared_ptr<Entry> &entry, Task task, Scope scope,
+                                   MetaDataId connector)
 {
     const View now = view(*entry);
     if (now.removed)
         return noSuchChannel(now.config->id);
     const std::shared_ptr<Channel> &channel = now.channel;
     switch (task) {
-    case Task::Deploy:
-        return deploy(entry, scope);
-    case Task::Undeploy:
-        undeploy(entry, scope);
-        return {};
-    case Task::Remove:
-        return remove(entry);
+    case Task::Deploy: return deploy(entry, scope);
+    case Task::Undeploy: undeploy(entry, scope); return {};
+    case Task::Remove: return remove(entry);
     case Task::Start:
         if (!channel)
             return deploy(entry, scope);
@@ -486,7 +521,8 @@ Result<void> ChannelDirectory::run(const std::shared_ptr<Entry> &entry, Task tas
     case Task::StopConnector:
         if (!channel)
             return notDeployed(now.config->name);
-        return task == Task::StartConnector ? channel->startConnector(connector) : channel->stopConnector(connector);
+        return task == Task::StartConnector ? channel->startConnector(connector)
+                                            : channel->stopConnector(connector);
     case Task::Pause:
         return channel ? channel->pause() : Result<void>(notDeployed(now.config->name));
     }
@@ -504,19 +540,23 @@ Result<std::shared_ptr<Channel>> ChannelDirectory::deployedChannel(const Channel
     return now.channel;
 }
 
-Result<DispatchResult> ChannelDirectory::dispatch(const ChannelId &id, RawMessage raw, Channel::Admission admission)
+Result<DispatchResult> ChannelDirectory::dispatch(const ChannelId &id, RawMessage raw,
+                                                  Channel::Admission admission)
 {
     const auto channel = deployedChannel(id);
-    return channel ? (*channel)->dispatchPayload(std::move(raw), admission) : Result<DispatchResult>(channel.error());
+    return channel ? (*channel)->dispatchPayload(std::move(raw), admission)
+                   : Result<DispatchResult>(channel.error());
 }
 
 Result<DispatchResult> ChannelDirectory::reprocess(const ChannelId &id, RawMessage raw)
 {
     const auto channel = deployedChannel(id);
-    return channel ? (*channel)->dispatch(std::move(raw), Channel::Admission::Forced) : Result<DispatchResult>(channel.error());
+    return channel ? (*channel)->dispatch(std::move(raw), Channel::Admission::Forced)
+                   : Result<DispatchResult>(channel.error());
 }
 
-Result<std::optional<Response>> ChannelDirectory::routeMessage(const ChannelId &target, RawMessage message)
+Result<std::optional<Response>> ChannelDirectory::routeMessage(const ChannelId &target,
+                                                               RawMessage message)
 {
     auto result = dispatch(target, std::move(message), Channel::Admission::Normal);
     if (!result)
@@ -542,7 +582,8 @@ void ChannelDirectory::sourceFailed(const ChannelId &channelId, const QString &e
         publishSourceError(channel->parts(), error);
 }
 
-void ChannelDirectory::connectionChanged(const ChannelId &channelId, MetaDataId metaDataId, ConnectionState state, const QString &text)
+void ChannelDirectory::connectionChanged(const ChannelId &channelId, MetaDataId metaDataId,
+                                         ConnectionState state, const QString &text)
 {
     ConnectionEvent event;
     {
@@ -553,8 +594,16 @@ void ChannelDirectory::connectionChanged(const ChannelId &channelId, MetaDataId 
         Entry &entry = *found->second;
         const ConnectorConfig *connector = entry.config->connector(metaDataId);
         entry.connections[metaDataId] = state;
-        event = {++m_lastEvent, QDateTime::currentMSecsSinceEpoch(), channelId, entry.config->name, metaDataId,
-                 metaDataId == sourceMetaDataId ? QStringLiteral("Source") : connector ? connector->name : QString(), state, text};
+        event = {++m_lastEvent,
+                 QDateTime::currentMSecsSinceEpoch(),
+                 channelId,
+                 entry.config->name,
+                 metaDataId,
+                 metaDataId == sourceMetaDataId ? u"Source"_s
+                     : connector                ? connector->name
+                                                : QString(),
+                 state,
+                 text};
         for (auto *log : {&entry.connectionLog, &m_connectionLog}) {
             log->push_back(event);
             if (log->size() > eventsKept)
@@ -582,14 +631,16 @@ std::vector<SharedMapState> ChannelDirectory::sharedMaps() const
     return maps;
 }
 
-std::vector<ConnectionEvent> ChannelDirectory::connectionEvents(qint64 after, const ChannelId &id) const
+std::vector<ConnectionEvent> ChannelDirectory::connectionEvents(qint64 after,
+                                                                const ChannelId &id) const
 {
     const std::lock_guard lock(m_mutex);
     const auto found = m_entries.find(id);
     if (!id.isEmpty() && found == m_entries.end())
         return {};
     std::vector<ConnectionEvent> events;
-    for (const ConnectionEvent &event : id.isEmpty() ? m_connectionLog : found->second->connectionLog) {
+    for (const ConnectionEvent &event :
+         id.isEmpty() ? m_connectionLog : found->second->connectionLog) {
         if (event.number > after)
             events.push_back(event);
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/channel_operations.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 #include <future>
 #include <map>
@@ -11,7 +13,8 @@ namespace {
 
 // Returns the channels to skip after `id` failed: its dependents when starting, its dependencies
 // when stopping.
-std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDirectory::Task task, const ChannelDependencies &dependencies)
+std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDirectory::Task task,
+                              const ChannelDependencies &dependencies)
 {
     switch (task) {
     case ChannelDirectory::Task::Deploy:
@@ -36,37 +39,45 @@ void ChannelOperations::post(std::function<Failures(const std::stop_token &)> op
         const std::lock_guard lock(m_mutex);
         superseded = m_superseded.get_token();
     }
-    m_tasks.post(QStringLiteral("Channel Operations Thread"), [operation = std::move(operation), done = std::move(done), superseded = std::move(superseded)] {
-        done(operation(superseded));
-    });
+    m_tasks.post(u"Channel Operations Thread"_s,
+                 [operation = std::move(operation), done = std::move(done),
+                  superseded = std::move(superseded)] { done(operation(superseded)); });
 }
 
 void ChannelOperations::run(ChannelAction verb, std::vector<ChannelId> ids, Done done)
 {
-    post([this, verb, ids = std::move(ids)](const std::stop_token &stop) { return runAction(verb, ids, stop); }, std::move(done));
+    post([this, verb,
+          ids = std::move(ids)](const std::stop_token &stop) { return runAction(verb, ids, stop); },
+         std::move(done));
 }
 
 void ChannelOperations::deployAll(Done done)
 {
-    post([this](const std::stop_token &stop) { return deploy(m_directory.enabledIds(), stop); }, std::move(done));
+    post([this](const std::stop_token &stop) { return deploy(m_directory.enabledIds(), stop); },
+         std::move(done));
 }
 
 void ChannelOperations::redeployAll(GlobalMap map, Done done)
 {
-    post([this, map](const std::stop_token &stop) {
-        std::vector<ChannelId> enabled = m_directory.enabledIds();
-        Failures failures = takeRefused(enabled, m_directory.ids());
-        std::vector<ChannelId> deployed = m_directory.deployedIds();
-        std::erase_if(deployed, [&failures](const ChannelId &id) {
-            return std::any_of(failures.begin(), failures.end(), [&id](const ChannelFailure &refused) { return refused.id == id; });
-        });
-        undeploy(deployed, stop);
-        if (map == GlobalMap::Clear && failures.empty()) // Channels that keep running still use it.
-            m_directory.clearGlobalMap();
-        const Failures others = deploy(std::move(enabled), stop);
-        failures.insert(failures.end(), others.begin(), others.end());
-        return failures;
-    }, std::move(done));
+    post(
+        [this, map](const std::stop_token &stop) {
+            std::vector<ChannelId> enabled = m_directory.enabledIds();
+            Failures failures = takeRefused(enabled, m_directory.ids());
+            std::vector<ChannelId> deployed = m_directory.deployedIds();
+            std::erase_if(deployed, [&failures](const ChannelId &id) {
+                return std::any_of(
+                    failures.begin(), failures.end(),
+                    [&id](const ChannelFailure &refused) { return refused.id == id; });
+            });
+            undeploy(deployed, stop);
+            if (map == GlobalMap::Clear
+                && failures.empty()) // Channels that keep running still use it.
+                m_directory.clearGlobalMap();
+            const Failures others = deploy(std::move(enabled), stop);
+            failures.insert(failures.end(), others.begin(), others.end());
+            return failures;
+        },
+        std::move(done));
 }
 
 void ChannelOperations::undeployAll(Done done)
@@ -77,10 +88,13 @@ void ChannelOperations::undeployAll(Done done)
         superseded = std::exchange(m_superseded, std::stop_source());
     }
     superseded.request_stop();
-    post([this](const std::stop_token &stop) { return undeploy(m_directory.deployedIds(), stop); }, std::move(done));
+    post([this](const std::stop_token &stop) { return undeploy(m_directory.deployedIds(), stop); },
+         std::move(done));
 }
 
-ChannelOperations::Failures ChannelOperations::runAction(ChannelAction verb, const std::vector<ChannelId> &ids, const std::stop_token &stop)
+ChannelOperations::Failures ChannelOperations::runAction(ChannelAction verb,
+                                                         const std::vector<ChannelId> &ids,
+                                                         const std::stop_token &stop)
 {
     switch (verb) {
     case ChannelAction::Deploy: return deploy(ids, stop);
@@ -95,7 +109,8 @@ ChannelOperations::Failures ChannelOperations::runAction(ChannelAction verb, con
 // Removes from `ids` the deployed channels whose saved version is invalid, and returns their
 // errors. `along` lists all channels being redeployed. A rejected channel keeps its port, so the
 // others are checked again.
-ChannelOperations::Failures ChannelOperations::takeRefused(std::vector<ChannelId> &ids, std::vector<ChannelId> along)
+ChannelOperations::Failures ChannelOperations::takeRefused(std::vector<ChannelId> &ids,
+                                                           std::vector<ChannelId> along)
 {
     Failures refused;
     for (size_t known = 0;; known = refused.size()) {
@@ -109,14 +124,18 @@ ChannelOperations::Failures ChannelOperations::takeRefused(std::vector<ChannelId
                 others.push_back(id);
             }
         }
-        std::erase_if(ids, [&refused](const ChannelId &id) { return std::any_of(refused.begin(), refused.end(), [&id](const ChannelFailure &one) { return one.id == id; }); });
+        std::erase_if(ids, [&refused](const ChannelId &id) {
+            return std::any_of(refused.begin(), refused.end(),
+                               [&id](const ChannelFailure &one) { return one.id == id; });
+        });
         if (refused.size() == known)
             return refused;
     }
 }
 
 // Channels that are already deployed are undeployed first.
-ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids, const std::stop_token &stop)
+ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids,
+                                                      const std::stop_token &stop)
 {
     Failures failures = takeRefused(ids, ids);
     std::vector<ChannelId> deployed;
@@ -133,7 +152,8 @@ ChannelOperations::Failures ChannelOperations::deploy(std::vector<ChannelId> ids
     return failures;
 }
 
-ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<ChannelId> &ids, const std::stop_token &stop)
+ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<ChannelId> &ids,
+                                                        const std::stop_token &stop)
 {
     if (ids.empty())
         return {};
@@ -142,10 +162,15 @@ ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<Channe
     return failures;
 }
 
-ChannelOperations::Failures ChannelOperations::runTiers(Task task, const std::vector<ChannelId> &ids, const std::stop_token &stop)
+ChannelOperations::Failures ChannelOperations::runTiers(Task task,
+                                                        const std::vector<ChannelId> &ids,
+                                                        const std::stop_token &stop)
 {
     const ChannelDependencies dependencies = m_directory.dependencies();
-    const auto plan = dependencies.plan(ids, isStartup(task) ? ChannelDependencies::Order::DependenciesFirst : ChannelDependencies::Order::DependentsFirst);
+    const auto plan = dependencies.plan(ids,
+                                        isStartup(task)
+                                            ? ChannelDependencies::Order::DependenciesFirst
+                                            : ChannelDependencies::Order::DependentsFirst);
     Failures failures;
     std::map<ChannelId, ChannelId> blocked; // Maps to the channel that failed.
 
@@ -159,7 +184,8 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task, const std::ve
             }
             const auto done = std::make_shared<std::promise<Result<void>>>();
             running.emplace_back(id, done->get_future());
-            m_directory.post(id, task, ChannelDirectory::Scope::PartOfSet, [done](Result<void> outcome) { done->set_value(std::move(outcome)); });
+            m_directory.post(id, task, ChannelDirectory::Scope::PartOfSet,
+                             [done](Result<void> outcome) { done->set_value(std::move(outcome)); });
         }
         return running;
     };

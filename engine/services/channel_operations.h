@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/channel/channel_tasks.h"
-#include "engine/services/channel_directory.h"
 #include "engine/model/channel_state.h"
+#include "engine/services/channel_directory.h"
 
 #include <functional>
 #include <mutex>
@@ -42,7 +42,8 @@ public:
 private:
     using Task = ChannelDirectory::Task;
     void post(std::function<Failures(const std::stop_token &)> operation, Done done);
-    Failures runAction(ChannelAction verb, const std::vector<ChannelId> &ids, const std::stop_token &stop);
+    Failures runAction(ChannelAction verb, const std::vector<ChannelId> &ids,
+                       const std::stop_token &stop);
     Failures deploy(std::vector<ChannelId> ids, const std::stop_token &stop);
     Failures takeRefused(std::vector<ChannelId> &ids, std::vector<ChannelId> along);
     Failures undeploy(const std::vector<ChannelId> &ids, const std::stop_token &stop);

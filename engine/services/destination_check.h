@@ -13,6 +13,8 @@ namespace millrace {
 ///
 /// Blocks for up to three seconds plus name resolution, or until `stop` is requested. Do not call
 /// it on the UI thread.
-std::vector<ChannelProblem> checkDestinations(const ChannelConfig &config, const ConnectorRegistry &connectors, std::stop_token stop);
+std::vector<ChannelProblem> checkDestinations(const ChannelConfig &config,
+                                              const ConnectorRegistry &connectors,
+                                              std::stop_token stop);
 
 } // namespace millrace

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/services/engine_private.h"
 
 #include "engine/base/thread_name.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/net/socket.h"
-#include "engine/services/destination_check.h"
 #include "engine/script/host/runtime_code.h"
 #include "engine/script/script_check.h"
 #include "engine/script/script_reference.h"
 #include "engine/script/step_generator.h"
+#include "engine/services/destination_check.h"
 #include "engine/store/workspace_database.h"
 
 #include <map>
@@ -35,11 +36,13 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
     const Result<QString> database = workspaceDatabase(options.dataDir, options.database);
     if (!database)
         return database.error();
-    auto store = SqlMessageStore::open({*database, runs ? DatabaseAccess::ReadWrite : DatabaseAccess::ReadOnly});
+    auto store = SqlMessageStore::open(
+        {*database, runs ? DatabaseAccess::ReadWrite : DatabaseAccess::ReadOnly});
     if (!store)
         return store.error();
     if (runs) {
-        if (const Result<void> written = saveWorkspaceDatabase(options.dataDir, *database); !written)
+        if (const Result<void> written = saveWorkspaceDatabase(options.dataDir, *database);
+            !written)
             return written.error();
     }
 
@@ -50,9 +53,12 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
     if (runs) {
         engine->d->eventLog = std::make_unique<EventLog>(engine->d->events, *engine->d->store);
         engine->d->alerts->start();
-        engine->d->events.publish(auditEvent(QStringLiteral("Server startup"), {}, {}));
+        engine->d->events.publish(auditEvent(u"Server startup"_s, {}, {}));
         engine->d->pruner->start();
-        engine->d->notifier = std::jthread([p = engine->d.get(), self = engine.get()](std::stop_token stop) { p->notify(self, std::move(stop)); });
+        engine->d->notifier = std::jthread(
+            [p = engine->d.get(), self = engine.get()](std::stop_token stop) {
+                p->notify(self, std::move(stop));
+            });
     }
     return engine;
 }
@@ -69,7 +75,7 @@ Engine::~Engine()
     d->operations.reset();
     d->pruner.reset();
     d->alerts.reset();
-    d->events.publish(auditEvent(QStringLiteral("Server shutdown"), {}, {}));
+    d->events.publish(auditEvent(u"Server shutdown"_s, {}, {}));
     d->channels.reset();
 }
 
@@ -82,10 +88,11 @@ Result<void> Engine::Private::load()
     return alerts->load();
 }
 
-// Compares the channels with what was told last, and tells what differs, on the thread this engine belongs to.
+// Compares the channels with what was told last, and tells what differs, on the thread this engine
+// belongs to.
 void Engine::Private::notify(Engine *engine, std::stop_token stop)
 {
-    const ThreadName name(QStringLiteral("Engine Notifier Thread"));
+    const ThreadName name(u"Engine Notifier Thread"_s);
     std::map<ChannelId, ChannelSnapshot> told;
     int toldVersion = workspace.version();
     std::mutex mutex;
@@ -98,7 +105,8 @@ void Engine::Private::notify(Engine *engine, std::stop_token stop)
         channels->compareCode();
         for (ChannelSnapshot &shot : channels->snapshots()) {
             const auto before = told.find(shot.id);
-            if (before == told.end() || before->second.name != shot.name || before->second.revision != shot.revision)
+            if (before == told.end() || before->second.name != shot.name
+                || before->second.revision != shot.revision)
                 listChanged = true;
             if (before == told.end() || !(before->second == shot))
                 changed.push_back(shot);
@@ -113,16 +121,19 @@ void Engine::Private::notify(Engine *engine, std::stop_token stop)
         const int version = workspace.version();
         const bool workspaceChanged = version != std::exchange(toldVersion, version);
         if (listChanged || workspaceChanged || !changed.empty()) {
-            QMetaObject::invokeMethod(engine, [engine, listChanged, workspaceChanged, changed, withMessages] {
-                if (workspaceChanged)
-                    Q_EMIT engine->workspaceChanged();
-                if (listChanged)
-                    Q_EMIT engine->channelListChanged();
-                if (!changed.empty())
-                    Q_EMIT engine->channelsChanged(changed);
-                if (!withMessages.isEmpty())
-                    Q_EMIT engine->messagesChanged(withMessages);
-            }, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(
+                engine,
+                [engine, listChanged, workspaceChanged, changed, withMessages] {
+                    if (workspaceChanged)
+                        Q_EMIT engine->workspaceChanged();
+                    if (listChanged)
+                        Q_EMIT engine->channelListChanged();
+                    if (!changed.empty())
+                        Q_EMIT engine->channelsChanged(changed);
+                    if (!withMessages.isEmpty())
+                        Q_EMIT engine->messagesChanged(withMessages);
+                },
+                Qt::QueuedConnection);
         }
         std::unique_lock guard(mutex);
         wakeUp.wait_for(guard, stop, signalInterval, [] { return false; });
@@ -153,7 +164,7 @@ QFuture<std::vector<ChannelProblem>> Engine::checkChannel(const ChannelConfig &c
 {
     const Promised<std::vector<ChannelProblem>> answer;
     const auto check = [p = d.get(), channel, answer] {
-        const ThreadName name(QStringLiteral("Channel Check Thread"));
+        const ThreadName name(u"Channel Check Thread"_s);
         answer(p->channels->check(channel));
     };
     if (!d->callers.run(check).valid())
@@ -164,7 +175,9 @@ QFuture<std::vector<ChannelProblem>> Engine::checkChannel(const ChannelConfig &c
 QFuture<std::vector<ChannelProblem>> Engine::checkDestinations(const ChannelConfig &channel) const
 {
     const Promised<std::vector<ChannelProblem>> answer;
-    const auto check = [p = d.get(), channel, answer] { answer(millrace::checkDestinations(channel, p->connectors, p->closing.get_token())); };
+    const auto check = [p = d.get(), channel, answer] {
+        answer(millrace::checkDestinations(channel, p->connectors, p->closing.get_token()));
+    };
     if (!d->callers.run(check).valid())
         answer({});
     return answer.future();
@@ -177,7 +190,8 @@ QFuture<Result<void>> Engine::removeChannel(const ChannelId &id)
 
 QFuture<Result<void>> Engine::setChannelEnabled(const ChannelId &id, bool enabled)
 {
-    return d->change(Private::channelThing(id), enabled ? QStringLiteral("Enable channel") : QStringLiteral("Disable channel"), {{QStringLiteral("channelId"), id}},
+    return d->change(Private::channelThing(id),
+                     enabled ? u"Enable channel"_s : u"Disable channel"_s, {{u"channelId"_s, id}},
                      [p = d.get(), id, enabled] { return p->channels->setEnabled(id, enabled); });
 }
 
@@ -221,7 +235,8 @@ QFuture<Result<void>> Engine::stopConnector(const ChannelId &id, MetaDataId conn
     return d->post(id, ChannelDirectory::Task::StopConnector, connector);
 }
 
-QFuture<std::vector<ChannelFailure>> Engine::forChannels(ChannelAction verb, const std::vector<ChannelId> &ids)
+QFuture<std::vector<ChannelFailure>> Engine::forChannels(ChannelAction verb,
+                                                         const std::vector<ChannelId> &ids)
 {
     const Promised<std::vector<ChannelFailure>> answer;
     d->operations->run(verb, ids, answer);
@@ -239,7 +254,9 @@ QFuture<std::vector<ChannelFailure>> Engine::redeployAll()
 {
     using GlobalMap = ChannelOperations::GlobalMap;
     const Promised<std::vector<ChannelFailure>> answer;
-    d->operations->redeployAll(d->workspace.settings().clearGlobalMapAtRedeploy ? GlobalMap::Clear : GlobalMap::Keep, answer);
+    d->operations->redeployAll(d->workspace.settings().clearGlobalMapAtRedeploy ? GlobalMap::Clear
+                                                                                : GlobalMap::Keep,
+                               answer);
     return answer.future();
 }
 
@@ -260,16 +277,19 @@ void Engine::interruptAll()
 QFuture<Result<SendOutcome>> Engine::send(const ChannelId &id, RawMessage message)
 {
     const Answer<SendOutcome> answer;
-    d->call([p = d.get(), id, message = std::move(message), answer]() mutable {
-        const ThreadName name(QStringLiteral("Message Sender Thread"));
-        auto result = p->channels->dispatch(id, std::move(message), Channel::Admission::Forced);
-        if (!result) {
-            answer(result.error());
-            return;
-        }
-        result->delivered({}); // handing the response to the caller counts as delivery (spec section 12)
-        answer(SendOutcome{result->messageId, result->sourceStatus, result->response});
-    }, answer);
+    d->call(
+        [p = d.get(), id, message = std::move(message), answer]() mutable {
+            const ThreadName name(u"Message Sender Thread"_s);
+            auto result = p->channels->dispatch(id, std::move(message), Channel::Admission::Forced);
+            if (!result) {
+                answer(result.error());
+                return;
+            }
+            result->delivered(
+                {}); // handing the response to the caller counts as delivery (spec section 12)
+            answer(SendOutcome{result->messageId, result->sourceStatus, result->response});
+        },
+        answer);
     return answer.future();
 }
 
@@ -279,7 +299,8 @@ QFuture<Result<MessagePage>> Engine::findMessages(const MessageQuery &query)
     d->reader->read([p = d.get(), query, answer](MessageReader &reader) {
         Result<MessagePage> page = reader.find(query);
         // A channel that was never deployed has no tables yet: that is no message, not a failure.
-        if (!page && page.error().code == ErrorCode::NotFound && p->channels->config(query.channelId))
+        if (!page && page.error().code == ErrorCode::NotFound
+            && p->channels->config(query.channelId))
             page = MessagePage();
         answer(std::move(page));
     });
@@ -289,21 +310,28 @@ QFuture<Result<MessagePage>> Engine::findMessages(const MessageQuery &query)
 QFuture<Result<Message>> Engine::loadMessage(const ChannelId &id, MessageId messageId)
 {
     const Answer<Message> answer;
-    d->reader->read([id, messageId, answer](MessageReader &reader) { answer(reader.load(id, messageId)); });
+    d->reader->read(
+        [id, messageId, answer](MessageReader &reader) { answer(reader.load(id, messageId)); });
     return answer.future();
 }
 
-QFuture<Result<Attachment>> Engine::attachment(const ChannelId &id, MessageId messageId, const QString &attachmentId)
+QFuture<Result<Attachment>> Engine::attachment(const ChannelId &id, MessageId messageId,
+                                               const QString &attachmentId)
 {
     const Answer<Attachment> answer;
-    d->reader->read([id, messageId, attachmentId, answer](MessageReader &reader) { answer(reader.attachment(id, messageId, attachmentId)); });
+    d->reader->read([id, messageId, attachmentId, answer](MessageReader &reader) {
+        answer(reader.attachment(id, messageId, attachmentId));
+    });
     return answer.future();
 }
 
-QFuture<Result<std::vector<MessageId>>> Engine::messageIds(const ChannelId &id, MessageId since, int limit)
+QFuture<Result<std::vector<MessageId>>> Engine::messageIds(const ChannelId &id, MessageId since,
+                                                           int limit)
 {
     const Answer<std::vector<MessageId>> answer;
-    d->reader->read([id, since, limit, answer](MessageReader &reader) { answer(reader.ids(id, since, limit)); });
+    d->reader->read([id, since, limit, answer](MessageReader &reader) {
+        answer(reader.ids(id, since, limit));
+    });
     return answer.future();
 }
 
@@ -365,7 +393,8 @@ std::vector<DataTypeDescription> Engine::dataTypes() const
     return types;
 }
 
-Result<QByteArray> Engine::serialized(const DataTypeConfig &dataType, const QByteArray &content) const
+Result<QByteArray> Engine::serialized(const DataTypeConfig &dataType,
+                                      const QByteArray &content) const
 {
     const auto type = d->dataTypes.create(dataType.name, dataType.properties);
     if (!type)
@@ -373,7 +402,8 @@ Result<QByteArray> Engine::serialized(const DataTypeConfig &dataType, const QByt
     return (*type)->serialize(content);
 }
 
-Result<QByteArray> Engine::deserialized(const DataTypeConfig &dataType, const QByteArray &serialized) const
+Result<QByteArray> Engine::deserialized(const DataTypeConfig &dataType,
+                                        const QByteArray &serialized) const
 {
     const auto type = d->dataTypes.create(dataType.name, dataType.properties);
     if (!type)

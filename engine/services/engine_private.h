@@ -3,20 +3,21 @@
 
 // What an Engine is made of. For engine.cpp, engine_jobs.cpp and engine_workspace.cpp only.
 
-#include "engine/services/alert_manager.h"
 #include "engine/base/folder_lock.h"
+#include "engine/base/literals.h"
 #include "engine/base/ordered_tasks.h"
 #include "engine/base/worker_pool.h"
+#include "engine/connectors/builtin_connectors.h"
+#include "engine/services/alert_manager.h"
 #include "engine/services/channel_directory.h"
 #include "engine/services/channel_operations.h"
-#include "engine/connectors/builtin_connectors.h"
 #include "engine/services/engine.h"
 #include "engine/services/event_log.h"
 #include "engine/services/message_jobs.h"
 #include "engine/services/prune_scheduler.h"
 #include "engine/services/reader_thread.h"
-#include "engine/store/sql_message_store.h"
 #include "engine/services/workspace_repository.h"
+#include "engine/store/sql_message_store.h"
 
 #include <QPromise>
 
@@ -35,10 +36,12 @@ public:
     Promised() : m_promise(std::make_shared<QPromise<T>>()) { m_promise->start(); }
     QFuture<T> future() const { return m_promise->future(); }
     bool isCancelled() const { return m_promise->isCanceled(); }
-    void report(qint64 done, qint64 total) const // in thousandths: what is counted may be more than an int holds
+    void report(qint64 done,
+                qint64 total) const // in thousandths: what is counted may be more than an int holds
     {
         const int maximum = total > 0 ? 1000 : 0;
-        if (future().progressMaximum() != maximum) // each call is an event for whoever watches, and this is called for each message
+        if (future().progressMaximum() != maximum) // each call is an event for whoever watches, and
+                                                   // this is called for each message
             m_promise->setProgressRange(0, maximum);
         if (maximum > 0)
             m_promise->setProgressValue(int(done * maximum / total));
@@ -59,24 +62,27 @@ using Answer = Promised<Result<T>>;
 class Engine::Private
 {
 public:
-    Private(const EngineOptions &engineOptions, std::unique_ptr<FolderLock> folderLock, std::unique_ptr<SqlMessageStore> messageStore)
-        : options(engineOptions)
-        , lock(std::move(folderLock))
-        , store(std::move(messageStore))
-        , connectors(builtinConnectors({.maxFrameBytes = engineOptions.maxFrameBytes}))
-        , workspace(*store)
-        , channels(std::make_unique<ChannelDirectory>(ChannelDirectory::Stores{*store, *store}, connectors, dataTypes, workspace, events))
-        , alerts(std::make_unique<AlertManager>(*store, *channels, events))
-        , operations(std::make_unique<ChannelOperations>(*channels))
-        , reader(std::make_unique<ReaderThread>(*store))
-        , jobs(*channels, *store)
-        , pruner(std::make_unique<PruneScheduler>(*channels, PruneScheduler::Stores{*store, *store, *store}, events))
+    Private(const EngineOptions &engineOptions, std::unique_ptr<FolderLock> folderLock,
+            std::unique_ptr<SqlMessageStore> messageStore)
+        : options(engineOptions), lock(std::move(folderLock)), store(std::move(messageStore)),
+          connectors(builtinConnectors({.maxFrameBytes = engineOptions.maxFrameBytes})),
+          workspace(*store),
+          channels(std::make_unique<ChannelDirectory>(ChannelDirectory::Stores{*store, *store},
+                                                      connectors, dataTypes, workspace, events)),
+          alerts(std::make_unique<AlertManager>(*store, *channels, events)),
+          operations(std::make_unique<ChannelOperations>(*channels)),
+          reader(std::make_unique<ReaderThread>(*store)), jobs(*channels, *store),
+          pruner(std::make_unique<PruneScheduler>(
+              *channels, PruneScheduler::Stores{*store, *store, *store}, events))
     {}
 
-    QFuture<Result<void>> post(const ChannelId &id, ChannelDirectory::Task task, MetaDataId connector = sourceMetaDataId)
+    QFuture<Result<void>> post(const ChannelId &id, ChannelDirectory::Task task,
+                               MetaDataId connector = sourceMetaDataId)
     {
         const Answer<void> answer;
-        channels->post(id, task, ChannelDirectory::Scope::Alone, [answer](Result<void> outcome) { answer(std::move(outcome)); }, connector);
+        channels->post(
+            id, task, ChannelDirectory::Scope::Alone,
+            [answer](Result<void> outcome) { answer(std::move(outcome)); }, connector);
         return answer.future();
     }
 
@@ -93,27 +99,33 @@ public:
     Result<void> importParts(ImportFile &file, ImportOutcome &outcome);
     Result<void> importSettings(const ImportFile &file);
     Result<QByteArray> exportWorkspace() const;
-    // Runs a change that a person asked for beside the caller, behind those of the same thing that were asked for before, and
-    // notes it in the list of events. It does not wait for a channel's tasks.
+    // Runs a change that a person asked for beside the caller, behind those of the same thing that
+    // were asked for before, and notes it in the list of events. It does not wait for a channel's
+    // tasks.
     template<typename T>
-    QFuture<Result<T>> change(const QString &thing, const QString &what, const QMap<QString, QString> &attributes, std::function<Result<T>()> make)
+    QFuture<Result<T>> change(const QString &thing, const QString &what,
+                              const QMap<QString, QString> &attributes,
+                              std::function<Result<T>()> make)
     {
         const Answer<T> answer;
         const auto run = [this, what, attributes, make = std::move(make), answer] {
             Result<T> outcome = make();
             channels->compareCode(); // what changed by it is told with the answer
-            events.publish(auditEvent(what, outcome ? Result<void>() : Result<void>(outcome.error()), attributes));
+            events.publish(auditEvent(
+                what, outcome ? Result<void>() : Result<void>(outcome.error()), attributes));
             answer(std::move(outcome));
         };
         changes.run(thing, run, [answer] { answer(noMoreThreads()); });
         return answer.future();
     }
-    QFuture<Result<void>> change(const QString &thing, const QString &what, const QMap<QString, QString> &attributes, std::function<Result<void>()> make)
+    QFuture<Result<void>> change(const QString &thing, const QString &what,
+                                 const QMap<QString, QString> &attributes,
+                                 std::function<Result<void>()> make)
     {
         return change<void>(thing, what, attributes, std::move(make));
     }
-    static QString channelThing(const ChannelId &id) { return QStringLiteral("channel ") + id; }
-    static Error noMoreThreads() { return {ErrorCode::Io, QStringLiteral("The system allows no more threads")}; }
+    static QString channelThing(const ChannelId &id) { return u"channel "_s + id; }
+    static Error noMoreThreads() { return {ErrorCode::Io, u"The system allows no more threads"_s}; }
     void notify(Engine *engine, std::stop_token stop);
 
     const EngineOptions options;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of Engine that keeps what a workspace holds: import and export, groups, tags, code templates, configuration map,
-// alerts, global scripts and settings.
+// The part of Engine that keeps what a workspace holds: import and export, groups, tags, code
+// templates, configuration map, alerts, global scripts and settings.
+#include "engine/base/literals.h"
 #include "engine/services/engine_private.h"
 
 #include "engine/channel_xml/channel_reader.h"
@@ -19,13 +20,14 @@ namespace {
 
 Error nothingWithId(const QString &what, const QString &id)
 {
-    return Error{ErrorCode::NotFound, QStringLiteral("There is no %1 with the id %2").arg(what, id)};
+    return Error{ErrorCode::NotFound, u"There is no %1 with the id %2"_s.arg(what, id)};
 }
 
 template<typename T>
 const T *findById(const std::vector<T> &items, const QString &id)
 {
-    const auto found = std::find_if(items.begin(), items.end(), [&id](const T &item) { return item.id == id; });
+    const auto found = std::find_if(items.begin(), items.end(),
+                                    [&id](const T &item) { return item.id == id; });
     return found == items.end() ? nullptr : &*found;
 }
 
@@ -45,7 +47,8 @@ Result<QByteArray> Engine::exportChannel(const ChannelId &id) const
     auto config = d->channels->config(id);
     if (!config)
         return config.error();
-    return writeProperties(withBundledParts(*config, d->workspace.libraries(), d->workspace.tags())).chopped(1);
+    return writeProperties(withBundledParts(*config, d->workspace.libraries(), d->workspace.tags()))
+        .chopped(1);
 }
 
 Result<QByteArray> Engine::exportChannelGroup(const QString &id) const
@@ -53,11 +56,12 @@ Result<QByteArray> Engine::exportChannelGroup(const QString &id) const
     const std::vector<ChannelGroup> groups = d->workspace.groups();
     const ChannelGroup *group = findById(groups, id);
     if (!group)
-        return nothingWithId(QStringLiteral("channel group"), id);
+        return nothingWithId(u"channel group"_s, id);
     std::vector<PropertyTree> documents;
     for (const ChannelId &channelId : group->channels) {
         if (auto config = d->channels->config(channelId))
-            documents.push_back(withBundledParts(*config, d->workspace.libraries(), d->workspace.tags()));
+            documents.push_back(
+                withBundledParts(*config, d->workspace.libraries(), d->workspace.tags()));
     }
     return writeGroupFile(*group, documents);
 }
@@ -66,8 +70,9 @@ Result<QByteArray> Engine::exportCodeTemplateLibrary(const QString &id) const
 {
     const std::vector<CodeTemplateLibrary> libraries = d->workspace.libraries();
     const CodeTemplateLibrary *library = findById(libraries, id);
-    return library ? Result<QByteArray>(writeProperties(writeCodeTemplateLibrary(*library)).chopped(1))
-                   : nothingWithId(QStringLiteral("code template library"), id);
+    return library
+        ? Result<QByteArray>(writeProperties(writeCodeTemplateLibrary(*library)).chopped(1))
+        : nothingWithId(u"code template library"_s, id);
 }
 
 Result<QByteArray> Engine::Private::exportWorkspace() const
@@ -89,7 +94,8 @@ Result<QByteArray> Engine::Private::exportWorkspace() const
     if (!prunerSettings)
         return prunerSettings.error();
     file.settings = MillraceSettings{workspace.settings(), *prunerSettings};
-    return writeServerConfiguration(file, QDateTime::currentDateTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")));
+    return writeServerConfiguration(
+        file, QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss"_s));
 }
 
 QFuture<Result<QByteArray>> Engine::exportWorkspace()
@@ -113,12 +119,13 @@ Result<ImportOutcome> Engine::Private::import(const QByteArray &xml)
             outcome.channels.push_back(id);
             outcome.warnings << *saved;
         } else {
-            outcome.warnings << QStringLiteral("Left out: ") + saved.error().message;
+            outcome.warnings << u"Left out: "_s + saved.error().message;
             done = saved.error();
         }
     }
-    const bool isEmpty = outcome.channels.empty() && outcome.alerts.isEmpty() && outcome.groups.isEmpty() && outcome.tags.isEmpty()
-                         && outcome.libraries.isEmpty() && outcome.configurationEntries == 0 && !outcome.globalScripts;
+    const bool isEmpty = outcome.channels.empty() && outcome.alerts.isEmpty()
+        && outcome.groups.isEmpty() && outcome.tags.isEmpty() && outcome.libraries.isEmpty()
+        && outcome.configurationEntries == 0 && !outcome.globalScripts;
     if (isEmpty && !done)
         return done.error();
     return outcome;
@@ -130,7 +137,7 @@ Result<void> Engine::Private::importParts(ImportFile &file, ImportOutcome &outco
     Result<void> done;
     const auto took = [&](const Result<void> &saved) {
         if (!saved) {
-            outcome.warnings << QStringLiteral("Left out: ") + saved.error().message;
+            outcome.warnings << u"Left out: "_s + saved.error().message;
             done = saved;
         }
         return saved.ok();
@@ -177,7 +184,7 @@ QMap<QString, QString> importedNames(const ImportOutcome &outcome)
     QMap<QString, QString> names;
     const auto add = [&names](const char *what, const QStringList &imported) {
         if (!imported.isEmpty())
-            names.insert(QString::fromLatin1(what), imported.join(QStringLiteral(", ")));
+            names.insert(QString::fromLatin1(what), imported.join(u", "_s));
     };
     add("channels", QStringList(outcome.channels.begin(), outcome.channels.end()));
     add("alerts", outcome.alerts);
@@ -187,7 +194,7 @@ QMap<QString, QString> importedNames(const ImportOutcome &outcome)
     if (outcome.configurationEntries > 0)
         add("configurationMap", {QString::number(outcome.configurationEntries)});
     if (outcome.globalScripts)
-        add("globalScripts", {QStringLiteral("true")});
+        add("globalScripts", {u"true"_s});
     return names;
 }
 
@@ -196,13 +203,16 @@ QMap<QString, QString> importedNames(const ImportOutcome &outcome)
 QFuture<Result<ImportOutcome>> Engine::importXml(const QByteArray &xml)
 {
     const Answer<ImportOutcome> answer;
-    d->call([p = d.get(), xml, answer] {
-        auto outcome = p->import(xml);
-        p->channels->compareCode();
-        p->events.publish(auditEvent(QStringLiteral("Import"), outcome ? Result<void>() : Result<void>(outcome.error()),
-                                     outcome ? importedNames(*outcome) : QMap<QString, QString>()));
-        answer(std::move(outcome));
-    }, answer);
+    d->call(
+        [p = d.get(), xml, answer] {
+            auto outcome = p->import(xml);
+            p->channels->compareCode();
+            p->events.publish(
+                auditEvent(u"Import"_s, outcome ? Result<void>() : Result<void>(outcome.error()),
+                           outcome ? importedNames(*outcome) : QMap<QString, QString>()));
+            answer(std::move(outcome));
+        },
+        answer);
     return answer.future();
 }
 
@@ -220,7 +230,8 @@ Result<ChannelConfig> Engine::readChannelFile(const QByteArray &xml)
     if (!file)
         return file.error();
     if (file->channels.size() != 1)
-        return Error{ErrorCode::Invalid, QStringLiteral("The file holds %1 channels, not one").arg(file->channels.size())};
+        return Error{ErrorCode::Invalid,
+                     u"The file holds %1 channels, not one"_s.arg(file->channels.size())};
     return std::move(file->channels.front());
 }
 
@@ -230,7 +241,8 @@ Result<std::vector<CodeTemplate>> Engine::readCodeTemplates(const QByteArray &xm
     if (!root)
         return root.error();
     std::vector<CodeTemplate> templates;
-    for (const PropertyTree &tree : root->name == "codeTemplate" ? std::vector{*root} : root->children) {
+    for (const PropertyTree &tree :
+         root->name == "codeTemplate" ? std::vector{*root} : root->children) {
         if (tree.name != "codeTemplate")
             continue; // a library's own stand in <codeTemplates>
         Result<CodeTemplate> read = readCodeTemplate(tree);
@@ -243,8 +255,8 @@ Result<std::vector<CodeTemplate>> Engine::readCodeTemplates(const QByteArray &xm
 
 QFuture<Result<void>> Engine::saveChannel(const ChannelConfig &channel)
 {
-    return d->change(Private::channelThing(channel.id), QStringLiteral("Save channel"), {{QStringLiteral("channels"), channel.id}},
-                     [p = d.get(), channel] {
+    return d->change(Private::channelThing(channel.id), u"Save channel"_s,
+                     {{u"channels"_s, channel.id}}, [p = d.get(), channel] {
                          const auto saved = p->channels->save(channel);
                          for (const QString &note : saved ? *saved : QStringList())
                              Log::warning("engine", note, {{"channel", channel.name}});
@@ -259,7 +271,8 @@ std::vector<ChannelGroup> Engine::channelGroups() const
 
 QFuture<Result<void>> Engine::saveChannelGroups(const std::vector<ChannelGroup> &groups)
 {
-    return d->change(QStringLiteral("groups"), QStringLiteral("Save channel groups"), {}, [p = d.get(), groups] { return p->workspace.saveGroups(groups); });
+    return d->change(u"groups"_s, u"Save channel groups"_s, {},
+                     [p = d.get(), groups] { return p->workspace.saveGroups(groups); });
 }
 
 std::vector<ChannelTag> Engine::channelTags() const
@@ -269,7 +282,8 @@ std::vector<ChannelTag> Engine::channelTags() const
 
 QFuture<Result<void>> Engine::saveChannelTags(const std::vector<ChannelTag> &tags)
 {
-    return d->change(QStringLiteral("tags"), QStringLiteral("Save channel tags"), {}, [p = d.get(), tags] { return p->workspace.saveTags(tags); });
+    return d->change(u"tags"_s, u"Save channel tags"_s, {},
+                     [p = d.get(), tags] { return p->workspace.saveTags(tags); });
 }
 
 std::vector<CodeTemplateLibrary> Engine::codeTemplateLibraries() const
@@ -277,9 +291,11 @@ std::vector<CodeTemplateLibrary> Engine::codeTemplateLibraries() const
     return d->workspace.libraries();
 }
 
-QFuture<Result<void>> Engine::saveCodeTemplateLibraries(const std::vector<CodeTemplateLibrary> &libraries)
+QFuture<Result<void>> Engine::saveCodeTemplateLibraries(
+    const std::vector<CodeTemplateLibrary> &libraries)
 {
-    return d->change(QStringLiteral("libraries"), QStringLiteral("Save code templates"), {}, [p = d.get(), libraries] { return p->workspace.saveLibraries(libraries); });
+    return d->change(u"libraries"_s, u"Save code templates"_s, {},
+                     [p = d.get(), libraries] { return p->workspace.saveLibraries(libraries); });
 }
 
 ConfigurationMap Engine::configurationMap() const
@@ -289,7 +305,8 @@ ConfigurationMap Engine::configurationMap() const
 
 QFuture<Result<void>> Engine::saveConfigurationMap(const ConfigurationMap &map)
 {
-    return d->change(QStringLiteral("configurationMap"), QStringLiteral("Save configuration map"), {}, [p = d.get(), map] { return p->workspace.saveConfigurationMap(map); });
+    return d->change(u"configurationMap"_s, u"Save configuration map"_s, {},
+                     [p = d.get(), map] { return p->workspace.saveConfigurationMap(map); });
 }
 
 std::vector<Alert> Engine::alerts() const
@@ -303,18 +320,20 @@ Result<QByteArray> Engine::exportAlert(const QString &id) const
         if (alert.id == id)
             return writeAlert(alert);
     }
-    return Error{ErrorCode::NotFound, QStringLiteral("There is no alert with the id %1").arg(id)};
+    return Error{ErrorCode::NotFound, u"There is no alert with the id %1"_s.arg(id)};
 }
 
 QFuture<Result<void>> Engine::setAlertEnabled(const QString &id, bool enabled)
 {
-    return d->change(QStringLiteral("alert ") + id, enabled ? QStringLiteral("Enable alert") : QStringLiteral("Disable alert"), {{QStringLiteral("alertId"), id}},
+    return d->change(u"alert "_s + id, enabled ? u"Enable alert"_s : u"Disable alert"_s,
+                     {{u"alertId"_s, id}},
                      [p = d.get(), id, enabled] { return p->alerts->setEnabled(id, enabled); });
 }
 
 QFuture<Result<void>> Engine::removeAlert(const QString &id)
 {
-    return d->change(QStringLiteral("alert ") + id, QStringLiteral("Remove alert"), {{QStringLiteral("alertId"), id}}, [p = d.get(), id] { return p->alerts->remove(id); });
+    return d->change(u"alert "_s + id, u"Remove alert"_s, {{u"alertId"_s, id}},
+                     [p = d.get(), id] { return p->alerts->remove(id); });
 }
 
 ChannelScripts Engine::globalScripts() const
@@ -324,8 +343,9 @@ ChannelScripts Engine::globalScripts() const
 
 QFuture<Result<QStringList>> Engine::saveGlobalScripts(const ChannelScripts &scripts)
 {
-    return d->change<QStringList>(QStringLiteral("globalScripts"), QStringLiteral("Save global scripts"), {},
-                                  [p = d.get(), scripts] { return p->channels->globalScripts().save(scripts); });
+    return d->change<QStringList>(
+        u"globalScripts"_s, u"Save global scripts"_s, {},
+        [p = d.get(), scripts] { return p->channels->globalScripts().save(scripts); });
 }
 
 WorkspaceSettings Engine::workspaceSettings() const
@@ -335,7 +355,8 @@ WorkspaceSettings Engine::workspaceSettings() const
 
 QFuture<Result<void>> Engine::saveWorkspaceSettings(const WorkspaceSettings &settings)
 {
-    return d->change(QStringLiteral("settings"), QStringLiteral("Save settings"), {}, [p = d.get(), settings] { return p->workspace.saveSettings(settings); });
+    return d->change(u"settings"_s, u"Save settings"_s, {},
+                     [p = d.get(), settings] { return p->workspace.saveSettings(settings); });
 }
 
 } // namespace millrace

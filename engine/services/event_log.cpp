@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/event_log.h"
 
+#include "engine/base/literals.h"
+
 #include <QDateTime>
 
 namespace millrace {
@@ -12,43 +14,46 @@ std::optional<ServerEvent> scriptErrorEvent(const ErrorEvent &error)
 {
     QString script;
     switch (error.type) {
-    case ErrorEventType::DeployScript: script = QStringLiteral("deploy"); break;
-    case ErrorEventType::UndeployScript: script = QStringLiteral("undeploy"); break;
-    case ErrorEventType::PreprocessorScript: script = QStringLiteral("preprocessor"); break;
-    case ErrorEventType::PostprocessorScript: script = QStringLiteral("postprocessor"); break;
+    case ErrorEventType::DeployScript: script = u"deploy"_s; break;
+    case ErrorEventType::UndeployScript: script = u"undeploy"_s; break;
+    case ErrorEventType::PreprocessorScript: script = u"preprocessor"_s; break;
+    case ErrorEventType::PostprocessorScript: script = u"postprocessor"_s; break;
     default: return std::nullopt;
     }
     ServerEvent event;
     event.time = error.time;
-    event.name = QStringLiteral("Error executing %1 script").arg(script);
+    event.name = u"Error executing %1 script"_s.arg(script);
     event.level = EventLevel::Error;
     event.outcome = EventOutcome::Failure;
-    event.attributes.insert(QStringLiteral("channel"), error.channelName);
-    event.attributes.insert(QStringLiteral("channelId"), error.channelId);
-    event.attributes.insert(QStringLiteral("error"), error.error);
+    event.attributes.insert(u"channel"_s, error.channelName);
+    event.attributes.insert(u"channelId"_s, error.channelId);
+    event.attributes.insert(u"error"_s, error.error);
     if (error.messageId)
-        event.attributes.insert(QStringLiteral("messageId"), QString::number(*error.messageId));
+        event.attributes.insert(u"messageId"_s, QString::number(*error.messageId));
     return event;
 }
 
 } // namespace
 
 EventLog::EventLog(EventBus &bus, EventStore &store)
-    : m_listener(bus.listen(QStringLiteral("Event Log Thread"), {EventKind::Server, EventKind::Error}, [&store](const EventBus::Events &events) -> Result<void> {
-        std::vector<ServerEvent> rows;
-        for (const auto &event : events) {
-            if (const auto *server = std::get_if<ServerEvent>(&*event))
-                rows.push_back(*server);
-            else if (auto row = scriptErrorEvent(std::get<ErrorEvent>(*event)))
-                rows.push_back(std::move(*row));
-        }
-        return rows.empty() ? Result<void>() : store.appendEvents(rows);
-    }))
+    : m_listener(
+          bus.listen(u"Event Log Thread"_s, {EventKind::Server, EventKind::Error},
+                     [&store](const EventBus::Events &events) -> Result<void> {
+                         std::vector<ServerEvent> rows;
+                         for (const auto &event : events) {
+                             if (const auto *server = std::get_if<ServerEvent>(&*event))
+                                 rows.push_back(*server);
+                             else if (auto row = scriptErrorEvent(std::get<ErrorEvent>(*event)))
+                                 rows.push_back(std::move(*row));
+                         }
+                         return rows.empty() ? Result<void>() : store.appendEvents(rows);
+                     }))
 {}
 
 EventLog::~EventLog() = default;
 
-ServerEvent auditEvent(const QString &name, const Result<void> &outcome, const QMap<QString, QString> &attributes)
+ServerEvent auditEvent(const QString &name, const Result<void> &outcome,
+                       const QMap<QString, QString> &attributes)
 {
     ServerEvent event;
     event.time = QDateTime::currentMSecsSinceEpoch();
@@ -57,7 +62,7 @@ ServerEvent auditEvent(const QString &name, const Result<void> &outcome, const Q
     if (!outcome) {
         event.level = EventLevel::Error;
         event.outcome = EventOutcome::Failure;
-        event.attributes.insert(QStringLiteral("error"), outcome.error().message);
+        event.attributes.insert(u"error"_s, outcome.error().message);
     }
     return event;
 }

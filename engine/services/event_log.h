@@ -21,6 +21,7 @@ private:
 };
 
 /// Returns an event with the current time that records the outcome of the action `name`.
-ServerEvent auditEvent(const QString &name, const Result<void> &outcome, const QMap<QString, QString> &attributes);
+ServerEvent auditEvent(const QString &name, const Result<void> &outcome,
+                       const QMap<QString, QString> &attributes);
 
 } // namespace millrace

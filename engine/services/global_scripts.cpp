@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/global_scripts.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 
 #include <QDateTime>
@@ -9,7 +10,7 @@ namespace millrace {
 
 namespace {
 
-const QString storeCategory = QStringLiteral("Global");
+const QString storeCategory = u"Global"_s;
 
 struct GlobalScriptSlot
 {
@@ -21,17 +22,18 @@ struct GlobalScriptSlot
 const std::vector<GlobalScriptSlot> &places()
 {
     static const std::vector<GlobalScriptSlot> all{
-        {QStringLiteral("Deploy"), QStringLiteral("Global deploy script"), &ChannelScripts::deploy},
-        {QStringLiteral("Undeploy"), QStringLiteral("Global undeploy script"), &ChannelScripts::undeploy},
-        {QStringLiteral("Preprocessor"), QStringLiteral("Global preprocessor"), &ChannelScripts::preprocessing},
-        {QStringLiteral("Postprocessor"), QStringLiteral("Global postprocessor"), &ChannelScripts::postprocessing},
+        {u"Deploy"_s, u"Global deploy script"_s, &ChannelScripts::deploy},
+        {u"Undeploy"_s, u"Global undeploy script"_s, &ChannelScripts::undeploy},
+        {u"Preprocessor"_s, u"Global preprocessor"_s, &ChannelScripts::preprocessing},
+        {u"Postprocessor"_s, u"Global postprocessor"_s, &ChannelScripts::postprocessing},
     };
     return all;
 }
 
 } // namespace
 
-GlobalScripts::GlobalScripts(ConfigurationStore &store, EventBus &events, const WorkspaceRepository &workspace, SharedMap &globalMap)
+GlobalScripts::GlobalScripts(ConfigurationStore &store, EventBus &events,
+                             const WorkspaceRepository &workspace, SharedMap &globalMap)
     : m_store(store), m_events(events), m_workspace(workspace), m_globalMap(globalMap)
 {}
 
@@ -61,11 +63,12 @@ int GlobalScripts::version() const
 Result<QStringList> GlobalScripts::save(const ChannelScripts &texts)
 {
     QStringList problems;
-    const auto pool = ScriptPool::create(QStringLiteral("Global scripts"), m_workspace.scriptLimits());
+    const auto pool = ScriptPool::create(u"Global scripts"_s, m_workspace.scriptLimits());
     for (const GlobalScriptSlot &place : places()) {
         if (const auto compiled = pool->compileScript(place.place, texts.*place.text); !compiled)
             problems << compiled.error().message;
-        if (auto saved = m_store.saveSetting(storeCategory, place.storeName, texts.*place.text); !saved)
+        if (auto saved = m_store.saveSetting(storeCategory, place.storeName, texts.*place.text);
+            !saved)
             return saved.error();
     }
     const std::lock_guard lock(m_mutex);
@@ -76,19 +79,22 @@ Result<QStringList> GlobalScripts::save(const ChannelScripts &texts)
 
 void GlobalScripts::runDeploy()
 {
-    run(QStringLiteral("Global deploy script"), CodeContext::GlobalDeploy, texts().deploy, ErrorEventType::DeployScript);
+    run(u"Global deploy script"_s, CodeContext::GlobalDeploy, texts().deploy,
+        ErrorEventType::DeployScript);
 }
 
 void GlobalScripts::runUndeploy()
 {
-    run(QStringLiteral("Global undeploy script"), CodeContext::GlobalUndeploy, texts().undeploy, ErrorEventType::UndeployScript);
+    run(u"Global undeploy script"_s, CodeContext::GlobalUndeploy, texts().undeploy,
+        ErrorEventType::UndeployScript);
 }
 
 // Compiles on each run, because these scripts run rarely and may have changed.
-void GlobalScripts::run(const QString &place, CodeContext codeContext, const QString &text, ErrorEventType errorType)
+void GlobalScripts::run(const QString &place, CodeContext codeContext, const QString &text,
+                        ErrorEventType errorType)
 {
-    const std::shared_ptr<ScriptPool> pool
-        = ScriptPool::create(QStringLiteral("Global scripts"), m_workspace.scriptLimits(), codeTemplatesOf(m_workspace.libraries()));
+    const std::shared_ptr<ScriptPool> pool = ScriptPool::create(
+        u"Global scripts"_s, m_workspace.scriptLimits(), codeTemplatesOf(m_workspace.libraries()));
     const auto report = [this](ErrorEventType type, const QString &error) {
         ErrorEvent event;
         event.time = QDateTime::currentMSecsSinceEpoch();

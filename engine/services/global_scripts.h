@@ -4,8 +4,8 @@
 #include "engine/events/event_bus.h"
 #include "engine/model/channel_config.h"
 #include "engine/script/script_pool.h"
-#include "engine/store/configuration_store.h"
 #include "engine/services/workspace_repository.h"
+#include "engine/store/configuration_store.h"
 
 #include <QStringList>
 
@@ -21,7 +21,8 @@ class GlobalScripts
 {
 public:
     /// The arguments must outlive this object.
-    GlobalScripts(ConfigurationStore &store, EventBus &events, const WorkspaceRepository &workspace, SharedMap &globalMap);
+    GlobalScripts(ConfigurationStore &store, EventBus &events, const WorkspaceRepository &workspace,
+                  SharedMap &globalMap);
 
     /// Loads the scripts from the store. Fails with Io.
     Result<void> load();
@@ -41,7 +42,8 @@ public:
     void interrupt();
 
 private:
-    void run(const QString &place, CodeContext codeContext, const QString &text, ErrorEventType errorType);
+    void run(const QString &place, CodeContext codeContext, const QString &text,
+             ErrorEventType errorType);
 
     ConfigurationStore &m_store;
     EventBus &m_events;

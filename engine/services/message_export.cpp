@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/services/message_jobs.h"
 
 #include "engine/base/log.h"
 #include "engine/channel/metadata_columns.h"
-#include "engine/services/channel_directory.h"
 #include "engine/model/message_document.h"
+#include "engine/services/channel_directory.h"
 
 #include <QDir>
 #include <QFile>
@@ -22,16 +23,24 @@ constexpr size_t maxPendingImports = 100; // Submitted to the store but not yet 
 
 Error ioError(const QFileDevice &file, const QString &what)
 {
-    return {ErrorCode::Io, QStringLiteral("%1 can't be %2: %3").arg(file.fileName(), what, file.errorString())};
+    return {ErrorCode::Io, u"%1 can't be %2: %3"_s.arg(file.fileName(), what, file.errorString())};
 }
 
 // Returns nothing if the content is not stored.
 std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType type)
 {
-    const auto bytes = [](const std::optional<Content> &content) { return content ? std::optional(content->data) : std::nullopt; };
-    const auto message = [](const std::optional<Response> &response) { return response ? std::optional(response->message) : std::nullopt; };
-    const auto map = [](const ValueMap &values) { return values.isEmpty() ? std::nullopt : std::optional(mapToStored(values)); };
-    const auto text = [](const QString &error) { return error.isEmpty() ? std::nullopt : std::optional(error.toUtf8()); };
+    const auto bytes = [](const std::optional<Content> &content) {
+        return content ? std::optional(content->data) : std::nullopt;
+    };
+    const auto message = [](const std::optional<Response> &response) {
+        return response ? std::optional(response->message) : std::nullopt;
+    };
+    const auto map = [](const ValueMap &values) {
+        return values.isEmpty() ? std::nullopt : std::optional(mapToStored(values));
+    };
+    const auto text = [](const QString &error) {
+        return error.isEmpty() ? std::nullopt : std::optional(error.toUtf8());
+    };
     switch (type) {
     case ContentType::Raw: return bytes(row.raw);
     case ContentType::ProcessedRaw: return bytes(row.processedRaw);
@@ -53,7 +62,8 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
 }
 
 // Expands the user's pattern to a name that cannot escape the export directory.
-QString fileNameFor(const ExportRequest::SingleContent &content, const ChannelConfig &channel, MessageId messageId)
+QString fileNameFor(const ExportRequest::SingleContent &content, const ChannelConfig &channel,
+                    MessageId messageId)
 {
     QString name = content.fileName;
     name.replace(QLatin1String("${messageId}"), QString::number(messageId));
@@ -61,40 +71,48 @@ QString fileNameFor(const ExportRequest::SingleContent &content, const ChannelCo
     name.replace(QLatin1String("${channelId}"), channel.id);
     name.replace(QLatin1String("${channelName}"), channel.name);
     name.replace(QLatin1Char('/'), QLatin1Char('_'));
-    return name == QLatin1String(".") || name == QLatin1String("..") ? QStringLiteral("_") : name;
+    return name == QLatin1String(".") || name == QLatin1String("..") ? u"_"_s : name;
 }
 
-Result<bool> exportContent(MessageReader &reader, const ExportRequest &request, const ChannelConfig &channel, MessageId messageId)
+Result<bool> exportContent(MessageReader &reader, const ExportRequest &request,
+                           const ChannelConfig &channel, MessageId messageId)
 {
     const Result<Message> message = reader.load(channel.id, messageId);
     if (!message)
         return message.error();
     const auto &rows = message->connectorMessages;
-    const auto row = std::find_if(rows.begin(), rows.end(), [&request](const ConnectorMessage &m) { return m.metaDataId == request.content->connector; });
-    const std::optional<QByteArray> content = row == rows.end() ? std::nullopt : contentOf(*row, request.content->type);
+    const auto row = std::find_if(rows.begin(), rows.end(), [&request](const ConnectorMessage &m) {
+        return m.metaDataId == request.content->connector;
+    });
+    const std::optional<QByteArray> content = row == rows.end()
+        ? std::nullopt
+        : contentOf(*row, request.content->type);
     if (!content)
         return false;
     QSaveFile file(QDir(request.path).filePath(fileNameFor(*request.content, channel, messageId)));
-    if (!file.open(QIODevice::WriteOnly) || file.write(*content) != content->size() || !file.commit())
-        return ioError(file, QStringLiteral("written"));
+    if (!file.open(QIODevice::WriteOnly) || file.write(*content) != content->size()
+        || !file.commit())
+        return ioError(file, u"written"_s);
     return true;
 }
 
 // Writes a complete message as one line.
-Result<bool> exportDocument(MessageReader &reader, const ChannelId &channelId, MessageId id, QSaveFile &file)
+Result<bool> exportDocument(MessageReader &reader, const ChannelId &channelId, MessageId id,
+                            QSaveFile &file)
 {
     const Result<MessageDocument> document = loadDocument(reader, channelId, id);
     if (!document)
         return document.error();
     const QByteArray line = messageToDocument(*document) + '\n';
     if (file.write(line) != line.size())
-        return ioError(file, QStringLiteral("written"));
+        return ioError(file, u"written"_s);
     return true;
 }
 
 } // namespace
 
-Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId, MessageId messageId)
+Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
+                                     MessageId messageId)
 {
     Result<Message> message = reader.load(channelId, messageId);
     if (!message)
@@ -121,16 +139,18 @@ Result<qint64> MessageJobs::exportMessages(const ExportRequest &request, const J
         return ids.error();
     QSaveFile file(request.path); // Replaces an existing file only on success.
     if (request.content && !QDir().mkpath(request.path))
-        return Error{ErrorCode::Io, QStringLiteral("The folder %1 can't be created").arg(request.path)};
+        return Error{ErrorCode::Io, u"The folder %1 can't be created"_s.arg(request.path)};
     if (!request.content && !file.open(QIODevice::WriteOnly))
-        return ioError(file, QStringLiteral("written"));
+        return ioError(file, u"written"_s);
 
     qint64 written = 0;
     qint64 looked = 0;
     for (const MessageId id : *ids) {
         if (!control.checkpoint(looked++, qint64(ids->size())))
             return Error{ErrorCode::Stopped, JobControl::reason()};
-        const Result<bool> exported = request.content ? exportContent(*reader, request, *channel, id) : exportDocument(*reader, channel->id, id, file);
+        const Result<bool> exported = request.content
+            ? exportContent(*reader, request, *channel, id)
+            : exportDocument(*reader, channel->id, id, file);
         if (exported)
             written += *exported ? 1 : 0;
         // Skip messages deleted in the meantime.
@@ -138,19 +158,20 @@ Result<qint64> MessageJobs::exportMessages(const ExportRequest &request, const J
             return exported.error();
     }
     if (!request.content && !file.commit())
-        return ioError(file, QStringLiteral("written"));
+        return ioError(file, u"written"_s);
     return written;
 }
 
-Result<JobOutcome> MessageJobs::importMessages(const ChannelId &channelId, const QStringList &files, const JobControl &control)
+Result<JobOutcome> MessageJobs::importMessages(const ChannelId &channelId, const QStringList &files,
+                                               const JobControl &control)
 {
     const Result<ChannelConfig> channel = m_channels.config(channelId);
     if (!channel)
         return channel.error();
     if (!m_channels.isDeployed(channelId))
-        return Error{ErrorCode::Stopped, QStringLiteral("Channel \"%1\" is not deployed").arg(channel->name)};
+        return Error{ErrorCode::Stopped, u"Channel \"%1\" is not deployed"_s.arg(channel->name)};
     if (!StorageSettings::forMode(channel->storageMode).enabled)
-        return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" stores no messages").arg(channel->name)};
+        return Error{ErrorCode::Invalid, u"Channel \"%1\" stores no messages"_s.arg(channel->name)};
     JobOutcome outcome;
     qint64 bytes = 0;
     for (const QString &path : files)
@@ -166,14 +187,15 @@ Result<JobOutcome> MessageJobs::importMessages(const ChannelId &channelId, const
     return outcome;
 }
 
-Result<void> MessageJobs::importFile(const ChannelConfig &channel, const QString &path, JobOutcome &outcome, const JobControl &control)
+Result<void> MessageJobs::importFile(const ChannelConfig &channel, const QString &path,
+                                     JobOutcome &outcome, const JobControl &control)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
-        return ioError(file, QStringLiteral("read"));
+        return ioError(file, u"read"_s);
     const StorageSettings storage = StorageSettings::forMode(channel.storageMode);
     const auto failed = [&](qint64 line, const QString &reason) {
-        outcome.addFailure(0, QStringLiteral("%1, line %2: %3").arg(path).arg(line).arg(reason));
+        outcome.addFailure(0, u"%1, line %2: %3"_s.arg(path).arg(line).arg(reason));
     };
     std::deque<std::pair<qint64, CommitTicket>> pending;
     const auto settle = [&](size_t left) {
@@ -186,7 +208,8 @@ Result<void> MessageJobs::importFile(const ChannelConfig &channel, const QString
     };
     // The last batch is committed durably, which also syncs all earlier ones.
     std::optional<std::pair<qint64, WriteBatch>> last;
-    for (qint64 number = 1; !file.atEnd() && control.checkpoint(file.pos(), file.size()); ++number) {
+    for (qint64 number = 1; !file.atEnd() && control.checkpoint(file.pos(), file.size());
+         ++number) {
         const QByteArray line = file.readLine().trimmed();
         if (line.isEmpty())
             continue;
@@ -206,14 +229,17 @@ Result<void> MessageJobs::importFile(const ChannelConfig &channel, const QString
             castMetaDataColumns(row, channel.metaDataColumns); // The original channel's may differ.
         }
         WriteBatch batch(channel.id, storage);
-        batch.importMessage(message, document->attachments, importId, message.channelId == channel.id ? ChannelId() : message.channelId);
+        batch.importMessage(message, document->attachments, importId,
+                            message.channelId == channel.id ? ChannelId() : message.channelId);
         if (last)
-            pending.emplace_back(last->first, m_store.submit(std::move(last->second), Durability::Relaxed));
+            pending.emplace_back(last->first,
+                                 m_store.submit(std::move(last->second), Durability::Relaxed));
         last.emplace(number, std::move(batch));
         settle(maxPendingImports);
     }
     if (last)
-        pending.emplace_back(last->first, m_store.submit(std::move(last->second), Durability::Durable));
+        pending.emplace_back(last->first,
+                             m_store.submit(std::move(last->second), Durability::Durable));
     settle(0);
     if (control.isStopped())
         outcome.abortReason = JobControl::reason();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/message_jobs.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/services/channel_directory.h"
 
@@ -21,7 +22,9 @@ bool runs(const Channel *channel)
 
 } // namespace
 
-Result<std::vector<MessageId>> MessageJobs::selected(MessageReader &reader, const MessageSelection &selection, const JobControl &control) const
+Result<std::vector<MessageId>> MessageJobs::selected(MessageReader &reader,
+                                                     const MessageSelection &selection,
+                                                     const JobControl &control) const
 {
     std::vector<MessageId> ids;
     if (selection.ids) {
@@ -46,7 +49,8 @@ Result<std::vector<MessageId>> MessageJobs::selected(MessageReader &reader, cons
     return ids;
 }
 
-Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request, const JobControl &control)
+Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request,
+                                          const JobControl &control)
 {
     const ChannelId &channelId = request.messages.query.channelId;
     const Result<ChannelConfig> config = m_channels.config(channelId);
@@ -71,7 +75,7 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request, const
             outcome.abortReason = ran.error().message;
             break;
         }
-        Log::error("engine", QStringLiteral("A message was not reprocessed: ") + ran.error().message,
+        Log::error("engine", u"A message was not reprocessed: "_s + ran.error().message,
                    {{"channel", config->name}, {"message", QString::number(id)}});
         outcome.addFailure(id, ran.error().message);
     }
@@ -80,14 +84,16 @@ Result<JobOutcome> MessageJobs::reprocess(const ReprocessRequest &request, const
     return outcome;
 }
 
-Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessRequest &request, MessageId messageId)
+Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessRequest &request,
+                                       MessageId messageId)
 {
     const ChannelId &channelId = request.messages.query.channelId;
     Result<Message> stored = reader.load(channelId, messageId);
     if (!stored)
         return stored.error();
-    if (stored->connectorMessages.empty() || !stored->connectorMessages.front().isSource() || !stored->connectorMessages.front().raw)
-        return Error{ErrorCode::NotFound, QStringLiteral("its raw content is not stored")};
+    if (stored->connectorMessages.empty() || !stored->connectorMessages.front().isSource()
+        || !stored->connectorMessages.front().raw)
+        return Error{ErrorCode::NotFound, u"its raw content is not stored"_s};
     ConnectorMessage &source = stored->connectorMessages.front();
     const bool overwrites = request.target == ReprocessRequest::Target::Overwrite;
 
@@ -98,7 +104,8 @@ Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessReq
     raw.sourceMap.insert(MapKey::reprocessed, true);
     raw.sourceMap.insert(MapKey::replaced, overwrites);
     raw.destinationIds = request.destinations;
-    raw.reprocessing = Reprocessing{messageId, overwrites ? Reprocessing::Target::Overwrite : Reprocessing::Target::NewMessage};
+    raw.reprocessing = Reprocessing{
+        messageId, overwrites ? Reprocessing::Target::Overwrite : Reprocessing::Target::NewMessage};
     Result<DispatchResult> result = m_channels.reprocess(channelId, std::move(raw));
     if (!result)
         return result.error();
@@ -106,7 +113,8 @@ Result<void> MessageJobs::reprocessOne(MessageReader &reader, const ReprocessReq
     return {};
 }
 
-Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request, const JobControl &control)
+Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,
+                                                  const JobControl &control)
 {
     const ChannelId &channelId = request.messages.query.channelId;
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
@@ -117,7 +125,8 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request, 
     MessageRemoval removal;
     removal.channelId = channelId;
     const bool whole = !request.connectors
-        || std::find(request.connectors->begin(), request.connectors->end(), sourceMetaDataId) != request.connectors->end();
+        || std::find(request.connectors->begin(), request.connectors->end(), sourceMetaDataId)
+            != request.connectors->end();
     if (!whole) {
         removal.part = MessageRemoval::Part::ConnectorMessages;
         removal.connectors = *request.connectors;
@@ -126,20 +135,24 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request, 
     if (!permit)
         return Error{ErrorCode::Stopped, JobControl::reason()};
     RemovalCounts counts;
-    for (size_t start = 0; start < ids->size() && control.checkpoint(qint64(start), qint64(ids->size())); start += deletedPerTask) {
+    for (size_t start = 0;
+         start < ids->size() && control.checkpoint(qint64(start), qint64(ids->size()));
+         start += deletedPerTask) {
         const auto first = ids->begin() + qsizetype(start);
         removal.ids.assign(first, first + qsizetype(std::min(deletedPerTask, ids->size() - start)));
-        const Result<void> removed = m_channels.runJob(channelId, QStringLiteral("RemoveMessages"), [&](Channel *channel) -> Result<void> {
-            removal.spare = runs(channel) ? MessageRemoval::Spare::Unprocessed : MessageRemoval::Spare::Nothing;
-            const Result<RemovalCounts> done = m_store.removeMessages(removal);
-            if (channel)
-                channel->invalidateQueues();
-            if (!done)
-                return done.error();
-            counts.messages += done->messages;
-            counts.contents += done->contents;
-            return {};
-        });
+        const Result<void> removed = m_channels.runJob(
+            channelId, u"RemoveMessages"_s, [&](Channel *channel) -> Result<void> {
+                removal.spare = runs(channel) ? MessageRemoval::Spare::Unprocessed
+                                              : MessageRemoval::Spare::Nothing;
+                const Result<RemovalCounts> done = m_store.removeMessages(removal);
+                if (channel)
+                    channel->invalidateQueues();
+                if (!done)
+                    return done.error();
+                counts.messages += done->messages;
+                counts.contents += done->contents;
+                return {};
+            });
         if (!removed)
             return removed.error();
     }
@@ -149,23 +162,28 @@ Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request, 
 Result<void> MessageJobs::deleteAll(const DeleteAllRequest &request)
 {
     const auto permit = m_deletions.acquire();
-    return m_channels.runJob(request.channelId, QStringLiteral("RemoveAllMessages"), [this, &request](Channel *channel) -> Result<void> {
-        const bool restarts = runs(channel);
-        if (restarts && request.whenRunning == DeleteAllRequest::WhenRunning::Refuse)
-            return Error{ErrorCode::Invalid, QStringLiteral("Channel \"%1\" is running; stop it before removing all its messages").arg(channel->config().name)};
-        const bool wasPaused = restarts && channel->state() == ChannelState::Paused;
-        if (restarts)
-            channel->stop();
-        Result<void> removed = m_store.removeAllMessages(request.channelId);
-        if (removed && request.clearStatistics)
-            removed = m_store.clearStatistics({.channelId = request.channelId});
-        if (channel)
-            channel->invalidateQueues();
-        if (!restarts)
-            return removed;
-        const Result<void> started = wasPaused ? channel->startPaused() : channel->start();
-        return removed ? started : removed;
-    });
+    return m_channels.runJob(
+        request.channelId, u"RemoveAllMessages"_s,
+        [this, &request](Channel *channel) -> Result<void> {
+            const bool restarts = runs(channel);
+            if (restarts && request.whenRunning == DeleteAllRequest::WhenRunning::Refuse)
+                return Error{
+                    ErrorCode::Invalid,
+                    u"Channel \"%1\" is running; stop it before removing all its messages"_s.arg(
+                        channel->config().name)};
+            const bool wasPaused = restarts && channel->state() == ChannelState::Paused;
+            if (restarts)
+                channel->stop();
+            Result<void> removed = m_store.removeAllMessages(request.channelId);
+            if (removed && request.clearStatistics)
+                removed = m_store.clearStatistics({.channelId = request.channelId});
+            if (channel)
+                channel->invalidateQueues();
+            if (!restarts)
+                return removed;
+            const Result<void> started = wasPaused ? channel->startPaused() : channel->start();
+            return removed ? started : removed;
+        });
 }
 
 } // namespace millrace

@@ -2,12 +2,13 @@
 #include "engine/services/prune_scheduler.h"
 
 #include "engine/base/cron_schedule.h"
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
+#include "engine/model/message_document.h"
 #include "engine/services/channel_directory.h"
 #include "engine/services/event_log.h"
 #include "engine/services/message_jobs.h"
-#include "engine/model/message_document.h"
 #include "engine/store/data_pruner.h"
 
 #include <QDateTime>
@@ -25,39 +26,46 @@ constexpr int attempts = 4; // Includes three retries.
 constexpr int minBlockSize = 50;
 constexpr int maxBlockSize = 10'000;
 constexpr qint64 dayMilliseconds = 86'400'000;
-const QString prunerCategory = QStringLiteral("pruner");
+const QString prunerCategory = u"pruner"_s;
 
 QString flagText(bool flag)
 {
-    return flag ? QStringLiteral("true") : QStringLiteral("false");
+    return flag ? u"true"_s : u"false"_s;
 }
 
 Result<void> check(const PrunerSettings &settings)
 {
     if (const auto schedule = CronSchedule::parse(settings.schedule); !schedule)
-        return Error{ErrorCode::Invalid, QStringLiteral("The pruner's schedule: ") + schedule.error().message};
+        return Error{ErrorCode::Invalid, u"The pruner's schedule: "_s + schedule.error().message};
     if (settings.blockSize < minBlockSize || settings.blockSize > maxBlockSize)
-        return Error{ErrorCode::Invalid, QStringLiteral("The pruner's block size must be from %1 to %2, not %3").arg(minBlockSize).arg(maxBlockSize).arg(settings.blockSize)};
+        return Error{ErrorCode::Invalid,
+                     u"The pruner's block size must be from %1 to %2, not %3"_s.arg(minBlockSize)
+                         .arg(maxBlockSize)
+                         .arg(settings.blockSize)};
     if (settings.archives && settings.archiveFolder.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("The pruner's archive needs a folder")};
+        return Error{ErrorCode::Invalid, u"The pruner's archive needs a folder"_s};
     if (settings.eventDays.value_or(0) < 0)
-        return Error{ErrorCode::Invalid, QStringLiteral("Events can't be kept for %1 days").arg(*settings.eventDays)};
+        return Error{ErrorCode::Invalid,
+                     u"Events can't be kept for %1 days"_s.arg(*settings.eventDays)};
     return {};
 }
 
 // Writes the archive atomically.
-Result<void> writeArchive(MessageReader &reader, const ChannelId &channelId, const std::vector<MessageId> &ids, const QString &path,
+Result<void> writeArchive(MessageReader &reader, const ChannelId &channelId,
+                          const std::vector<MessageId> &ids, const QString &path,
                           const std::stop_token &stop)
 {
-    const auto failed = [&path](const QString &reason) { return Error{ErrorCode::Io, QStringLiteral("The archive %1 can't be written: %2").arg(path, reason)}; };
+    const auto failed = [&path](const QString &reason) {
+        return Error{ErrorCode::Io, u"The archive %1 can't be written: %2"_s.arg(path, reason)};
+    };
     if (!QDir().mkpath(QFileInfo(path).path()))
-        return failed(QStringLiteral("its folder can't be created"));
+        return failed(u"its folder can't be created"_s);
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly))
         return failed(file.errorString());
     for (const MessageId id : ids) {
         if (stop.stop_requested())
-            return Error{ErrorCode::Stopped, QStringLiteral("Halted while archiving")};
+            return Error{ErrorCode::Stopped, u"Halted while archiving"_s};
         const Result<MessageDocument> document = loadDocument(reader, channelId, id);
         if (!document && document.error().code == ErrorCode::NotFound)
             continue; // Deleted in the meantime.
@@ -74,8 +82,7 @@ Result<void> writeArchive(MessageReader &reader, const ChannelId &channelId, con
 
 PruneScheduler::PruneScheduler(ChannelDirectory &channels, const Stores &stores, EventBus &bus)
     : m_channels(channels), m_stores(stores), m_bus(bus)
-{
-}
+{}
 
 PruneScheduler::~PruneScheduler()
 {
@@ -112,12 +119,17 @@ Result<void> PruneScheduler::setSettings(const PrunerSettings &settings)
 {
     if (const Result<void> valid = check(settings); !valid)
         return valid;
-    const std::pair<const char *, QString> values[] = {{"enabled", flagText(settings.enabled)}, {"schedule", settings.schedule},
-                                                       {"blockSize", QString::number(settings.blockSize)},
-                                                       {"archives", flagText(settings.archives)}, {"archiveFolder", settings.archiveFolder},
-                                                       {"eventDays", settings.eventDays ? QString::number(*settings.eventDays) : QString()}};
+    const std::pair<const char *, QString> values[] = {
+        {"enabled", flagText(settings.enabled)},
+        {"schedule", settings.schedule},
+        {"blockSize", QString::number(settings.blockSize)},
+        {"archives", flagText(settings.archives)},
+        {"archiveFolder", settings.archiveFolder},
+        {"eventDays", settings.eventDays ? QString::number(*settings.eventDays) : QString()}};
     for (const auto &[name, value] : values) {
-        if (const Result<void> saved = m_stores.configuration.saveSetting(prunerCategory, QString::fromLatin1(name), value); !saved)
+        if (const Result<void> saved = m_stores.configuration.saveSetting(
+                prunerCategory, QString::fromLatin1(name), value);
+            !saved)
             return saved;
     }
     {
@@ -137,15 +149,17 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
     {
         const std::lock_guard lock(m_mutex);
         if (m_isClosing)
-            return Error{ErrorCode::Stopped, QStringLiteral("The engine is closing")};
+            return Error{ErrorCode::Stopped, u"The engine is closing"_s};
         if (m_isRunning)
-            return Error{ErrorCode::Busy, QStringLiteral("The Data Pruner is running already")};
+            return Error{ErrorCode::Busy, u"The Data Pruner is running already"_s};
         m_isRunning = true;
         m_halt = std::stop_source();
         stop = m_halt.get_token();
     }
-    const QString folder = !settings->archives ? QString()
-        : QDir(settings->archiveFolder).filePath(QDateTime::currentDateTime().toString(QStringLiteral("yyyy-MM-dd-HH-mm-ss")));
+    const QString folder = !settings->archives
+        ? QString()
+        : QDir(settings->archiveFolder)
+              .filePath(QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HH-mm-ss"_s));
     std::vector<PruneReport> reports;
     for (const ChannelId &id : m_channels.ids()) {
         const Result<ChannelConfig> channel = m_channels.config(id);
@@ -153,7 +167,8 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
             continue;
         if (!channel->pruning.metadataDays && !channel->pruning.contentDays)
             continue;
-        reports.push_back(pruneChannel(*channel, *settings, channel->pruning.archive ? folder : QString(), stop));
+        reports.push_back(
+            pruneChannel(*channel, *settings, channel->pruning.archive ? folder : QString(), stop));
         report(reports.back());
     }
     if (settings->eventDays && !stop.stop_requested())
@@ -163,12 +178,16 @@ Result<std::vector<PruneReport>> PruneScheduler::run()
     return reports;
 }
 
-PruneReport PruneScheduler::pruneChannel(const ChannelConfig &channel, const PrunerSettings &settings, const QString &archiveFolder, const std::stop_token &stop)
+PruneReport PruneScheduler::pruneChannel(const ChannelConfig &channel,
+                                         const PrunerSettings &settings,
+                                         const QString &archiveFolder, const std::stop_token &stop)
 {
     QElapsedTimer timer;
     timer.start();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    const auto daysAgo = [now](std::optional<int> days) { return days ? std::optional<Timestamp>(now - *days * dayMilliseconds) : std::nullopt; };
+    const auto daysAgo = [now](std::optional<int> days) {
+        return days ? std::optional<Timestamp>(now - *days * dayMilliseconds) : std::nullopt;
+    };
     PruneRules rules;
     rules.channelId = channel.id;
     rules.messagesBefore = daysAgo(channel.pruning.metadataDays);
@@ -187,10 +206,12 @@ PruneReport PruneScheduler::pruneChannel(const ChannelConfig &channel, const Pru
     for (int attempt = 1; attempt <= attempts; ++attempt) {
         // Each attempt needs its own file, because an earlier one may have archived and removed
         // messages.
-        const QString path = QStringLiteral("%1/%2/messages%3.jsonl").arg(archiveFolder, channel.id, attempt == 1 ? QString() : QStringLiteral("-%1").arg(attempt));
+        const QString path = u"%1/%2/messages%3.jsonl"_s.arg(
+            archiveFolder, channel.id, attempt == 1 ? QString() : u"-%1"_s.arg(attempt));
         DataPruner::Archive archive;
         if (!archiveFolder.isEmpty()) {
-            archive = [&](MessageReader &reader, const std::vector<MessageId> &ids) -> Result<void> {
+            archive = [&](MessageReader &reader,
+                          const std::vector<MessageId> &ids) -> Result<void> {
                 const Result<void> written = writeArchive(reader, channel.id, ids, path, stop);
                 if (written)
                     report.archives << path;
@@ -212,39 +233,44 @@ PruneReport PruneScheduler::pruneChannel(const ChannelConfig &channel, const Pru
 
 void PruneScheduler::report(const PruneReport &report)
 {
-    QMap<QString, QString> attributes{{QStringLiteral("channelId"), report.channelId},
-                                      {QStringLiteral("channel"), report.channelName},
-                                      {QStringLiteral("messages"), QString::number(report.messages)},
-                                      {QStringLiteral("contents"), QString::number(report.contents)},
-                                      {QStringLiteral("milliseconds"), QString::number(report.milliseconds)}};
+    QMap<QString, QString> attributes{{u"channelId"_s, report.channelId},
+                                      {u"channel"_s, report.channelName},
+                                      {u"messages"_s, QString::number(report.messages)},
+                                      {u"contents"_s, QString::number(report.contents)},
+                                      {u"milliseconds"_s, QString::number(report.milliseconds)}};
     const auto threshold = [&attributes](const char *name, std::optional<Timestamp> time) {
         if (time)
-            attributes.insert(QString::fromLatin1(name), QDateTime::fromMSecsSinceEpoch(*time, Qt::UTC).toString(Qt::ISODate));
+            attributes.insert(QString::fromLatin1(name),
+                              QDateTime::fromMSecsSinceEpoch(*time, Qt::UTC).toString(Qt::ISODate));
     };
     threshold("messagesBefore", report.messagesBefore);
     threshold("contentsBefore", report.contentsBefore);
     if (report.isHalted)
-        attributes.insert(QStringLiteral("halted"), flagText(true));
+        attributes.insert(u"halted"_s, flagText(true));
     if (!report.archives.isEmpty())
-        attributes.insert(QStringLiteral("archive"), report.archives.join(u';'));
+        attributes.insert(u"archive"_s, report.archives.join(u';'));
     Result<void> outcome;
     if (!report.problem.isEmpty())
         outcome = Error{ErrorCode::Io, report.problem};
-    m_bus.publish(auditEvent(QStringLiteral("Data Pruner"), outcome, attributes));
+    m_bus.publish(auditEvent(u"Data Pruner"_s, outcome, attributes));
     if (!outcome)
-        Log::error("pruner", QStringLiteral("Pruning failed: ") + report.problem, {{"channel", report.channelName}});
+        Log::error("pruner", u"Pruning failed: "_s + report.problem,
+                   {{"channel", report.channelName}});
     else
-        Log::info("pruner", QStringLiteral("Pruned"), {{"channel", report.channelName}, {"messages", attributes[QStringLiteral("messages")]},
-                                                       {"contents", attributes[QStringLiteral("contents")]}});
+        Log::info("pruner", u"Pruned"_s,
+                  {{"channel", report.channelName},
+                   {"messages", attributes[u"messages"_s]},
+                   {"contents", attributes[u"contents"_s]}});
 }
 
 void PruneScheduler::pruneEvents(int days)
 {
-    const Result<int> pruned = m_stores.events.pruneEvents(QDateTime::currentMSecsSinceEpoch() - days * dayMilliseconds);
+    const Result<int> pruned = m_stores.events.pruneEvents(QDateTime::currentMSecsSinceEpoch()
+                                                           - days * dayMilliseconds);
     if (!pruned)
-        Log::error("pruner", QStringLiteral("Events can't be pruned: ") + pruned.error().message);
+        Log::error("pruner", u"Events can't be pruned: "_s + pruned.error().message);
     else if (*pruned > 0)
-        m_bus.publish(auditEvent(QStringLiteral("Data Pruner"), {}, {{QStringLiteral("events"), QString::number(*pruned)}}));
+        m_bus.publish(auditEvent(u"Data Pruner"_s, {}, {{u"events"_s, QString::number(*pruned)}}));
 }
 
 void PruneScheduler::halt()
@@ -268,7 +294,7 @@ void PruneScheduler::close()
 
 void PruneScheduler::work(const std::stop_token &stop)
 {
-    const ThreadName name(QStringLiteral("Data Pruner Thread"));
+    const ThreadName name(u"Data Pruner Thread"_s);
     std::unique_lock lock(m_mutex);
     while (!stop.stop_requested()) {
         const int version = m_settingsVersion;
@@ -277,10 +303,12 @@ void PruneScheduler::work(const std::stop_token &stop)
         std::optional<Timestamp> next;
         if (current && current->enabled) {
             if (const auto schedule = CronSchedule::parse(current->schedule))
-                next = schedule->next(QDateTime::currentMSecsSinceEpoch(), QTimeZone::systemTimeZone());
+                next = schedule->next(QDateTime::currentMSecsSinceEpoch(),
+                                      QTimeZone::systemTimeZone());
         }
         if (!current)
-            Log::error("pruner", QStringLiteral("The pruner's settings can't be read: ") + current.error().message);
+            Log::error("pruner",
+                       u"The pruner's settings can't be read: "_s + current.error().message);
         lock.lock();
         const auto changed = [this, version] { return m_settingsVersion != version; };
         if (!next) {
@@ -292,7 +320,7 @@ void PruneScheduler::work(const std::stop_token &stop)
             continue; // The settings changed, or the engine is closing.
         lock.unlock();
         if (const auto reports = run(); !reports)
-            Log::warning("pruner", QStringLiteral("A scheduled run was skipped: ") + reports.error().message);
+            Log::warning("pruner", u"A scheduled run was skipped: "_s + reports.error().message);
         lock.lock();
     }
 }

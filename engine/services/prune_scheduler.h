@@ -55,7 +55,8 @@ private:
     void work(const std::stop_token &stop);
     void report(const PruneReport &report);
     void pruneEvents(int days);
-    PruneReport pruneChannel(const ChannelConfig &channel, const PrunerSettings &settings, const QString &archiveFolder, const std::stop_token &stop);
+    PruneReport pruneChannel(const ChannelConfig &channel, const PrunerSettings &settings,
+                             const QString &archiveFolder, const std::stop_token &stop);
 
     ChannelDirectory &m_channels;
     const Stores m_stores;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/reader_thread.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/thread_name.h"
 
 namespace millrace {
@@ -28,7 +29,7 @@ void ReaderThread::read(std::function<void(MessageReader &)> job)
 
 void ReaderThread::work(MessageStore &store)
 {
-    const ThreadName name(QStringLiteral("Message Reader Thread"));
+    const ThreadName name(u"Message Reader Thread"_s);
     std::unique_ptr<MessageReader> reader; // Opened lazily; most commands never read.
     std::unique_lock lock(m_mutex);
     for (;;) {

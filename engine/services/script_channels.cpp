@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/script_channels.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/services/channel_directory.h"
 
@@ -38,7 +39,8 @@ std::vector<ScriptChannels::Info> DirectoryScriptChannels::channels() const
     std::vector<Info> result;
     for (const ChannelSnapshot &shot : m_directory.snapshots()) {
         const Counters &counters = shot.statistics.current;
-        result.push_back({shot.id, shot.name, stateWord(shot.state), counters.received, counters.filtered, counters.sent, counters.error, counters.queued});
+        result.push_back({shot.id, shot.name, stateWord(shot.state), counters.received,
+                          counters.filtered, counters.sent, counters.error, counters.queued});
     }
     return result;
 }
@@ -47,10 +49,13 @@ Result<void> DirectoryScriptChannels::operate(const ChannelId &channel, Operatio
 {
     if (const auto config = m_directory.config(channel); !config)
         return config.error();
-    m_directory.post(channel, taskOf(operation), ChannelDirectory::Scope::Alone, [](Result<void> done) {
-        if (!done)
-            Log::warning("engine", QStringLiteral("A channel operation requested by a script failed: %1").arg(done.error().message));
-    });
+    m_directory.post(
+        channel, taskOf(operation), ChannelDirectory::Scope::Alone, [](Result<void> done) {
+            if (!done)
+                Log::warning("engine",
+                             u"A channel operation requested by a script failed: %1"_s.arg(
+                                 done.error().message));
+        });
     return {};
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The workspace's channels as ChannelUtil sees and steers them, over the directory. spec/scripting.md. Any thread.
+// The workspace's channels as ChannelUtil sees and steers them, over the directory.
+// spec/scripting.md. Any thread.
 
 #include "engine/script/script_services.h"
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/shared_code.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 
 namespace millrace {
@@ -18,14 +20,17 @@ std::set<CodeContext> channelContexts(std::set<CodeContext> contexts)
 
 } // namespace
 
-SharedCode::SharedCode(const std::vector<CodeTemplate> &templates, const ChannelScripts &globalScripts)
+SharedCode::SharedCode(const std::vector<CodeTemplate> &templates,
+                       const ChannelScripts &globalScripts)
 {
     for (const CodeTemplate &codeTemplate : templates) {
-        if (std::set<CodeContext> contexts = channelContexts(codeTemplate.contexts); !contexts.empty())
+        if (std::set<CodeContext> contexts = channelContexts(codeTemplate.contexts);
+            !contexts.empty())
             m_parts[codeTemplate.id] = {codeTemplate.name, codeTemplate.code, std::move(contexts)};
     }
-    const std::pair<QString, QString> scripts[] = {{QStringLiteral("Global preprocessor"), globalScripts.preprocessing},
-                                                   {QStringLiteral("Global postprocessor"), globalScripts.postprocessing}};
+    const std::pair<QString, QString> scripts[] = {
+        {u"Global preprocessor"_s, globalScripts.preprocessing},
+        {u"Global postprocessor"_s, globalScripts.postprocessing}};
     for (const auto &[name, text] : scripts) {
         if (!text.trimmed().isEmpty())
             m_parts[name] = {name, text.toUtf8(), {}};
@@ -37,7 +42,8 @@ QStringList SharedCode::changesTo(const SharedCode &newer) const
     QStringList changed;
     for (const auto &[id, part] : m_parts) {
         const auto found = newer.m_parts.find(id);
-        if (found == newer.m_parts.end() || found->second.code != part.code || found->second.contexts != part.contexts)
+        if (found == newer.m_parts.end() || found->second.code != part.code
+            || found->second.contexts != part.contexts)
             changed << part.name;
     }
     for (const auto &[id, part] : newer.m_parts) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/workspace_keys.h"
 
+#include "engine/base/literals.h"
 #include "engine/store/configuration_store.h"
 
 #include <QRandomGenerator>
@@ -12,8 +13,8 @@ namespace millrace {
 namespace {
 
 constexpr qsizetype keyBytes = 32; // AES-256
-const QString category = QStringLiteral("core");
-const QString keyName = QStringLiteral("encryption.key");
+const QString category = u"core"_s;
+const QString keyName = u"encryption.key"_s;
 
 QByteArray newKey()
 {
@@ -34,10 +35,14 @@ Result<QByteArray> WorkspaceKeys::encryptionKey()
         return saved.error();
     QByteArray key = QByteArray::fromBase64(saved->value_or(QString()).toLatin1());
     if (*saved && key.size() != keyBytes) // A new key could not decrypt existing data.
-        return Error{ErrorCode::Corrupt, QStringLiteral("The workspace's encryption key is damaged: the setting %1 of %2").arg(keyName, category)};
+        return Error{ErrorCode::Corrupt,
+                     u"The workspace's encryption key is damaged: the setting %1 of %2"_s.arg(
+                         keyName, category)};
     if (!*saved) {
         key = newKey();
-        if (const Result<void> written = m_settings.saveSetting(category, keyName, QString::fromLatin1(key.toBase64())); !written)
+        if (const Result<void> written = m_settings.saveSetting(
+                category, keyName, QString::fromLatin1(key.toBase64()));
+            !written)
             return written.error();
     }
     m_key = key;

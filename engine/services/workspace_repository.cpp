@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/workspace_repository.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel_xml/revision.h"
 
@@ -10,12 +11,12 @@ namespace millrace {
 
 namespace {
 
-const QString settingsCategory = QStringLiteral("core"); // The same as in OIE.
-const QString partsCategory = QStringLiteral("workspace");
-const QString groupsName = QStringLiteral("channelGroups");
-const QString tagsName = QStringLiteral("channelTags");
-const QString librariesName = QStringLiteral("codeTemplateLibraries");
-const QString configurationName = QStringLiteral("configurationMap");
+const QString settingsCategory = u"core"_s; // The same as in OIE.
+const QString partsCategory = u"workspace"_s;
+const QString groupsName = u"channelGroups"_s;
+const QString tagsName = u"channelTags"_s;
+const QString librariesName = u"codeTemplateLibraries"_s;
+const QString configurationName = u"configurationMap"_s;
 
 ValueMap valuesOf(const ConfigurationMap &map)
 {
@@ -29,13 +30,15 @@ ValueMap valuesOf(const ConfigurationMap &map)
 template<typename T>
 void countRevision(T &item, const std::vector<T> &old)
 {
-    const auto before = std::find_if(old.begin(), old.end(), [&](const T &other) { return other.id == item.id; });
+    const auto before = std::find_if(old.begin(), old.end(),
+                                     [&](const T &other) { return other.id == item.id; });
     if (before == old.end())
         return;
     T compared = item;
     compared.revision = before->revision;
     compared.document = before->document; // Ignore its revisions and timestamps.
-    item.revision = std::max(item.revision, compared == *before ? before->revision : nextRevision(before->revision));
+    item.revision = std::max(
+        item.revision, compared == *before ? before->revision : nextRevision(before->revision));
 }
 
 } // namespace
@@ -48,14 +51,16 @@ std::vector<T> WorkspaceRepository::get(StoredList<T> Parts::*part) const
 }
 
 template<typename T>
-Result<void> WorkspaceRepository::store(StoredList<T> Parts::*part, std::vector<T> items, const QString &name)
+Result<void> WorkspaceRepository::store(StoredList<T> Parts::*part, std::vector<T> items,
+                                        const QString &name)
 {
     StoredList<T> list{std::move(items)};
     {
         const std::lock_guard lock(m_mutex);
         list.unread = (m_parts.*part).unread;
     }
-    if (auto saved = m_store.saveSetting(partsCategory, name, QString::fromUtf8(writeStored(list))); !saved)
+    if (auto saved = m_store.saveSetting(partsCategory, name, QString::fromUtf8(writeStored(list)));
+        !saved)
         return saved;
     const std::lock_guard lock(m_mutex);
     m_parts.*part = std::move(list);
@@ -64,15 +69,18 @@ Result<void> WorkspaceRepository::store(StoredList<T> Parts::*part, std::vector<
 }
 
 template<typename T>
-void WorkspaceRepository::loadPart(StoredList<T> Parts::*part, const std::map<QString, QString> &stored, const QString &name,
-                                StoredList<T> (*read)(const QByteArray &))
+void WorkspaceRepository::loadPart(StoredList<T> Parts::*part,
+                                   const std::map<QString, QString> &stored, const QString &name,
+                                   StoredList<T> (*read)(const QByteArray &))
 {
     const auto found = stored.find(name);
     if (found == stored.end())
         return;
     StoredList<T> list = read(found->second.toUtf8());
     for (const QString &problem : list.problems)
-        Log::error("engine", QStringLiteral("Part of the stored %1 can't be read; it is preserved but not used. %2").arg(name, problem));
+        Log::error("engine",
+                   u"Part of the stored %1 can't be read; it is preserved but not used. %2"_s.arg(
+                       name, problem));
     const std::lock_guard lock(m_mutex);
     m_parts.*part = std::move(list);
 }
@@ -182,14 +190,17 @@ Result<void> WorkspaceRepository::put(std::vector<CodeTemplateLibrary> libraries
         return checked;
     const std::vector<CodeTemplateLibrary> old = this->libraries();
     for (CodeTemplateLibrary &library : libraries) {
-        const auto before = std::find_if(old.begin(), old.end(), [&](const CodeTemplateLibrary &one) { return one.id == library.id; });
+        const auto before = std::find_if(
+            old.begin(), old.end(),
+            [&](const CodeTemplateLibrary &one) { return one.id == library.id; });
         if (before != old.end()) {
             for (CodeTemplate &codeTemplate : library.templates)
                 countRevision(codeTemplate, before->templates);
         }
         countRevision(library, old);
     }
-    return libraries == old ? Result<void>() : store(&Parts::libraries, std::move(libraries), librariesName);
+    return libraries == old ? Result<void>()
+                            : store(&Parts::libraries, std::move(libraries), librariesName);
 }
 
 Result<void> WorkspaceRepository::put(ConfigurationMap map)
@@ -253,7 +264,8 @@ Result<void> WorkspaceRepository::takeLibraries(const std::vector<CodeTemplateLi
     return put(std::move(all));
 }
 
-Result<QStringList> WorkspaceRepository::takeBundledLibraries(const std::vector<CodeTemplateLibrary> &others)
+Result<QStringList> WorkspaceRepository::takeBundledLibraries(
+    const std::vector<CodeTemplateLibrary> &others)
 {
     const std::lock_guard saving(m_saveMutex);
     std::vector<CodeTemplateLibrary> all = libraries();

@@ -77,7 +77,8 @@ private:
     template<typename T>
     Result<void> store(StoredList<T> Parts::*part, std::vector<T> items, const QString &name);
     template<typename T>
-    void loadPart(StoredList<T> Parts::*part, const std::map<QString, QString> &stored, const QString &name, StoredList<T> (*read)(const QByteArray &));
+    void loadPart(StoredList<T> Parts::*part, const std::map<QString, QString> &stored,
+                  const QString &name, StoredList<T> (*read)(const QByteArray &));
 
     ConfigurationStore &m_store;
     ConfigurationValues m_configurationValues;

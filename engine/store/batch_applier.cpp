@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/batch_applier.h"
 
+#include "engine/base/literals.h"
 #include "engine/store/message_rows.h"
 
 #include <QVariant>
@@ -51,9 +52,9 @@ void bindValue(SqlStatement &statement, int parameter, const Value &value)
 } // namespace
 
 BatchApplier::BatchApplier(SqlConnection &connection, std::shared_ptr<const ChannelTables> tables)
-    : m_connection(connection), m_tables(std::move(tables)), m_serverId(m_tables->serverId), m_local(m_tables->local), m_columns(m_tables->columns)
-{
-}
+    : m_connection(connection), m_tables(std::move(tables)), m_serverId(m_tables->serverId),
+      m_local(m_tables->local), m_columns(m_tables->columns)
+{}
 
 Result<void> BatchApplier::apply(WriteBatch &batch)
 {
@@ -76,7 +77,9 @@ Result<void> BatchApplier::run(const WriteBatch::InsertMessage &operation)
     (*sql)->bind(4, qint64(operation.processed));
     bindOptional(**sql, 5, operation.originalId);
     bindOptional(**sql, 6, operation.importId);
-    const QByteArray importChannel = operation.importChannelId.isEmpty() ? QByteArray() : operation.importChannelId.toUtf8();
+    const QByteArray importChannel = operation.importChannelId.isEmpty()
+        ? QByteArray()
+        : operation.importChannelId.toUtf8();
     (*sql)->bindText(7, importChannel);
     return (*sql)->post();
 }
@@ -86,38 +89,48 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
 {
     QString connectors;
     if (operation.destinations) {
-        connectors = QStringLiteral(" IN (0");
+        connectors = u" IN (0"_s;
         for (const MetaDataId id : *operation.destinations)
-            connectors += QStringLiteral(",%1").arg(id);
+            connectors += u",%1"_s.arg(id);
         connectors += u')';
     }
-    const QString byId = connectors.isEmpty() ? QString() : QStringLiteral(" AND id") + connectors;
-    const QString byOwner = connectors.isEmpty() ? QString() : QStringLiteral(" AND metadata_id") + connectors;
+    const QString byId = connectors.isEmpty() ? QString() : u" AND id"_s + connectors;
+    const QString byOwner = connectors.isEmpty() ? QString() : u" AND metadata_id"_s + connectors;
     operation.counted.clear(); // a batch may be applied again after its group was rolled back
     {
         Result<QSqlQuery> rows = m_connection.query(
-            QStringLiteral("SELECT c.id, c.status FROM d_mm%1 c, d_m%1 m WHERE c.message_id = ? AND m.id = c.message_id AND m.import_id IS NULL"
-                           " AND c.server_id = ?").arg(m_local) + QString(byId).replace(QStringLiteral(" id"), QStringLiteral(" c.id")),
+            u"SELECT c.id, c.status FROM d_mm%1 c, d_m%1 m WHERE c.message_id = ? "
+            "AND m.id = c.message_id AND m.import_id IS NULL"
+            " AND c.server_id = ?"_s.arg(m_local)
+                + QString(byId).replace(u" id"_s, u" c.id"_s),
             {operation.messageId, QString::fromUtf8(m_serverId)});
         if (!rows)
             return rows.error();
         while (rows->next())
             operation.counted.push_back({rows->value(0).toInt(), statusOf(rows->value(1))});
     }
-    const std::pair<const char *, QString> tables[] = {{"d_ma", {}}, {"d_mcm", byOwner}, {"d_mc", byOwner}, {"d_mm", byId}};
+    const std::pair<const char *, QString> tables[] = {
+        {"d_ma", {}}, {"d_mcm", byOwner}, {"d_mc", byOwner}, {"d_mm", byId}};
     for (const auto &[table, some] : tables) {
         const Result<void> deleted = m_connection.execute(
-            QStringLiteral("DELETE FROM %1%2 WHERE message_id = %3").arg(QLatin1String(table)).arg(m_local).arg(operation.messageId).toUtf8() + some.toUtf8());
+            u"DELETE FROM %1%2 WHERE message_id = %3"_s.arg(QLatin1String(table))
+                .arg(m_local)
+                .arg(operation.messageId)
+                .toUtf8()
+            + some.toUtf8());
         if (!deleted)
             return deleted;
     }
     const Result<int> reset = m_connection.change(
-        QStringLiteral("UPDATE d_m%1 SET processed = FALSE, import_id = NULL, import_channel_id = NULL WHERE id = %2 AND processed = TRUE")
-            .arg(m_local).arg(operation.messageId).toUtf8());
+        u"UPDATE d_m%1 SET processed = FALSE, import_id = NULL, import_channel_id = "
+        "NULL WHERE id = %2 AND processed = TRUE"_s.arg(m_local)
+            .arg(operation.messageId)
+            .toUtf8());
     if (!reset)
         return reset.error();
     if (*reset == 0)
-        return Error{ErrorCode::NotFound, QStringLiteral("message %1 is gone, or still being processed").arg(operation.messageId)};
+        return Error{ErrorCode::NotFound,
+                     u"message %1 is gone, or still being processed"_s.arg(operation.messageId)};
     return {};
 }
 
@@ -144,7 +157,8 @@ Result<void> BatchApplier::run(const WriteBatch::StoreContent &operation)
     const Result<SqlStatement *> sql = statement(Sql::StoreContent);
     if (!sql)
         return sql.error();
-    const QByteArray dataType = operation.dataType.isEmpty() ? QByteArray() : operation.dataType.toUtf8();
+    const QByteArray dataType = operation.dataType.isEmpty() ? QByteArray()
+                                                             : operation.dataType.toUtf8();
     (*sql)->bind(1, operation.messageId);
     (*sql)->bind(2, qint64(operation.metaDataId));
     (*sql)->bind(3, qint64(operation.type));
@@ -185,7 +199,8 @@ Result<void> BatchApplier::run(const WriteBatch::StoreMetaData &operation)
 
 Result<void> BatchApplier::run(const WriteBatch::UpdateStatus &operation)
 {
-    const Result<SqlStatement *> sql = statement(operation.send ? Sql::UpdateStatusAndSend : Sql::UpdateStatus);
+    const Result<SqlStatement *> sql = statement(operation.send ? Sql::UpdateStatusAndSend
+                                                                : Sql::UpdateStatus);
     if (!sql)
         return sql.error();
     const QByteArray status(1, char(operation.now));
@@ -239,7 +254,8 @@ Result<void> BatchApplier::run(const WriteBatch::RemoveContent &operation)
     if (const Result<void> locked = lockBefore(operation.when, operation.messageId); !locked)
         return locked;
     const bool all = operation.scope == WriteBatch::RemovalScope::All;
-    const Result<SqlStatement *> sql = statement(all ? Sql::RemoveContent : Sql::RemoveFilteredContent);
+    const Result<SqlStatement *> sql = statement(all ? Sql::RemoveContent
+                                                     : Sql::RemoveFilteredContent);
     if (!sql)
         return sql.error();
     (*sql)->bind(1, operation.messageId);
@@ -297,14 +313,16 @@ Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
         (*insert)->bind(4, qint64(segment));
         (*insert)->bind(5, qint64(size));
         (*insert)->bindBytes(6, part);
-        const Result<void> inserted = (*insert)->post(ExpectedRow{operation.messageId, sourceMetaDataId});
+        const Result<void> inserted = (*insert)->post(
+            ExpectedRow{operation.messageId, sourceMetaDataId});
         if (!inserted)
             return inserted;
     }
     return {};
 }
 
-Result<void> BatchApplier::addStatistics(std::optional<MetaDataId> connector, const ConnectorStatistics &difference)
+Result<void> BatchApplier::addStatistics(std::optional<MetaDataId> connector,
+                                         const ConnectorStatistics &difference)
 {
     const Result<SqlStatement *> sql = statement(Sql::AddStatistics);
     if (!sql)
@@ -315,7 +333,8 @@ Result<void> BatchApplier::addStatistics(std::optional<MetaDataId> connector, co
         (*sql)->bindNull(1);
     (*sql)->bindText(2, m_serverId);
     int parameter = 3;
-    for (qint64 Counters::*counter : {&Counters::received, &Counters::filtered, &Counters::sent, &Counters::error}) {
+    for (qint64 Counters::*counter :
+         {&Counters::received, &Counters::filtered, &Counters::sent, &Counters::error}) {
         (*sql)->bind(parameter++, difference.current.*counter);
         (*sql)->bind(parameter++, difference.lifetime.*counter);
     }
@@ -347,7 +366,9 @@ QByteArray BatchApplier::text(Sql which) const
 {
     if (which == Sql::StoreMetaData)
         return metaDataText();
-    return templateText(which).replace('@', QByteArray::number(m_local)).replace("GREATEST", m_connection.dialect().greatest);
+    return templateText(which)
+        .replace('@', QByteArray::number(m_local))
+        .replace("GREATEST", m_connection.dialect().greatest);
 }
 
 // text() replaces @ with the channel's number and GREATEST with the dialect's function.
@@ -356,46 +377,64 @@ QByteArray BatchApplier::templateText(Sql which) const
     // ?1 is the message, ?2 whether its removal is decided.
     static const QByteArray ifDecidedOrComplete =
         " AND (?2 = 1 OR (EXISTS (SELECT 1 FROM d_m@ WHERE id = ?1 AND processed)"
-        " AND NOT EXISTS (SELECT 1 FROM d_mm@ WHERE message_id = ?1 AND status NOT IN ('F', 'S', 'T'))))";
+        " AND NOT EXISTS (SELECT 1 FROM d_mm@ WHERE message_id = ?1 AND status NOT IN ('F', 'S', "
+        "'T'))))";
     switch (which) {
     case Sql::InsertMessage:
-        return "INSERT INTO d_m@ (id, server_id, received_date, processed, original_id, import_id, import_channel_id)"
+        return "INSERT INTO d_m@ (id, server_id, received_date, processed, original_id, import_id, "
+               "import_channel_id)"
                " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)";
     case Sql::InsertConnectorMessage:
-        return "INSERT INTO d_mm@ (message_id, id, server_id, received_date, status, connector_name, chain_id, order_id)"
+        return "INSERT INTO d_mm@ (message_id, id, server_id, received_date, status, "
+               "connector_name, chain_id, order_id)"
                " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)";
     case Sql::StoreContent:
-        return "INSERT INTO d_mc@ (message_id, metadata_id, content_type, data_type, is_compressed, content)"
-               " VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (message_id, metadata_id, content_type) DO UPDATE"
-               " SET data_type = excluded.data_type, is_compressed = excluded.is_compressed, content = excluded.content";
-    case Sql::DeleteContent: return "DELETE FROM d_mc@ WHERE message_id = ?1 AND metadata_id = ?2 AND content_type = ?3";
+        return "INSERT INTO d_mc@ (message_id, metadata_id, content_type, data_type, "
+               "is_compressed, content)"
+               " VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (message_id, metadata_id, "
+               "content_type) DO UPDATE"
+               " SET data_type = excluded.data_type, is_compressed = excluded.is_compressed, "
+               "content = excluded.content";
+    case Sql::DeleteContent:
+        return "DELETE FROM d_mc@ WHERE message_id = ?1 AND metadata_id = ?2 AND content_type = ?3";
     case Sql::UpdateStatus: return "UPDATE d_mm@ SET status = ?3 WHERE message_id = ?1 AND id = ?2";
     case Sql::UpdateStatusAndSend:
-        return "UPDATE d_mm@ SET status = ?3, send_attempts = ?4, send_date = ?5, response_date = ?6 WHERE message_id = ?1 AND id = ?2";
-    case Sql::UpdateErrorCode: return "UPDATE d_mm@ SET error_code = (error_code & ?4) | ?3 WHERE message_id = ?1 AND id = ?2";
+        return "UPDATE d_mm@ SET status = ?3, send_attempts = ?4, send_date = ?5, response_date = "
+               "?6 WHERE message_id = ?1 AND id = ?2";
+    case Sql::UpdateErrorCode:
+        return "UPDATE d_mm@ SET error_code = (error_code & ?4) | ?3 WHERE message_id = ?1 AND id "
+               "= ?2";
     case Sql::UpdateSend:
-        return "UPDATE d_mm@ SET send_attempts = ?3, send_date = ?4, response_date = ?5 WHERE message_id = ?1 AND id = ?2";
+        return "UPDATE d_mm@ SET send_attempts = ?3, send_date = ?4, response_date = ?5 WHERE "
+               "message_id = ?1 AND id = ?2";
     case Sql::MarkProcessed: return "UPDATE d_m@ SET processed = TRUE WHERE id = ?1";
-    case Sql::LockMessage: return "SELECT id FROM d_m@ WHERE id = ?1" + m_connection.dialect().lockForUpdate;
+    case Sql::LockMessage:
+        return "SELECT id FROM d_m@ WHERE id = ?1" + m_connection.dialect().lockForUpdate;
     case Sql::RemoveContent: return "DELETE FROM d_mc@ WHERE message_id = ?1" + ifDecidedOrComplete;
     case Sql::RemoveFilteredContent:
         return "DELETE FROM d_mc@ WHERE message_id = ?1 AND metadata_id IN"
-               " (SELECT id FROM d_mm@ WHERE message_id = ?1 AND status = 'F')" + ifDecidedOrComplete;
-    case Sql::RemoveAttachments: return "DELETE FROM d_ma@ WHERE message_id = ?1" + ifDecidedOrComplete;
+               " (SELECT id FROM d_mm@ WHERE message_id = ?1 AND status = 'F')"
+            + ifDecidedOrComplete;
+    case Sql::RemoveAttachments:
+        return "DELETE FROM d_ma@ WHERE message_id = ?1" + ifDecidedOrComplete;
     case Sql::RemoveAttachment: return "DELETE FROM d_ma@ WHERE message_id = ?1 AND id = ?2";
     case Sql::StoreAttachment: // There is no foreign key, so check that the message exists.
         return "INSERT INTO d_ma@ (message_id, id, type, segment_id, attachment_size, content)"
                " SELECT ?1, ?2, ?3, ?4, ?5, ?6 WHERE EXISTS (SELECT 1 FROM d_m@ WHERE id = ?1)";
     case Sql::AddStatistics:
-        return "INSERT INTO d_ms@ AS s (metadata_id, server_id, received, received_lifetime, filtered, filtered_lifetime,"
-               " sent, sent_lifetime, error, error_lifetime) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)"
+        return "INSERT INTO d_ms@ AS s (metadata_id, server_id, received, received_lifetime, "
+               "filtered, filtered_lifetime,"
+               " sent, sent_lifetime, error, error_lifetime) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, "
+               "?8, ?9, ?10)"
                " ON CONFLICT (coalesce(metadata_id, -1), server_id) DO UPDATE SET"
                " received = GREATEST(0, s.received + excluded.received),"
                " received_lifetime = GREATEST(0, s.received_lifetime + excluded.received_lifetime),"
                " filtered = GREATEST(0, s.filtered + excluded.filtered),"
                " filtered_lifetime = GREATEST(0, s.filtered_lifetime + excluded.filtered_lifetime),"
-               " sent = GREATEST(0, s.sent + excluded.sent), sent_lifetime = GREATEST(0, s.sent_lifetime + excluded.sent_lifetime),"
-               " error = GREATEST(0, s.error + excluded.error), error_lifetime = GREATEST(0, s.error_lifetime + excluded.error_lifetime)";
+               " sent = GREATEST(0, s.sent + excluded.sent), sent_lifetime = GREATEST(0, "
+               "s.sent_lifetime + excluded.sent_lifetime),"
+               " error = GREATEST(0, s.error + excluded.error), error_lifetime = GREATEST(0, "
+               "s.error_lifetime + excluded.error_lifetime)";
     case Sql::StoreNextId: return "UPDATE d_msq@ SET id = GREATEST(id, ?1)";
     case Sql::StoreMetaData:
     case Sql::Count: break;
@@ -413,10 +452,11 @@ QByteArray BatchApplier::metaDataText() const
         const QByteArray name = Schema::quoted(column.name);
         names += ", " + name;
         parameters += ", ?" + QByteArray::number(parameter++);
-        updates += (updates.isEmpty() ? "" : ", ") + name + " = coalesce(excluded." + name + ", " + table + "." + name + ")";
+        updates += (updates.isEmpty() ? "" : ", ") + name + " = coalesce(excluded." + name + ", "
+            + table + "." + name + ")";
     }
-    return "INSERT INTO " + table + " (message_id, metadata_id" + names + ") VALUES (?1, ?2" + parameters
-        + ") ON CONFLICT (message_id, metadata_id) DO UPDATE SET " + updates;
+    return "INSERT INTO " + table + " (message_id, metadata_id" + names + ") VALUES (?1, ?2"
+        + parameters + ") ON CONFLICT (message_id, metadata_id) DO UPDATE SET " + updates;
 }
 
 } // namespace millrace

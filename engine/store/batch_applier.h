@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/db/sql_connection.h"
 #include "engine/model/statistics.h"
 #include "engine/store/schema.h"
-#include "engine/db/sql_connection.h"
 #include "engine/store/write_batch.h"
 
 #include <array>
@@ -38,15 +38,32 @@ public:
     Result<void> apply(WriteBatch &batch);
     /// Adds `difference` to a connector's stored counters, or to the channel totals if `connector`
     /// is empty. Counters do not drop below zero.
-    Result<void> addStatistics(std::optional<MetaDataId> connector, const ConnectorStatistics &difference);
+    Result<void> addStatistics(std::optional<MetaDataId> connector,
+                               const ConnectorStatistics &difference);
     /// Raises the stored next message ID to `next`. Never lowers it.
     Result<void> storeNextId(MessageId next);
 
 private:
     enum class Sql {
-        InsertMessage, InsertConnectorMessage, StoreContent, DeleteContent, StoreMetaData, UpdateStatus, UpdateStatusAndSend,
-        UpdateErrorCode, UpdateSend, MarkProcessed, LockMessage, RemoveContent, RemoveFilteredContent, RemoveAttachments, RemoveAttachment,
-        StoreAttachment, AddStatistics, StoreNextId, Count
+        InsertMessage,
+        InsertConnectorMessage,
+        StoreContent,
+        DeleteContent,
+        StoreMetaData,
+        UpdateStatus,
+        UpdateStatusAndSend,
+        UpdateErrorCode,
+        UpdateSend,
+        MarkProcessed,
+        LockMessage,
+        RemoveContent,
+        RemoveFilteredContent,
+        RemoveAttachments,
+        RemoveAttachment,
+        StoreAttachment,
+        AddStatistics,
+        StoreNextId,
+        Count
     };
 
     Result<void> run(const WriteBatch::InsertMessage &operation);
@@ -75,7 +92,8 @@ private:
     const QByteArray &m_serverId;
     const LocalChannelId m_local;
     const std::vector<MetaDataColumn> &m_columns;
-    std::array<std::unique_ptr<SqlStatement>, size_t(Sql::Count)> m_statements; // prepared when first used
+    std::array<std::unique_ptr<SqlStatement>, size_t(Sql::Count)>
+        m_statements; // prepared when first used
 };
 
 } // namespace millrace

@@ -40,11 +40,13 @@ public:
     virtual Result<void> removeStoredChannel(const ChannelId &id) = 0;
 
     /// Returns the value of a setting, or std::nullopt if it is not set.
-    virtual Result<std::optional<QString>> setting(const QString &category, const QString &name) = 0;
+    virtual Result<std::optional<QString>> setting(const QString &category,
+                                                   const QString &name) = 0;
     /// Returns all settings of `category`, keyed by name.
     virtual Result<std::map<QString, QString>> settings(const QString &category) = 0;
     virtual Result<void> removeSetting(const QString &category, const QString &name) = 0;
-    virtual Result<void> saveSetting(const QString &category, const QString &name, const QString &value) = 0;
+    virtual Result<void> saveSetting(const QString &category, const QString &name,
+                                     const QString &value) = 0;
 };
 
 } // namespace millrace

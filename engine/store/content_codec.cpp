@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/content_codec.h"
 
+#include "engine/base/literals.h"
+
 #include <zstd.h>
 
 #include <limits>
@@ -16,7 +18,11 @@ constexpr int compressionLevel = 1;
 template<auto free>
 struct FreeWith
 {
-    template<typename T> void operator()(T *p) const { free(p); }
+    template<typename T>
+    void operator()(T *p) const
+    {
+        free(p);
+    }
 };
 
 } // namespace
@@ -26,12 +32,14 @@ std::optional<QByteArray> compressContent(const QByteArray &content)
     if (content.size() < smallestCompressed)
         return std::nullopt;
     // Creating a context costs more than compressing a typical message.
-    thread_local const std::unique_ptr<ZSTD_CCtx, FreeWith<ZSTD_freeCCtx>> context{ZSTD_createCCtx()};
+    thread_local const std::unique_ptr<ZSTD_CCtx, FreeWith<ZSTD_freeCCtx>> context{
+        ZSTD_createCCtx()};
     if (!context)
         return std::nullopt;
     // Compression fails, as intended, unless it saves at least one byte.
     QByteArray compressed(content.size() - 1, Qt::Uninitialized);
-    const size_t size = ZSTD_compressCCtx(context.get(), compressed.data(), size_t(compressed.size()), content.constData(),
+    const size_t size = ZSTD_compressCCtx(context.get(), compressed.data(),
+                                          size_t(compressed.size()), content.constData(),
                                           size_t(content.size()), compressionLevel);
     if (ZSTD_isError(size))
         return std::nullopt;
@@ -41,14 +49,18 @@ std::optional<QByteArray> compressContent(const QByteArray &content)
 
 Result<QByteArray> decompressContent(const QByteArray &stored)
 {
-    thread_local const std::unique_ptr<ZSTD_DCtx, FreeWith<ZSTD_freeDCtx>> context{ZSTD_createDCtx()};
+    thread_local const std::unique_ptr<ZSTD_DCtx, FreeWith<ZSTD_freeDCtx>> context{
+        ZSTD_createDCtx()};
     const qint64 expected = decompressedSize(stored);
     if (!context || expected < 0)
-        return Error{ErrorCode::Corrupt, QStringLiteral("a compressed content has no valid header")};
+        return Error{ErrorCode::Corrupt, u"a compressed content has no valid header"_s};
     QByteArray content(expected, Qt::Uninitialized);
-    const size_t size = ZSTD_decompressDCtx(context.get(), content.data(), size_t(expected), stored.constData(), size_t(stored.size()));
+    const size_t size = ZSTD_decompressDCtx(context.get(), content.data(), size_t(expected),
+                                            stored.constData(), size_t(stored.size()));
     if (ZSTD_isError(size) || qint64(size) != expected)
-        return Error{ErrorCode::Corrupt, QStringLiteral("a compressed content can't be read: %1").arg(QLatin1String(ZSTD_getErrorName(size)))};
+        return Error{ErrorCode::Corrupt,
+                     u"a compressed content can't be read: %1"_s.arg(
+                         QLatin1String(ZSTD_getErrorName(size)))};
     return content;
 }
 

@@ -37,7 +37,8 @@ class DataPruner
 public:
     /// Archives the messages about to be pruned, in ascending order. Called before anything is
     /// removed; if it fails, nothing is pruned.
-    using Archive = std::function<Result<void>(MessageReader &reader, const std::vector<MessageId> &ids)>;
+    using Archive =
+        std::function<Result<void>(MessageReader &reader, const std::vector<MessageId> &ids)>;
 
     /// `store` must outlive the pruner.
     explicit DataPruner(MessageStore &store) : m_store(store) {}
@@ -47,11 +48,14 @@ public:
     ///
     /// Fails with NotFound (unknown channel), Io, Corrupt or the error of `archive`. `statistics`
     /// counts what was removed, even after a failure.
-    Result<void> prune(const PruneRules &rules, const Archive &archive, const std::stop_token &stop, PruneStatistics &statistics);
+    Result<void> prune(const PruneRules &rules, const Archive &archive, const std::stop_token &stop,
+                       PruneStatistics &statistics);
 
 private:
-    Result<std::vector<MessageId>> candidates(MessageReader &reader, const MessageRemoval &removal, MessageId upTo, const std::stop_token &stop);
-    Result<void> remove(MessageRemoval removal, const std::vector<MessageId> &ids, int blockSize, const std::stop_token &stop, qint64 &removed);
+    Result<std::vector<MessageId>> candidates(MessageReader &reader, const MessageRemoval &removal,
+                                              MessageId upTo, const std::stop_token &stop);
+    Result<void> remove(MessageRemoval removal, const std::vector<MessageId> &ids, int blockSize,
+                        const std::stop_token &stop, qint64 &removed);
 
     MessageStore &m_store;
 };

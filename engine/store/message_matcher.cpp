@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/message_matcher.h"
 
+#include "engine/base/literals.h"
+
 #include <QStringList>
 
 #include <algorithm>
@@ -14,22 +16,31 @@ bool isAscii(const QString &text)
     return std::all_of(text.begin(), text.end(), [](QChar c) { return c.unicode() < 128; });
 }
 
-QRegularExpression wholeText(const QString &text, ColumnCondition::Comparison comparison, Qt::CaseSensitivity letters)
+QRegularExpression wholeText(const QString &text, ColumnCondition::Comparison comparison,
+                             Qt::CaseSensitivity letters)
 {
     QStringList parts;
-    for (const QString &part : comparison == ColumnCondition::Comparison::Wildcards ? text.split(u'*') : QStringList(text))
+    for (const QString &part : comparison == ColumnCondition::Comparison::Wildcards
+             ? text.split(u'*')
+             : QStringList(text))
         parts += QRegularExpression::escape(part);
-    return QRegularExpression(QRegularExpression::anchoredPattern(parts.join(QStringLiteral(".*"))),
+    return QRegularExpression(QRegularExpression::anchoredPattern(parts.join(u".*"_s)),
                               QRegularExpression::DotMatchesEverythingOption
-                                  | (letters == Qt::CaseInsensitive ? QRegularExpression::CaseInsensitiveOption : QRegularExpression::NoPatternOption));
+                                  | (letters == Qt::CaseInsensitive
+                                         ? QRegularExpression::CaseInsensitiveOption
+                                         : QRegularExpression::NoPatternOption));
 }
 
 Result<QRegularExpression> patternOf(const QString &text)
 {
     // HL7's lines end in CR.
-    QRegularExpression pattern(QStringLiteral("(*ANYCRLF)") + text, QRegularExpression::CaseInsensitiveOption | QRegularExpression::MultilineOption);
+    QRegularExpression pattern(u"(*ANYCRLF)"_s + text,
+                               QRegularExpression::CaseInsensitiveOption
+                                   | QRegularExpression::MultilineOption);
     if (!pattern.isValid())
-        return Error{ErrorCode::Invalid, QStringLiteral("\"%1\" is not a valid regular expression: %2").arg(text, pattern.errorString())};
+        return Error{
+            ErrorCode::Invalid,
+            u"\"%1\" is not a valid regular expression: %2"_s.arg(text, pattern.errorString())};
     return pattern;
 }
 
@@ -39,7 +50,10 @@ Result<bool> isFound(const QRegularExpression &pattern, const QString &written, 
 {
     const QRegularExpressionMatch match = pattern.match(text);
     if (!match.isValid())
-        return Error{ErrorCode::Invalid, QStringLiteral("the expression \"%1\" exceeds the match limit on this message; simplify it").arg(written)};
+        return Error{
+            ErrorCode::Invalid,
+            u"the expression \"%1\" exceeds the match limit on this message; simplify it"_s.arg(
+                written)};
     return match.hasMatch();
 }
 
@@ -71,7 +85,9 @@ bool MessageMatcher::isEvaluatedInSql(const ColumnCondition &condition)
     const QString *text = condition.value.get<QString>();
     switch (condition.comparison) {
     case Pattern: return false;
-    case Wildcards: return text && condition.letters == Qt::CaseInsensitive && isAscii(*text); // LIKE of SQLite ignores case
+    case Wildcards:
+        return text && condition.letters == Qt::CaseInsensitive
+            && isAscii(*text); // LIKE of SQLite ignores case
     case Equal: return !text || condition.letters == Qt::CaseSensitive || isAscii(*text);
     default: return true;
     }
@@ -97,7 +113,8 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query)
         if (isEvaluatedInSql(condition))
             continue;
         const QString text = condition.value.toText();
-        const Result<QRegularExpression> pattern = condition.comparison == ColumnCondition::Comparison::Pattern
+        const Result<QRegularExpression> pattern = condition.comparison
+                == ColumnCondition::Comparison::Pattern
             ? patternOf(text)
             : Result<QRegularExpression>(wholeText(text, condition.comparison, condition.letters));
         if (!pattern)
@@ -113,19 +130,23 @@ QString MessageMatcher::contentClause() const
     std::vector<ContentType> types;
     for (const Text &text : m_contents)
         types.insert(types.end(), text.condition.types.begin(), text.condition.types.end());
-    if (std::none_of(m_contents.begin(), m_contents.end(), [](const Text &text) { return text.condition.types.empty(); }))
-        clause += QStringLiteral(" AND content_type IN (%1)").arg(numberList(types));
+    if (std::none_of(m_contents.begin(), m_contents.end(),
+                     [](const Text &text) { return text.condition.types.empty(); }))
+        clause += u" AND content_type IN (%1)"_s.arg(numberList(types));
     if (!m_connectors.empty())
-        clause += QStringLiteral(" AND metadata_id IN (%1)").arg(numberList(m_connectors));
+        clause += u" AND metadata_id IN (%1)"_s.arg(numberList(m_connectors));
     return clause;
 }
 
-Result<bool> MessageMatcher::columnsMatch(const std::vector<std::pair<MetaDataId, const ValueMap *>> &rows) const
+Result<bool> MessageMatcher::columnsMatch(
+    const std::vector<std::pair<MetaDataId, const ValueMap *>> &rows) const
 {
     for (const Column &column : m_columns) {
         bool isMet = false;
         for (const auto &[connector, values] : rows) {
-            const bool isLookedAt = m_connectors.empty() || std::find(m_connectors.begin(), m_connectors.end(), connector) != m_connectors.end();
+            const bool isLookedAt = m_connectors.empty()
+                || std::find(m_connectors.begin(), m_connectors.end(), connector)
+                    != m_connectors.end();
             if (isMet || !isLookedAt)
                 continue;
             const Result<bool> met = column.isMet(values->value(column.condition.column.toUpper()));
@@ -143,12 +164,15 @@ Result<bool> MessageMatcher::Text::isIn(const QByteArray &content) const
 {
     if (condition.kind == ContentCondition::Kind::Pattern)
         return isFound(pattern, condition.text, QString::fromUtf8(content));
-    return lower.isEmpty() ? QString::fromUtf8(content).contains(condition.text, Qt::CaseInsensitive) : content.toLower().contains(lower);
+    return lower.isEmpty()
+        ? QString::fromUtf8(content).contains(condition.text, Qt::CaseInsensitive)
+        : content.toLower().contains(lower);
 }
 
 Result<bool> MessageMatcher::Column::isMet(const Value &value) const
 {
-    return value.isNull() ? Result<bool>(false) : isFound(pattern, condition.value.toText(), value.toText());
+    return value.isNull() ? Result<bool>(false)
+                          : isFound(pattern, condition.value.toText(), value.toText());
 }
 
 Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArray &content)
@@ -156,7 +180,8 @@ Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArra
     for (size_t i = 0; i < m_found.size(); ++i) {
         const Text &text = m_matcher.m_contents[i];
         const std::vector<ContentType> &types = text.condition.types;
-        if (m_found[i] || (!types.empty() && std::find(types.begin(), types.end(), type) == types.end()))
+        if (m_found[i]
+            || (!types.empty() && std::find(types.begin(), types.end(), type) == types.end()))
             continue;
         const Result<bool> found = text.isIn(content);
         if (!found)

@@ -30,13 +30,16 @@ public:
     QString contentClause() const;
     /// Tests one message, given its custom metadata per connector. Fails with Invalid if a regular
     /// expression exceeds the matching limits.
-    Result<bool> columnsMatch(const std::vector<std::pair<MetaDataId, const ValueMap *>> &rows) const;
+    Result<bool> columnsMatch(
+        const std::vector<std::pair<MetaDataId, const ValueMap *>> &rows) const;
 
     /// Tests one message's content, a row at a time. The matcher must outlive the scan.
     class ContentScan
     {
     public:
-        explicit ContentScan(const MessageMatcher &matcher) : m_matcher(matcher), m_found(matcher.m_contents.size(), false) {}
+        explicit ContentScan(const MessageMatcher &matcher)
+            : m_matcher(matcher), m_found(matcher.m_contents.size(), false)
+        {}
         /// Scans one uncompressed row. Fails like columnsMatch().
         Result<void> take(ContentType type, const QByteArray &content);
         /// Returns true if further rows cannot change matches().

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/message_removal.h"
 
+#include "engine/base/literals.h"
+
 #include <QVariant>
 
 namespace millrace {
@@ -16,11 +18,13 @@ QString listOf(const Numbers &numbers)
     return texts.join(u',');
 }
 
-Result<std::vector<MessageId>> removableIds(SqlConnection &connection, LocalChannelId local, const MessageRemoval &removal,
-                                           std::span<const MessageId> ids)
+Result<std::vector<MessageId>> removableIds(SqlConnection &connection, LocalChannelId local,
+                                            const MessageRemoval &removal,
+                                            std::span<const MessageId> ids)
 {
     Result<QSqlQuery> rows = connection.query(
-        QStringLiteral("SELECT m.id FROM d_m%1 m WHERE m.id IN (%2)").arg(QString::number(local), listOf(ids)) + removableCondition(local, removal));
+        u"SELECT m.id FROM d_m%1 m WHERE m.id IN (%2)"_s.arg(QString::number(local), listOf(ids))
+        + removableCondition(local, removal));
     if (!rows)
         return rows.error();
     std::vector<MessageId> found;
@@ -29,10 +33,12 @@ Result<std::vector<MessageId>> removableIds(SqlConnection &connection, LocalChan
     return found;
 }
 
-Result<std::map<MetaDataId, qint64>> queuedRows(SqlConnection &connection, LocalChannelId local, const QString &where)
+Result<std::map<MetaDataId, qint64>> queuedRows(SqlConnection &connection, LocalChannelId local,
+                                                const QString &where)
 {
     Result<QSqlQuery> rows = connection.query(
-        QStringLiteral("SELECT id, count(*) FROM d_mm%1 WHERE %2 AND status = 'Q' AND id <> 0 GROUP BY id").arg(QString::number(local), where));
+        u"SELECT id, count(*) FROM d_mm%1 WHERE %2 AND status = 'Q' AND id <> 0 GROUP BY id"_s.arg(
+            QString::number(local), where));
     if (!rows)
         return rows.error();
     std::map<MetaDataId, qint64> queued;
@@ -41,9 +47,11 @@ Result<std::map<MetaDataId, qint64>> queuedRows(SqlConnection &connection, Local
     return queued;
 }
 
-Result<int> deleteFrom(SqlConnection &connection, const char *table, LocalChannelId local, const QString &where)
+Result<int> deleteFrom(SqlConnection &connection, const char *table, LocalChannelId local,
+                       const QString &where)
 {
-    return connection.change("DELETE FROM " + QByteArray(table) + QByteArray::number(local) + " WHERE " + where.toUtf8());
+    return connection.change("DELETE FROM " + QByteArray(table) + QByteArray::number(local)
+                             + " WHERE " + where.toUtf8());
 }
 
 } // namespace
@@ -53,20 +61,24 @@ QString removableCondition(LocalChannelId local, const MessageRemoval &removal)
     using Spare = MessageRemoval::Spare;
     QString condition;
     if (removal.spare != Spare::Nothing)
-        condition += QStringLiteral(" AND m.processed = TRUE");
+        condition += u" AND m.processed = TRUE"_s;
     if (removal.spare == Spare::Waiting || removal.spare == Spare::WaitingOrErrored) {
-        condition += QStringLiteral(" AND NOT EXISTS (SELECT 1 FROM d_mm%1 w WHERE w.message_id = m.id AND w.status IN (%2))")
-                         .arg(QString::number(local), removal.spare == Spare::Waiting ? QStringLiteral("'Q', 'P'") : QStringLiteral("'E', 'Q', 'P'"));
+        condition += u" AND NOT EXISTS (SELECT 1 FROM d_mm%1 w WHERE w.message_id = "
+                     "m.id AND w.status IN (%2))"_s.arg(
+                         QString::number(local),
+                         removal.spare == Spare::Waiting ? u"'Q', 'P'"_s : u"'E', 'Q', 'P'"_s);
     }
     if (removal.receivedBefore) {
-        condition += QStringLiteral(" AND EXISTS (SELECT 1 FROM d_mm%1 s WHERE s.message_id = m.id AND s.id = 0 AND s.received_date < %2)")
-                         .arg(local).arg(*removal.receivedBefore);
+        condition += u" AND EXISTS (SELECT 1 FROM d_mm%1 s WHERE s.message_id = m.id "
+                     "AND s.id = 0 AND s.received_date < %2)"_s.arg(local)
+                         .arg(*removal.receivedBefore);
     }
     return condition;
 }
 
 // Deletes child rows before their parents, so that there are never orphans.
-Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local, const MessageRemoval &removal, std::span<const MessageId> ids)
+Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local,
+                                 const MessageRemoval &removal, std::span<const MessageId> ids)
 {
     using Part = MessageRemoval::Part;
     SqlTransaction transaction(connection);
@@ -80,11 +92,13 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
     if (removable->empty())
         return slice;
 
-    const QString messages = QStringLiteral("message_id IN (%1)").arg(listOf(*removable));
+    const QString messages = u"message_id IN (%1)"_s.arg(listOf(*removable));
     const bool someConnectors = removal.part == Part::ConnectorMessages;
-    const QString connectors = someConnectors ? QStringLiteral(" IN (%1)").arg(listOf(removal.connectors)) : QString();
-    const QString byOwner = someConnectors ? messages + QStringLiteral(" AND metadata_id") + connectors : messages;
-    const QString byId = someConnectors ? messages + QStringLiteral(" AND id") + connectors : messages;
+    const QString connectors = someConnectors ? u" IN (%1)"_s.arg(listOf(removal.connectors))
+                                              : QString();
+    const QString byOwner = someConnectors ? messages + u" AND metadata_id"_s + connectors
+                                           : messages;
+    const QString byId = someConnectors ? messages + u" AND id"_s + connectors : messages;
     if (removal.part != Part::Contents) {
         Result<std::map<MetaDataId, qint64>> queued = queuedRows(connection, local, byId);
         if (!queued)
@@ -92,13 +106,18 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
         slice.queued = std::move(queued).value();
     }
 
-    struct Step { const char *table; QString where; bool isWanted; };
+    struct Step
+    {
+        const char *table;
+        QString where;
+        bool isWanted;
+    };
     const Step steps[] = {
         {"d_ma", messages, !someConnectors},
         {"d_mcm", byOwner, removal.part != Part::Contents},
         {"d_mc", byOwner, true},
         {"d_mm", byId, removal.part != Part::Contents},
-        {"d_m", QStringLiteral("id IN (%1)").arg(listOf(*removable)), removal.part == Part::Messages},
+        {"d_m", u"id IN (%1)"_s.arg(listOf(*removable)), removal.part == Part::Messages},
     };
     for (const Step &step : steps) {
         if (!step.isWanted)
@@ -110,16 +129,21 @@ Result<RemovedSlice> removeSlice(SqlConnection &connection, LocalChannelId local
             slice.counts.contents = *deleted;
     }
     const Result<void> committed = transaction.commit();
-    return committed ? Result<RemovedSlice>(std::move(slice)) : Result<RemovedSlice>(committed.error());
+    return committed ? Result<RemovedSlice>(std::move(slice))
+                     : Result<RemovedSlice>(committed.error());
 }
 
 QByteArray clearingSql(LocalChannelId local, const ClearStatisticsRequest &clearing)
 {
     static const std::pair<MessageStatus, const char *> columns[] = {
-        {MessageStatus::Received, "received"}, {MessageStatus::Filtered, "filtered"}, {MessageStatus::Sent, "sent"}, {MessageStatus::Error, "error"}};
+        {MessageStatus::Received, "received"},
+        {MessageStatus::Filtered, "filtered"},
+        {MessageStatus::Sent, "sent"},
+        {MessageStatus::Error, "error"}};
     QByteArrayList zeroes;
     for (const auto &[status, column] : columns) {
-        if (std::find(clearing.statuses.begin(), clearing.statuses.end(), status) == clearing.statuses.end())
+        if (std::find(clearing.statuses.begin(), clearing.statuses.end(), status)
+            == clearing.statuses.end())
             continue;
         zeroes += column + QByteArray(" = 0");
         if (clearing.includeLifetime)
@@ -134,7 +158,8 @@ QByteArray clearingSql(LocalChannelId local, const ClearStatisticsRequest &clear
         rows += "metadata_id IN (" + listOf(*clearing.connectors).toLatin1() + ")";
     if (zeroes.isEmpty() || rows.isEmpty())
         return {};
-    return "UPDATE d_ms" + QByteArray::number(local) + " SET " + zeroes.join(", ") + " WHERE " + rows.join(" OR ");
+    return "UPDATE d_ms" + QByteArray::number(local) + " SET " + zeroes.join(", ") + " WHERE "
+        + rows.join(" OR ");
 }
 
 } // namespace millrace

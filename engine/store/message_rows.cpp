@@ -26,16 +26,19 @@ ConnectorMessage connectorMessageOf(const QSqlQuery &row)
 MessageStatus statusOf(const QVariant &letter)
 {
     const QString text = letter.toString();
-    return text.isEmpty() ? MessageStatus::Error : statusFromLetter(text[0]).value_or(MessageStatus::Error);
+    return text.isEmpty() ? MessageStatus::Error
+                          : statusFromLetter(text[0]).value_or(MessageStatus::Error);
 }
 
 Result<QByteArray> contentOf(const QSqlQuery &row, int compressedColumn, int contentColumn)
 {
     const QByteArray stored = row.value(contentColumn).toByteArray();
-    return row.value(compressedColumn).toBool() ? decompressContent(stored) : Result<QByteArray>(stored);
+    return row.value(compressedColumn).toBool() ? decompressContent(stored)
+                                                : Result<QByteArray>(stored);
 }
 
-Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content, const QString &dataType)
+Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByteArray &content,
+                           const QString &dataType)
 {
     const auto placeMap = [&content](ValueMap &map) -> Result<void> {
         Result<ValueMap> read = mapFromStored(content);
@@ -57,15 +60,23 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     case ContentType::Transformed: owner.transformed = Content{content, dataType}; break;
     case ContentType::Encoded: owner.encoded = Content{content, dataType}; break;
     case ContentType::Sent: owner.sent = Content{content, dataType}; break;
-    case ContentType::ResponseTransformed: owner.responseTransformed = Content{content, dataType}; break;
-    case ContentType::Response: owner.responseDataType = dataType; return placeResponse(owner.response);
-    case ContentType::ProcessedResponse: owner.processedResponseDataType = dataType; return placeResponse(owner.processedResponse);
+    case ContentType::ResponseTransformed:
+        owner.responseTransformed = Content{content, dataType};
+        break;
+    case ContentType::Response:
+        owner.responseDataType = dataType;
+        return placeResponse(owner.response);
+    case ContentType::ProcessedResponse:
+        owner.processedResponseDataType = dataType;
+        return placeResponse(owner.processedResponse);
     case ContentType::ConnectorMap: return placeMap(owner.connectorMap);
     case ContentType::ChannelMap: return placeMap(owner.channelMap);
     case ContentType::ResponseMap: return placeMap(owner.responseMap);
     case ContentType::SourceMap: return placeMap(owner.sourceMap);
     case ContentType::ProcessingError: owner.processingError = QString::fromUtf8(content); break;
-    case ContentType::PostprocessorError: owner.postprocessorError = QString::fromUtf8(content); break;
+    case ContentType::PostprocessorError:
+        owner.postprocessorError = QString::fromUtf8(content);
+        break;
     case ContentType::ResponseError: owner.responseError = QString::fromUtf8(content); break;
     }
     return {};

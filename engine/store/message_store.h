@@ -3,11 +3,11 @@
 
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
+#include "engine/db/store_access.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/message_query.h"
 #include "engine/model/statistics.h"
-#include "engine/db/store_access.h"
 #include "engine/store/write_batch.h"
 
 #include <limits>
@@ -107,7 +107,8 @@ public:
     /// their Raw content, and the source's source map. Fails with NotFound for an unknown message.
     virtual Result<Message> load(const ChannelId &channelId, MessageId messageId) = 0;
     /// Returns up to `limit` IDs in ascending order, starting at `since`.
-    virtual Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since, int limit) = 0;
+    virtual Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since,
+                                               int limit) = 0;
     /// Counts the stored messages. Takes time proportional to their number.
     virtual Result<qint64> count(const ChannelId &channelId) = 0;
     /// Returns the highest stored message ID, or 0 if there is none.
@@ -115,26 +116,35 @@ public:
 
     /// Returns the IDs in (`after`, `upTo`] that `removal` would affect, ascending. Ignores
     /// `removal.ids`. For Part::Contents, skips messages without content or attachments.
-    virtual Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal, MessageId after, MessageId upTo) = 0;
+    virtual Result<std::vector<MessageId>> removableIds(const MessageRemoval &removal,
+                                                        MessageId after, MessageId upTo) = 0;
     /// Returns the ID range of the messages received in [`from`, `before`), if there are any.
-    virtual Result<std::optional<IdRange>> idsReceived(const ChannelId &channelId, std::optional<Timestamp> from,
+    virtual Result<std::optional<IdRange>> idsReceived(const ChannelId &channelId,
+                                                       std::optional<Timestamp> from,
                                                        std::optional<Timestamp> before) = 0;
 
     /// Returns this server's matching connector messages in ascending order, with content as in
     /// load(). RECEIVED matches only unprocessed messages. For RECEIVED, QUEUED and PENDING the
     /// cost does not depend on the size of the channel.
-    virtual Result<std::vector<ConnectorMessage>> connectorMessages(const ConnectorMessageQuery &query) = 0;
+    virtual Result<std::vector<ConnectorMessage>> connectorMessages(
+        const ConnectorMessageQuery &query) = 0;
     /// Counts the messages that connectorMessages() would return without a limit.
-    virtual Result<QueueExtent> queueExtent(const ChannelId &channelId, MetaDataId metaDataId, MessageStatus status) = 0;
+    virtual Result<QueueExtent> queueExtent(const ChannelId &channelId, MetaDataId metaDataId,
+                                            MessageStatus status) = 0;
     /// Returns up to `limit` IDs in (`after`, `upTo`], ascending, of this server's unprocessed
     /// messages whose source is past RECEIVED.
-    virtual Result<std::vector<MessageId>> unfinishedIds(const ChannelId &channelId, MessageId after, MessageId upTo, int limit) = 0;
+    virtual Result<std::vector<MessageId>> unfinishedIds(const ChannelId &channelId,
+                                                         MessageId after, MessageId upTo,
+                                                         int limit) = 0;
     /// Like unfinishedIds(), for messages that have a PENDING destination.
-    virtual Result<std::vector<MessageId>> pendingIds(const ChannelId &channelId, MessageId after, MessageId upTo, int limit) = 0;
+    virtual Result<std::vector<MessageId>> pendingIds(const ChannelId &channelId, MessageId after,
+                                                      MessageId upTo, int limit) = 0;
     /// Lists a message's attachments, sorted by ID. The list is empty for an unknown message.
-    virtual Result<std::vector<AttachmentInfo>> attachments(const ChannelId &channelId, MessageId messageId) = 0;
+    virtual Result<std::vector<AttachmentInfo>> attachments(const ChannelId &channelId,
+                                                            MessageId messageId) = 0;
     /// Returns an attachment with its content. Fails with NotFound if it does not exist.
-    virtual Result<Attachment> attachment(const ChannelId &channelId, MessageId messageId, const QString &id) = 0;
+    virtual Result<Attachment> attachment(const ChannelId &channelId, MessageId messageId,
+                                          const QString &id) = 0;
 };
 
 /// Stores the messages and statistics of all channels. See docs/storage.md.
@@ -149,7 +159,8 @@ public:
     /// Creates the channel's tables if necessary. Must return before the channel's first batch is
     /// submitted. Custom metadata columns are added and dropped to match `columns`; a column whose
     /// type changed loses its values. Fails with Invalid for a bad column name.
-    virtual Result<void> openChannel(const ChannelId &channelId, const std::vector<MetaDataColumn> &columns) = 0;
+    virtual Result<void> openChannel(const ChannelId &channelId,
+                                     const std::vector<MetaDataColumn> &columns) = 0;
     /// Deletes the channel's messages and statistics. Space is freed in the background.
     virtual Result<void> removeChannel(const ChannelId &channelId) = 0;
     /// Deletes all messages in constant time and frees their space in the background. Keeps the
@@ -172,7 +183,10 @@ public:
     /// channel or a row to update is missing), Io or Stopped.
     virtual Result<void> wait(const CommitTicket &ticket) = 0;
     /// Submits the batch and waits for it.
-    Result<void> commit(WriteBatch batch, Durability durability) { return wait(submit(std::move(batch), durability)); }
+    Result<void> commit(WriteBatch batch, Durability durability)
+    {
+        return wait(submit(std::move(batch), durability));
+    }
 
     /// Returns the counters as of the last commit. They are zero for an unknown channel, and after
     /// a read error, which is logged.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/schema.h"
 
+#include "engine/base/literals.h"
+
 #include <QVariant>
 
 #include <algorithm>
@@ -25,7 +27,8 @@ QByteArray sqlName(MetaDataColumnType type, const SqlDialect &dialect)
 
 MetaDataColumnType columnType(const QByteArray &sql, const SqlDialect &dialect)
 {
-    for (const MetaDataColumnType type : {MetaDataColumnType::Number, MetaDataColumnType::Boolean, MetaDataColumnType::Timestamp}) {
+    for (const MetaDataColumnType type :
+         {MetaDataColumnType::Number, MetaDataColumnType::Boolean, MetaDataColumnType::Timestamp}) {
         if (sql == sqlName(type, dialect))
             return type;
     }
@@ -89,7 +92,8 @@ QByteArray withTypes(const char *sql, const SqlDialect &dialect)
         .replace("CLUSTERED", dialect.clustered);
 }
 
-Result<std::optional<qint64>> firstNumber(SqlConnection &connection, const QString &sql, const QVariantList &values = {})
+Result<std::optional<qint64>> firstNumber(SqlConnection &connection, const QString &sql,
+                                          const QVariantList &values = {})
 {
     Result<QSqlQuery> query = connection.query(sql, values);
     if (!query)
@@ -101,14 +105,18 @@ Result<std::optional<qint64>> firstNumber(SqlConnection &connection, const QStri
 
 Result<void> checkColumnNames(const std::vector<MetaDataColumn> &columns, const SqlDialect &dialect)
 {
-    std::set<QString> seen{QStringLiteral("MESSAGE_ID"), QStringLiteral("METADATA_ID")};
+    std::set<QString> seen{u"MESSAGE_ID"_s, u"METADATA_ID"_s};
     for (const MetaDataColumn &column : columns) {
         if (column.name.trimmed().isEmpty() || column.name.contains(QChar(u'\0')))
-            return Error{ErrorCode::Invalid, QStringLiteral("a custom metadata column has no name")};
+            return Error{ErrorCode::Invalid, u"a custom metadata column has no name"_s};
         if (!seen.insert(column.name.toUpper()).second)
-            return Error{ErrorCode::Invalid, QStringLiteral("custom metadata column %1: the name is taken").arg(column.name)};
-        if (dialect.maxColumnNameBytes > 0 && column.name.toUpper().toUtf8().size() > dialect.maxColumnNameBytes)
-            return Error{ErrorCode::Invalid, QStringLiteral("custom metadata column %1: the name is too long for the database").arg(column.name)};
+            return Error{ErrorCode::Invalid,
+                         u"custom metadata column %1: the name is taken"_s.arg(column.name)};
+        if (dialect.maxColumnNameBytes > 0
+            && column.name.toUpper().toUtf8().size() > dialect.maxColumnNameBytes)
+            return Error{ErrorCode::Invalid,
+                         u"custom metadata column %1: the name is too long for the database"_s.arg(
+                             column.name)};
     }
     return {};
 }
@@ -122,19 +130,23 @@ QByteArray quoted(const QString &name)
 
 Result<void> checkVersion(SqlConnection &connection)
 {
-    const auto tables = firstNumber(connection, connection.dialect().tableCountLike.arg(QStringLiteral("schema\\_version")));
+    const auto tables = firstNumber(connection,
+                                    connection.dialect().tableCountLike.arg(u"schema\\_version"_s));
     if (!tables)
         return tables.error();
     if (*tables != 1)
-        return Error{ErrorCode::Corrupt, QStringLiteral("%1 is not a Millrace database").arg(connection.name())};
-    const auto version = firstNumber(connection, QStringLiteral("SELECT max(version) FROM schema_version"));
+        return Error{ErrorCode::Corrupt, u"%1 is not a Millrace database"_s.arg(connection.name())};
+    const auto version = firstNumber(connection, u"SELECT max(version) FROM schema_version"_s);
     if (!version)
         return version.error();
     if (!version->has_value())
-        return Error{ErrorCode::Corrupt, QStringLiteral("%1 has no version").arg(connection.name())};
+        return Error{ErrorCode::Corrupt, u"%1 has no version"_s.arg(connection.name())};
     if (**version > currentVersion)
-        return Error{ErrorCode::Newer, QStringLiteral("%1 was written by a newer version of Millrace (schema version %2; this version supports %3)")
-                                           .arg(connection.name()).arg(**version).arg(currentVersion)};
+        return Error{ErrorCode::Newer,
+                     u"%1 was written by a newer version of Millrace (schema version "
+                     "%2; this version supports %3)"_s.arg(connection.name())
+                         .arg(**version)
+                         .arg(currentVersion)};
     return {};
 }
 
@@ -149,20 +161,25 @@ Result<void> prepareWorkspace(SqlConnection &connection)
     if (*tables != 0) {
         if (const Result<void> checked = checkVersion(connection); !checked)
             return checked;
-        if (const Result<void> made = connection.execute(withTypes(eventTable, connection.dialect())); !made)
+        if (const Result<void> made = connection.execute(
+                withTypes(eventTable, connection.dialect()));
+            !made)
             return made;
         return transaction.commit();
     }
-    const QByteArray sql = withTypes(workspaceTables, connection.dialect()) + withTypes(eventTable, connection.dialect()) + "INSERT INTO schema_version VALUES ("
+    const QByteArray sql = withTypes(workspaceTables, connection.dialect())
+        + withTypes(eventTable, connection.dialect()) + "INSERT INTO schema_version VALUES ("
         + QByteArray::number(currentVersion) + ");";
     if (const Result<void> made = connection.execute(sql); !made)
         return made;
     return transaction.commit();
 }
 
-Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection, const ChannelId &channelId)
+Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection,
+                                                     const ChannelId &channelId)
 {
-    return firstNumber(connection, QStringLiteral("SELECT local_channel_id FROM d_channels WHERE channel_id = ?"), {channelId});
+    return firstNumber(
+        connection, u"SELECT local_channel_id FROM d_channels WHERE channel_id = ?"_s, {channelId});
 }
 
 Result<LocalChannelId> createChannelTables(SqlConnection &connection, const ChannelId &channelId)
@@ -172,13 +189,16 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
         return existing.error();
     LocalChannelId local = existing->value_or(0);
     if (!existing->has_value()) {
-        const auto next = firstNumber(connection, QStringLiteral(
-            "SELECT 1 + %1((SELECT coalesce(max(local_channel_id), 0) FROM d_channels),"
-            " (SELECT coalesce(max(local_channel_id), 0) FROM removed_channels))").arg(QLatin1String(connection.dialect().greatest)));
+        const auto next = firstNumber(
+            connection,
+            u"SELECT 1 + %1((SELECT coalesce(max(local_channel_id), 0) FROM d_channels),"
+            " (SELECT coalesce(max(local_channel_id), 0) FROM removed_channels))"_s.arg(
+                QLatin1String(connection.dialect().greatest)));
         if (!next)
             return next.error();
         local = next->value_or(1);
-        const auto inserted = connection.query(QStringLiteral("INSERT INTO d_channels VALUES (?, ?)"), {local, channelId});
+        const auto inserted = connection.query(u"INSERT INTO d_channels VALUES (?, ?)"_s,
+                                               {local, channelId});
         if (!inserted)
             return inserted.error();
     }
@@ -199,17 +219,20 @@ Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &cha
     if (!local->has_value())
         return {};
     const QByteArray number = QByteArray::number(**local);
-    return connection.execute("INSERT INTO removed_channels VALUES (" + number + ");"
-                              "DELETE FROM d_channels WHERE local_channel_id = " + number + ";");
+    return connection.execute("INSERT INTO removed_channels VALUES (" + number
+                              + ");"
+                                "DELETE FROM d_channels WHERE local_channel_id = "
+                              + number + ";");
 }
 
-Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId, MessageId nextId)
+Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId,
+                                             MessageId nextId)
 {
     const auto old = localChannelId(connection, channelId);
     if (!old)
         return old.error();
     if (!old->has_value())
-        return Error{ErrorCode::NotFound, QStringLiteral("channel %1 has no tables").arg(channelId)};
+        return Error{ErrorCode::NotFound, u"channel %1 has no tables"_s.arg(channelId)};
     const Result<std::vector<MetaDataColumn>> columns = metaDataColumns(connection, **old);
     if (!columns)
         return columns.error();
@@ -221,26 +244,32 @@ Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const Ch
     if (const Result<void> made = reconcileMetaDataColumns(connection, *renewed, *columns); !made)
         return made.error();
     const QByteArray number = QByteArray::number(*renewed);
-    const Result<void> copied = connection.execute("INSERT INTO d_ms" + number + " SELECT * FROM d_ms" + QByteArray::number(**old) + ";"
-                                                   "UPDATE d_msq" + number + " SET id = " + QByteArray::number(nextId));
+    const Result<void> copied = connection.execute(
+        "INSERT INTO d_ms" + number + " SELECT * FROM d_ms" + QByteArray::number(**old)
+        + ";"
+          "UPDATE d_msq"
+        + number + " SET id = " + QByteArray::number(nextId));
     return copied ? renewed : Result<LocalChannelId>(copied.error());
 }
 
 Result<bool> freeRemovedSlice(SqlConnection &connection)
 {
     constexpr int messagesPerSlice = 50;
-    const auto local = firstNumber(connection, QStringLiteral("SELECT min(local_channel_id) FROM removed_channels"));
+    const auto local = firstNumber(connection,
+                                   u"SELECT min(local_channel_id) FROM removed_channels"_s);
     if (!local || !local->has_value())
         return local ? Result<bool>(false) : Result<bool>(local.error());
-    const auto oldest = connection.dialect().dropsTablesQuickly ? Result<std::optional<qint64>>(std::optional<qint64>())
-                                                         : firstNumber(connection, QStringLiteral("SELECT min(id) FROM d_m%1").arg(**local));
+    const auto oldest = connection.dialect().dropsTablesQuickly
+        ? Result<std::optional<qint64>>(std::optional<qint64>())
+        : firstNumber(connection, u"SELECT min(id) FROM d_m%1"_s.arg(**local));
     if (!oldest)
         return oldest.error();
 
     const QByteArray number = QByteArray::number(**local);
     QByteArray sql;
     if (oldest->has_value()) {
-        const QByteArray upTo = number + " WHERE message_id < " + QByteArray::number(**oldest + messagesPerSlice) + ";";
+        const QByteArray upTo = number + " WHERE message_id < "
+            + QByteArray::number(**oldest + messagesPerSlice) + ";";
         for (const char *table : {"d_mc", "d_mcm", "d_mm", "d_ma"})
             sql += "DELETE FROM " + QByteArray(table) + upTo;
         sql += "DELETE FROM d_m" + QByteArray(upTo).replace("message_id", "id");
@@ -258,14 +287,16 @@ Result<bool> freeRemovedSlice(SqlConnection &connection)
     return committed ? Result<bool>(true) : Result<bool>(committed.error());
 }
 
-Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId local, const std::vector<MetaDataColumn> &columns)
+Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId local,
+                                      const std::vector<MetaDataColumn> &columns)
 {
     if (const Result<void> valid = checkColumnNames(columns, connection.dialect()); !valid)
         return valid;
     const auto existing = metaDataColumns(connection, local);
     if (!existing)
         return existing.error();
-    const auto contains = [](const std::vector<MetaDataColumn> &list, const MetaDataColumn &wanted) {
+    const auto contains = [](const std::vector<MetaDataColumn> &list,
+                             const MetaDataColumn &wanted) {
         return std::any_of(list.begin(), list.end(), [&wanted](const MetaDataColumn &column) {
             return column.name == wanted.name.toUpper() && column.type == wanted.type;
         });
@@ -282,21 +313,24 @@ Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId 
     }
     for (const MetaDataColumn &column : wanted) {
         if (!contains(*existing, column))
-            sql += alter + " ADD COLUMN " + quoted(column.name) + " " + sqlName(column.type, connection.dialect()) + ";";
+            sql += alter + " ADD COLUMN " + quoted(column.name) + " "
+                + sqlName(column.type, connection.dialect()) + ";";
     }
     return sql.isEmpty() ? Result<void>() : connection.execute(sql);
 }
 
 Result<std::vector<MetaDataColumn>> metaDataColumns(SqlConnection &connection, LocalChannelId local)
 {
-    Result<QSqlQuery> query = connection.query(connection.dialect().columnsOf.arg(QStringLiteral("d_mcm%1").arg(local)));
+    Result<QSqlQuery> query = connection.query(
+        connection.dialect().columnsOf.arg(u"d_mcm%1"_s.arg(local)));
     if (!query)
         return query.error();
     std::vector<MetaDataColumn> columns;
     while (query->next()) {
         const QString name = query->value(0).toString();
         if (name != QLatin1String("message_id") && name != QLatin1String("metadata_id"))
-            columns.push_back({name, columnType(query->value(1).toByteArray(), connection.dialect()), {}});
+            columns.push_back(
+                {name, columnType(query->value(1).toByteArray(), connection.dialect()), {}});
     }
     return columns;
 }

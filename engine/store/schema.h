@@ -17,8 +17,8 @@
 /// They can all fail with Io, Busy or Corrupt.
 
 #include "engine/base/ids.h"
-#include "engine/model/channel_config.h"
 #include "engine/db/sql_connection.h"
+#include "engine/model/channel_config.h"
 
 #include <optional>
 #include <vector>
@@ -38,7 +38,8 @@ Result<void> prepareWorkspace(SqlConnection &connection);
 Result<void> checkVersion(SqlConnection &connection);
 
 /// Returns the channel's local number, or std::nullopt if it has no tables.
-Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection, const ChannelId &channelId);
+Result<std::optional<LocalChannelId>> localChannelId(SqlConnection &connection,
+                                                     const ChannelId &channelId);
 /// Creates the channel's number and tables if they are missing. Returns the number.
 Result<LocalChannelId> createChannelTables(SqlConnection &connection, const ChannelId &channelId);
 /// Detaches the channel from its tables and leaves them to freeRemovedSlice(). Dropping large
@@ -46,15 +47,18 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
 Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &channelId);
 /// Moves the channel to new, empty tables, keeping its custom metadata columns and statistics.
 /// Returns the new number. Fails with NotFound if the channel has no tables.
-Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId, MessageId nextId);
+Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const ChannelId &channelId,
+                                             MessageId nextId);
 /// Deletes a small part of the detached tables. Returns false if nothing was left.
 Result<bool> freeRemovedSlice(SqlConnection &connection);
 
 /// Adds and drops custom metadata columns to match `columns`. Fails with Invalid if a name is
 /// empty, duplicate, reserved or too long.
-Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId local, const std::vector<MetaDataColumn> &columns);
+Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId local,
+                                      const std::vector<MetaDataColumn> &columns);
 /// Returns the names and types of the existing custom metadata columns.
-Result<std::vector<MetaDataColumn>> metaDataColumns(SqlConnection &connection, LocalChannelId local);
+Result<std::vector<MetaDataColumn>> metaDataColumns(SqlConnection &connection,
+                                                    LocalChannelId local);
 
 /// Returns `name` as a quoted SQL identifier.
 QByteArray quoted(const QString &name);

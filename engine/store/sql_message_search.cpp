@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/store/sql_message_reader.h"
 
 #include "engine/store/message_matcher.h"
@@ -21,7 +22,7 @@ QString statusList(const std::vector<MessageStatus> &statuses)
 {
     QStringList letters;
     for (const MessageStatus status : statuses)
-        letters += QStringLiteral("'%1'").arg(QLatin1Char(char(status)));
+        letters += u"'%1'"_s.arg(QLatin1Char(char(status)));
     return letters.join(u',');
 }
 
@@ -32,24 +33,26 @@ QString connectorClause(const QString &column, const std::vector<MetaDataId> &co
     QStringList ids;
     for (const MetaDataId id : connectors)
         ids += QString::number(id);
-    return QStringLiteral(" AND %1 IN (%2)").arg(column, ids.join(u','));
+    return u" AND %1 IN (%2)"_s.arg(column, ids.join(u','));
 }
 
 bool areAllOf(std::initializer_list<MessageStatus> some, const std::vector<MessageStatus> &statuses)
 {
-    return !statuses.empty() && std::all_of(statuses.begin(), statuses.end(), [&some](MessageStatus status) {
-        return std::find(some.begin(), some.end(), status) != some.end();
-    });
+    return !statuses.empty()
+        && std::all_of(statuses.begin(), statuses.end(), [&some](MessageStatus status) {
+               return std::find(some.begin(), some.end(), status) != some.end();
+           });
 }
 
-void addRange(QStringList &clauses, QVariantList &values, const QString &column, const NumberRange &range)
+void addRange(QStringList &clauses, QVariantList &values, const QString &column,
+              const NumberRange &range)
 {
     if (range.from) {
-        clauses += column + QStringLiteral(" >= ?");
+        clauses += column + u" >= ?"_s;
         values += *range.from;
     }
     if (range.to) {
-        clauses += column + QStringLiteral(" <= ?");
+        clauses += column + u" <= ?"_s;
         values += *range.to;
     }
 }
@@ -60,28 +63,31 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
     QStringList clauses;
     // The unary + stops SQLite from using the date index, which would require a sort.
     if (query.receivedFrom) {
-        clauses += QStringLiteral("+m.received_date >= ?");
+        clauses += u"+m.received_date >= ?"_s;
         values += *query.receivedFrom;
     }
     if (query.receivedBefore) {
-        clauses += QStringLiteral("+m.received_date < ?");
+        clauses += u"+m.received_date < ?"_s;
         values += *query.receivedBefore;
     }
-    addRange(clauses, values, QStringLiteral("m.original_id"), query.originalId);
-    addRange(clauses, values, QStringLiteral("m.import_id"), query.importId);
+    addRange(clauses, values, u"m.original_id"_s, query.originalId);
+    addRange(clauses, values, u"m.import_id"_s, query.importId);
     if (query.isProcessed)
-        clauses += *query.isProcessed ? QStringLiteral("m.processed = TRUE") : QStringLiteral("m.processed = FALSE");
+        clauses += *query.isProcessed ? u"m.processed = TRUE"_s : u"m.processed = FALSE"_s;
     const auto add = [&](const char *table, const QString &where, bool exists) {
-        clauses += QStringLiteral("%1 (SELECT 1 FROM %2%3 x WHERE x.message_id = m.id%4)")
-                       .arg(exists ? QStringLiteral("EXISTS") : QStringLiteral("NOT EXISTS"), QLatin1String(table), QString::number(local), where);
+        clauses += u"%1 (SELECT 1 FROM %2%3 x WHERE x.message_id = m.id%4)"_s.arg(
+            exists ? u"EXISTS"_s : u"NOT EXISTS"_s, QLatin1String(table), QString::number(local),
+            where);
     };
-    const QString atConnectors = connectorClause(QStringLiteral("x.id"), query.connectors);
+    const QString atConnectors = connectorClause(u"x.id"_s, query.connectors);
     if (query.hasAttachment)
         add("d_ma", {}, *query.hasAttachment);
     if (query.hasError && !*query.hasError)
-        add("d_mm", QStringLiteral(" AND x.error_code <> 0") + atConnectors, false);
+        add("d_mm", u" AND x.error_code <> 0"_s + atConnectors, false);
     if (!query.withoutStatuses.empty())
-        add("d_mm", QStringLiteral(" AND x.status IN (%1)").arg(statusList(query.withoutStatuses)) + atConnectors, false);
+        add("d_mm",
+            u" AND x.status IN (%1)"_s.arg(statusList(query.withoutStatuses)) + atConnectors,
+            false);
     return clauses;
 }
 
@@ -90,12 +96,12 @@ QStringList connectorMessageClauses(const MessageQuery &query, QVariantList &val
 {
     QStringList clauses;
     if (!query.statuses.empty())
-        clauses += QStringLiteral("c.status IN (%1)").arg(statusList(query.statuses));
-    addRange(clauses, values, QStringLiteral("c.send_attempts"), query.attempts);
+        clauses += u"c.status IN (%1)"_s.arg(statusList(query.statuses));
+    addRange(clauses, values, u"c.send_attempts"_s, query.attempts);
     if (query.hasError.value_or(false))
-        clauses += QStringLiteral("c.error_code <> 0");
+        clauses += u"c.error_code <> 0"_s;
     if (!query.connectors.empty())
-        clauses += connectorClause(QStringLiteral("c.id"), query.connectors).sliced(5);
+        clauses += connectorClause(u"c.id"_s, query.connectors).sliced(5);
     return clauses;
 }
 
@@ -111,27 +117,31 @@ QVariant sqlValue(const Value &value)
 }
 
 // Returns the condition on a custom metadata row, aliased x.
-QString comparisonClause(const ColumnCondition &condition, const QString &column, QVariantList &values)
+QString comparisonClause(const ColumnCondition &condition, const QString &column,
+                         QVariantList &values)
 {
     using enum ColumnCondition::Comparison;
     const QString *text = condition.value.get<QString>();
     if (condition.comparison == HasValue)
-        return text ? QStringLiteral("%1 IS NOT NULL AND %1 <> ''").arg(column) : QStringLiteral("%1 IS NOT NULL").arg(column);
-    const bool anyCase = text && condition.letters == Qt::CaseInsensitive && text->toLower() != text->toUpper();
+        return text ? u"%1 IS NOT NULL AND %1 <> ''"_s.arg(column)
+                    : u"%1 IS NOT NULL"_s.arg(column);
+    const bool anyCase = text && condition.letters == Qt::CaseInsensitive
+        && text->toLower() != text->toUpper();
     if (condition.comparison == Wildcards) {
         values += likePattern(text->toLower());
-        return QStringLiteral("lower(%1) LIKE ? ESCAPE '\\'").arg(column);
+        return u"lower(%1) LIKE ? ESCAPE '\\'"_s.arg(column);
     }
-    values += anyCase && condition.comparison == Equal ? QVariant(text->toLower()) : sqlValue(condition.value);
+    values += anyCase && condition.comparison == Equal ? QVariant(text->toLower())
+                                                       : sqlValue(condition.value);
     switch (condition.comparison) {
-    case Less: return column + QStringLiteral(" < ?");
-    case LessOrEqual: return column + QStringLiteral(" <= ?");
-    case Greater: return column + QStringLiteral(" > ?");
-    case GreaterOrEqual: return column + QStringLiteral(" >= ?");
-    case Within: values += sqlValue(condition.end); return QStringLiteral("%1 >= ? AND %1 < ?").arg(column);
+    case Less: return column + u" < ?"_s;
+    case LessOrEqual: return column + u" <= ?"_s;
+    case Greater: return column + u" > ?"_s;
+    case GreaterOrEqual: return column + u" >= ?"_s;
+    case Within: values += sqlValue(condition.end); return u"%1 >= ? AND %1 < ?"_s.arg(column);
     default: break;
     }
-    return anyCase ? QStringLiteral("lower(%1) = ?").arg(column) : column + QStringLiteral(" = ?");
+    return anyCase ? u"lower(%1) = ?"_s.arg(column) : column + u" = ?"_s;
 }
 
 } // namespace
@@ -143,7 +153,8 @@ Result<MessagePage> SqlMessageReader::find(const MessageQuery &wanted)
         return local.error();
     MessageQuery query = wanted;
     MessagePage page;
-    const Result<std::vector<MessageId>> newest = idList(QStringLiteral("SELECT coalesce(max(id), 0) FROM d_m%1").arg(*local), {});
+    const Result<std::vector<MessageId>> newest = idList(
+        u"SELECT coalesce(max(id), 0) FROM d_m%1"_s.arg(*local), {});
     if (!newest)
         return newest.error();
     page.newestId = newest->front();
@@ -176,13 +187,16 @@ Result<std::vector<MessageId>> SqlMessageReader::findIds(const MessageQuery &wan
     const Result<bool> bounded = boundByDates(*local, query, lowestId);
     if (!bounded)
         return bounded.error();
-    return *bounded ? foundIds(*local, query, size_t(std::max(1, query.limit))) : std::vector<MessageId>();
+    return *bounded ? foundIds(*local, query, size_t(std::max(1, query.limit)))
+                    : std::vector<MessageId>();
 }
 
-Result<bool> SqlMessageReader::boundByDates(LocalChannelId local, MessageQuery &query, MessageId &lowestId)
+Result<bool> SqlMessageReader::boundByDates(LocalChannelId local, MessageQuery &query,
+                                            MessageId &lowestId)
 {
     const bool hasDates = query.receivedFrom || query.receivedBefore;
-    const bool isBounded = (query.since || !query.receivedFrom) && (query.before || !query.receivedBefore);
+    const bool isBounded = (query.since || !query.receivedFrom)
+        && (query.before || !query.receivedBefore);
     if (!hasDates || isBounded || !query.ids.empty()) // A paging caller supplies the bounds.
         return true;
     const auto range = idsReceivedIn(local, query.receivedFrom, query.receivedBefore);
@@ -196,12 +210,14 @@ Result<bool> SqlMessageReader::boundByDates(LocalChannelId local, MessageQuery &
     return true;
 }
 
-Result<std::vector<MessageId>> SqlMessageReader::foundIds(LocalChannelId local, MessageQuery query, size_t limit)
+Result<std::vector<MessageId>> SqlMessageReader::foundIds(LocalChannelId local, MessageQuery query,
+                                                          size_t limit)
 {
     const Result<MessageMatcher> matcher = MessageMatcher::of(query);
     if (!matcher)
         return matcher.error();
-    const size_t slice = matcher->readsContents() || matcher->readsColumns() ? size_t(searchSlice) : limit;
+    const size_t slice = matcher->readsContents() || matcher->readsColumns() ? size_t(searchSlice)
+                                                                             : limit;
     std::vector<MessageId> found;
     for (bool atEnd = false; !atEnd && found.size() < limit;) {
         Result<std::vector<MessageId>> ids = candidates(local, query, int(slice));
@@ -212,41 +228,44 @@ Result<std::vector<MessageId>> SqlMessageReader::foundIds(LocalChannelId local, 
             query.before = ids->back();
         if (const Result<void> kept = keepMatching(local, *matcher, *ids); !kept)
             return kept.error();
-        found.insert(found.end(), ids->begin(), ids->begin() + std::ptrdiff_t(std::min(ids->size(), limit - found.size())));
+        found.insert(found.end(), ids->begin(),
+                     ids->begin() + std::ptrdiff_t(std::min(ids->size(), limit - found.size())));
     }
     return found;
 }
 
-Result<std::vector<MessageId>> SqlMessageReader::candidates(LocalChannelId local, const MessageQuery &query, int limit)
+Result<std::vector<MessageId>> SqlMessageReader::candidates(LocalChannelId local,
+                                                            const MessageQuery &query, int limit)
 {
     using enum MessageStatus;
     const bool hasIndex = areAllOf({Error, Filtered, Pending, Queued}, query.statuses);
-    const QString id = hasIndex ? QStringLiteral("c.message_id") : QStringLiteral("m.id");
+    const QString id = hasIndex ? u"c.message_id"_s : u"m.id"_s;
     QVariantList values;
-    const QString atConnector = connectorMessageClauses(query, values).join(QStringLiteral(" AND "));
+    const QString atConnector = connectorMessageClauses(query, values).join(u" AND "_s);
     QString sql;
     if (hasIndex) // The query must repeat the partial index's condition.
-        sql = QStringLiteral("SELECT DISTINCT c.message_id FROM d_mm%1 c WHERE c.status IN ('E', 'F', 'P', 'Q') AND %2").arg(QString::number(local), atConnector);
+        sql = u"SELECT DISTINCT c.message_id FROM d_mm%1 c WHERE c.status IN ('E', "
+              "'F', 'P', 'Q') AND %2"_s.arg(QString::number(local), atConnector);
     else if (atConnector.isEmpty())
-        sql = QStringLiteral("SELECT m.id FROM d_m%1 m WHERE TRUE").arg(local);
+        sql = u"SELECT m.id FROM d_m%1 m WHERE TRUE"_s.arg(local);
     else
-        sql = QStringLiteral("SELECT m.id FROM d_m%1 m WHERE EXISTS (SELECT 1 FROM d_mm%1 c WHERE c.message_id = m.id AND %2)")
-                  .arg(QString::number(local), atConnector);
+        sql = u"SELECT m.id FROM d_m%1 m WHERE EXISTS (SELECT 1 FROM d_mm%1 c WHERE "
+              "c.message_id = m.id AND %2)"_s.arg(QString::number(local), atConnector);
     if (areAllOf({Received}, query.statuses)) // Uses the index of unprocessed messages.
-        sql += QStringLiteral(" AND m.processed = FALSE");
+        sql += u" AND m.processed = FALSE"_s;
     if (query.before) {
-        sql += QStringLiteral(" AND %1 < ?").arg(id);
+        sql += u" AND %1 < ?"_s.arg(id);
         values += *query.before;
     }
     if (query.since) {
-        sql += QStringLiteral(" AND %1 >= ?").arg(id);
+        sql += u" AND %1 >= ?"_s.arg(id);
         values += *query.since;
     }
     if (!query.ids.empty()) {
         QStringList ids;
         for (const MessageId wanted : query.ids)
             ids += QString::number(wanted);
-        sql += QStringLiteral(" AND %1 IN (%2)").arg(id, ids.join(u','));
+        sql += u" AND %1 IN (%2)"_s.arg(id, ids.join(u','));
     }
     QStringList ofMessage = messageClauses(local, query, values);
     const Result<QStringList> ofColumns = columnClauses(local, query, values);
@@ -254,37 +273,45 @@ Result<std::vector<MessageId>> SqlMessageReader::candidates(LocalChannelId local
         return ofColumns.error();
     ofMessage += *ofColumns;
     if (!ofMessage.isEmpty()) {
-        const QString clauses = ofMessage.join(QStringLiteral(" AND "));
-        sql += hasIndex ? QStringLiteral(" AND EXISTS (SELECT 1 FROM d_m%1 m WHERE m.id = c.message_id AND %2)").arg(QString::number(local), clauses)
-                        : QStringLiteral(" AND ") + clauses;
+        const QString clauses = ofMessage.join(u" AND "_s);
+        sql += hasIndex
+            ? u" AND EXISTS (SELECT 1 FROM d_m%1 m WHERE m.id = c.message_id AND %2)"_s.arg(
+                  QString::number(local), clauses)
+            : u" AND "_s + clauses;
     }
-    sql += QStringLiteral(" ORDER BY %1 DESC LIMIT ?").arg(id);
+    sql += u" ORDER BY %1 DESC LIMIT ?"_s.arg(id);
     values += limit;
     return idList(sql, values);
 }
 
-Result<QStringList> SqlMessageReader::columnClauses(LocalChannelId local, const MessageQuery &query, QVariantList &values)
+Result<QStringList> SqlMessageReader::columnClauses(LocalChannelId local, const MessageQuery &query,
+                                                    QVariantList &values)
 {
     QStringList clauses;
     if (query.columns.empty())
         return clauses;
-    const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(*m_connection, local);
+    const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(*m_connection,
+                                                                                local);
     if (!columns)
         return columns.error();
     for (const ColumnCondition &condition : query.columns) {
         if (!MessageMatcher::isEvaluatedInSql(condition))
             continue;
         const QString name = condition.column.toUpper();
-        const bool exists = std::any_of(columns->begin(), columns->end(), [&name](const MetaDataColumn &column) { return column.name == name; });
+        const bool exists = std::any_of(
+            columns->begin(), columns->end(),
+            [&name](const MetaDataColumn &column) { return column.name == name; });
         if (!exists) { // The column is created at the next deployment and has no values yet.
-            clauses += condition.wanted == Wanted::Present ? QStringLiteral("FALSE") : QStringLiteral("TRUE");
+            clauses += condition.wanted == Wanted::Present ? u"FALSE"_s : u"TRUE"_s;
             continue;
         }
-        const QString column = QStringLiteral("x.") + QString::fromUtf8(Schema::quoted(name));
+        const QString column = u"x."_s + QString::fromUtf8(Schema::quoted(name));
         const QString comparison = comparisonClause(condition, column, values);
-        clauses += QStringLiteral("%1 (SELECT 1 FROM d_mcm%2 x WHERE x.message_id = m.id")
-                       .arg(condition.wanted == Wanted::Present ? QStringLiteral("EXISTS") : QStringLiteral("NOT EXISTS"), QString::number(local))
-            + connectorClause(QStringLiteral("x.metadata_id"), query.connectors) + QStringLiteral(" AND ") + comparison + u')';
+        clauses += u"%1 (SELECT 1 FROM d_mcm%2 x WHERE x.message_id = m.id"_s.arg(
+                       condition.wanted == Wanted::Present ? u"EXISTS"_s : u"NOT EXISTS"_s,
+                       QString::number(local))
+            + connectorClause(u"x.metadata_id"_s, query.connectors) + u" AND "_s + comparison
+            + u')';
     }
     return clauses;
 }
@@ -292,13 +319,15 @@ Result<QStringList> SqlMessageReader::columnClauses(LocalChannelId local, const 
 namespace {
 
 // Keeps the IDs that match. Stops at the first error and adds the message ID to it.
-Result<void> filterIds(std::vector<MessageId> &ids, const std::function<Result<bool>(MessageId)> &matches)
+Result<void> filterIds(std::vector<MessageId> &ids,
+                       const std::function<Result<bool>(MessageId)> &matches)
 {
     std::vector<MessageId> kept;
     for (const MessageId id : ids) {
         const Result<bool> doesMatch = matches(id);
         if (!doesMatch)
-            return Error{doesMatch.error().code, QStringLiteral("Message %1: %2").arg(id).arg(doesMatch.error().message)};
+            return Error{doesMatch.error().code,
+                         u"Message %1: %2"_s.arg(id).arg(doesMatch.error().message)};
         if (*doesMatch)
             kept.push_back(id);
     }
@@ -308,7 +337,8 @@ Result<void> filterIds(std::vector<MessageId> &ids, const std::function<Result<b
 
 } // namespace
 
-Result<void> SqlMessageReader::keepMatching(LocalChannelId local, const MessageMatcher &matcher, std::vector<MessageId> &ids)
+Result<void> SqlMessageReader::keepMatching(LocalChannelId local, const MessageMatcher &matcher,
+                                            std::vector<MessageId> &ids)
 {
     if (matcher.readsColumns() && !ids.empty()) {
         QStringList list;
@@ -319,20 +349,26 @@ Result<void> SqlMessageReader::keepMatching(LocalChannelId local, const MessageM
             return columns.error();
         const auto columnsMatch = [&](MessageId id) {
             std::vector<std::pair<MetaDataId, const ValueMap *>> rows;
-            for (auto row = columns->lower_bound({id, 0}); row != columns->end() && row->first.first == id; ++row)
+            for (auto row = columns->lower_bound({id, 0});
+                 row != columns->end() && row->first.first == id; ++row)
                 rows.emplace_back(row->first.second, &row->second);
             return matcher.columnsMatch(rows);
         };
         if (const Result<void> kept = filterIds(ids, columnsMatch); !kept)
             return kept;
     }
-    return matcher.readsContents() ? filterIds(ids, [&](MessageId id) { return contentsMatch(local, id, matcher); }) : Result<void>();
+    return matcher.readsContents()
+        ? filterIds(ids, [&](MessageId id) { return contentsMatch(local, id, matcher); })
+        : Result<void>();
 }
 
-Result<bool> SqlMessageReader::contentsMatch(LocalChannelId local, MessageId messageId, const MessageMatcher &matcher)
+Result<bool> SqlMessageReader::contentsMatch(LocalChannelId local, MessageId messageId,
+                                             const MessageMatcher &matcher)
 {
     Result<QSqlQuery> rows = m_connection->query(
-        QStringLiteral("SELECT content_type, is_compressed, content FROM d_mc%1 WHERE message_id = ?").arg(local) + matcher.contentClause(), {messageId});
+        u"SELECT content_type, is_compressed, content FROM d_mc%1 WHERE message_id = ?"_s.arg(local)
+            + matcher.contentClause(),
+        {messageId});
     if (!rows)
         return rows.error();
     MessageMatcher::ContentScan scan(matcher);
@@ -340,13 +376,16 @@ Result<bool> SqlMessageReader::contentsMatch(LocalChannelId local, MessageId mes
         const Result<QByteArray> content = contentOf(*rows, 1, 2);
         if (!content)
             return content.error();
-        if (const Result<void> taken = scan.take(ContentType(rows->value(0).toInt()), *content); !taken)
+        if (const Result<void> taken = scan.take(ContentType(rows->value(0).toInt()), *content);
+            !taken)
             return taken.error();
     }
     return scan.matches();
 }
 
-Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &channelId, std::optional<Timestamp> from, std::optional<Timestamp> before)
+Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &channelId,
+                                                             std::optional<Timestamp> from,
+                                                             std::optional<Timestamp> before)
 {
     const Result<LocalChannelId> local = tablesOf(channelId);
     if (!local)
@@ -354,16 +393,18 @@ Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &ch
     return idsReceivedIn(*local, from, before);
 }
 
-Result<std::optional<IdRange>> SqlMessageReader::idsReceivedIn(LocalChannelId local, std::optional<Timestamp> from, std::optional<Timestamp> before)
+Result<std::optional<IdRange>> SqlMessageReader::idsReceivedIn(LocalChannelId local,
+                                                               std::optional<Timestamp> from,
+                                                               std::optional<Timestamp> before)
 {
-    QString sql = QStringLiteral("SELECT min(id), max(id) FROM d_m%1 WHERE TRUE").arg(local);
+    QString sql = u"SELECT min(id), max(id) FROM d_m%1 WHERE TRUE"_s.arg(local);
     QVariantList values;
     if (from) {
-        sql += QStringLiteral(" AND received_date >= ?");
+        sql += u" AND received_date >= ?"_s;
         values += *from;
     }
     if (before) {
-        sql += QStringLiteral(" AND received_date < ?");
+        sql += u" AND received_date < ?"_s;
         values += *before;
     }
     Result<QSqlQuery> row = m_connection->query(sql, values);

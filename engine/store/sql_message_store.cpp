@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/sql_message_store.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/db/sqlite_connection.h"
 #include "engine/store/content_codec.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/schema.h"
 #include "engine/store/sql_message_reader.h"
 #include "engine/store/statistics.h"
-#include "engine/db/sqlite_connection.h"
 #include "engine/store/writer_pool.h"
 
 #include <QUuid>
@@ -21,17 +22,19 @@ namespace millrace {
 
 namespace {
 
-const QString saveSettingSql = QStringLiteral("INSERT INTO configuration (category, name, value) VALUES (?, ?, ?)"
-                                              " ON CONFLICT (category, name) DO UPDATE SET value = excluded.value");
+const QString saveSettingSql =
+    u"INSERT INTO configuration (category, name, value) VALUES (?, ?, ?)"
+    " ON CONFLICT (category, name) DO UPDATE SET value = excluded.value"_s;
 
 Error notOpen(const ChannelId &channelId)
 {
-    return {ErrorCode::NotFound, QStringLiteral("channel %1 is not open in the store").arg(channelId)};
+    return {ErrorCode::NotFound, u"channel %1 is not open in the store"_s.arg(channelId)};
 }
 
 Result<void> prepareServerId(SqlConnection &connection, QByteArray &serverId)
 {
-    const QString select = QStringLiteral("SELECT value FROM configuration WHERE category = 'core' AND name = 'server.id'");
+    const QString select =
+        u"SELECT value FROM configuration WHERE category = 'core' AND name = 'server.id'"_s;
     {
         Result<QSqlQuery> query = connection.query(select);
         if (!query)
@@ -42,7 +45,8 @@ Result<void> prepareServerId(SqlConnection &connection, QByteArray &serverId)
         }
     }
     const QString made = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    const Result<QSqlQuery> insert = connection.query(QStringLiteral("INSERT INTO configuration VALUES ('core', 'server.id', ?)"), {made});
+    const Result<QSqlQuery> insert = connection.query(
+        u"INSERT INTO configuration VALUES ('core', 'server.id', ?)"_s, {made});
     if (!insert)
         return insert.error();
     serverId = made.toUtf8();
@@ -52,26 +56,31 @@ Result<void> prepareServerId(SqlConnection &connection, QByteArray &serverId)
 Result<ChannelStatistics> loadStatistics(SqlConnection &connection, LocalChannelId local)
 {
     ChannelStatistics statistics;
-    Result<QSqlQuery> rows = connection.query(QStringLiteral("SELECT metadata_id, received, received_lifetime, filtered, filtered_lifetime,"
-        " sent, sent_lifetime, error, error_lifetime FROM d_ms%1").arg(local));
+    Result<QSqlQuery> rows = connection.query(
+        u"SELECT metadata_id, received, received_lifetime, filtered, filtered_lifetime,"
+        " sent, sent_lifetime, error, error_lifetime FROM d_ms%1"_s.arg(local));
     if (!rows)
         return rows.error();
     while (rows->next()) {
-        ConnectorStatistics &row = rows->isNull(0) ? statistics.channel : statistics.connectors[rows->value(0).toInt()];
+        ConnectorStatistics &row = rows->isNull(0) ? statistics.channel
+                                                   : statistics.connectors[rows->value(0).toInt()];
         int column = 1;
-        for (qint64 Counters::*counter : {&Counters::received, &Counters::filtered, &Counters::sent, &Counters::error}) {
+        for (qint64 Counters::*counter :
+             {&Counters::received, &Counters::filtered, &Counters::sent, &Counters::error}) {
             row.current.*counter = rows->value(column++).toLongLong();
             row.lifetime.*counter = rows->value(column++).toLongLong();
         }
     }
     // The redundant IN term lets SQLite use the partial index.
     Result<QSqlQuery> queued = connection.query(
-        QStringLiteral("SELECT id, count(*) FROM d_mm%1 WHERE status = 'Q' AND status IN ('P', 'Q') AND id <> 0 GROUP BY id").arg(local));
+        u"SELECT id, count(*) FROM d_mm%1 WHERE status = 'Q' AND status IN ('P', "
+        "'Q') AND id <> 0 GROUP BY id"_s.arg(local));
     if (!queued)
         return queued.error();
     while (queued->next()) {
         const qint64 count = queued->value(1).toLongLong();
-        for (ConnectorStatistics *row : {&statistics.connectors[queued->value(0).toInt()], &statistics.channel}) {
+        for (ConnectorStatistics *row :
+             {&statistics.connectors[queued->value(0).toInt()], &statistics.channel}) {
             row->current.queued += count;
             row->lifetime.queued += count;
         }
@@ -82,7 +91,7 @@ Result<ChannelStatistics> loadStatistics(SqlConnection &connection, LocalChannel
 Result<MessageId> loadNextId(SqlConnection &connection, LocalChannelId local)
 {
     Result<QSqlQuery> query = connection.query(
-        QStringLiteral("SELECT (SELECT max(id) FROM d_msq%1), (SELECT max(id) FROM d_m%1)").arg(local));
+        u"SELECT (SELECT max(id) FROM d_msq%1), (SELECT max(id) FROM d_m%1)"_s.arg(local));
     if (!query)
         return query.error();
     query->next();
@@ -91,7 +100,7 @@ Result<MessageId> loadNextId(SqlConnection &connection, LocalChannelId local)
 
 Error noSuchChannel(const ChannelId &channelId)
 {
-    return {ErrorCode::NotFound, QStringLiteral("channel %1 has no messages here").arg(channelId)};
+    return {ErrorCode::NotFound, u"channel %1 has no messages here"_s.arg(channelId)};
 }
 
 void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 count)
@@ -107,12 +116,19 @@ void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 c
 Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOptions &options)
 {
     auto store = std::unique_ptr<SqlMessageStore>(new SqlMessageStore(options));
-    WriterPool::Options pool{.database = options.database, .access = options.access, .prepare = {}, .join = {}};
+    WriterPool::Options pool{
+        .database = options.database, .access = options.access, .prepare = {}, .join = {}};
     if (options.access == DatabaseAccess::ReadOnly) {
-        pool.prepare = pool.join = [](SqlConnection &connection) { return Schema::checkVersion(connection); };
+        pool.prepare = pool.join = [](SqlConnection &connection) {
+            return Schema::checkVersion(connection);
+        };
     } else {
-        pool.prepare = [store = store.get()](SqlConnection &connection) { return store->prepare(connection); };
-        pool.join = [store = store.get()](SqlConnection &connection) { return store->join(connection); };
+        pool.prepare = [store = store.get()](SqlConnection &connection) {
+            return store->prepare(connection);
+        };
+        pool.join = [store = store.get()](SqlConnection &connection) {
+            return store->join(connection);
+        };
     }
     auto writers = WriterPool::start(pool);
     if (!writers)
@@ -121,11 +137,14 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
     return store;
 }
 
-SqlMessageStore::SqlMessageStore(SqlStoreOptions options) : m_options(std::move(options)), m_name(SqlConnection::nameOf(m_options.database)) {}
+SqlMessageStore::SqlMessageStore(SqlStoreOptions options)
+    : m_options(std::move(options)), m_name(SqlConnection::nameOf(m_options.database))
+{}
 
-// One engine at a time: message ids come from counters in memory. Where the database is not in a folder that can be locked, each
-// of the engine's connections holds a lock there, and its run is noted, so that one whose connections were all lost does not
-// come back beside another that has started since.
+// One engine at a time: message ids come from counters in memory. Where the database is not in a
+// folder that can be locked, each of the engine's connections holds a lock there, and its run is
+// noted, so that one whose connections were all lost does not come back beside another that has
+// started since.
 Result<void> SqlMessageStore::prepare(SqlConnection &connection)
 {
     if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Exclusive); !locked)
@@ -135,7 +154,8 @@ Result<void> SqlMessageStore::prepare(SqlConnection &connection)
     if (const Result<void> prepared = prepareServerId(connection, m_serverId); !prepared)
         return prepared;
     m_run = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    const Result<QSqlQuery> noted = connection.query(saveSettingSql, {QStringLiteral("core"), QStringLiteral("engine.run"), m_run});
+    const Result<QSqlQuery> noted = connection.query(saveSettingSql,
+                                                     {u"core"_s, u"engine.run"_s, m_run});
     return noted ? connection.lock(SqlConnection::EngineLock::Shared) : Result<void>(noted.error());
 }
 
@@ -143,11 +163,13 @@ Result<void> SqlMessageStore::join(SqlConnection &connection)
 {
     if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Shared); !locked)
         return locked;
-    Result<QSqlQuery> run = connection.query(QStringLiteral("SELECT value FROM configuration WHERE category = 'core' AND name = 'engine.run'"));
+    Result<QSqlQuery> run = connection.query(
+        u"SELECT value FROM configuration WHERE category = 'core' AND name = 'engine.run'"_s);
     if (!run)
         return run.error();
     if (!run->next() || run->value(0).toString() != m_run)
-        return Error{ErrorCode::Busy, QStringLiteral("%1: another engine has taken over this database").arg(connection.name())};
+        return Error{ErrorCode::Busy,
+                     u"%1: another engine has taken over this database"_s.arg(connection.name())};
     return {};
 }
 
@@ -158,7 +180,8 @@ QString SqlMessageStore::databaseVersion()
 
 SqlMessageStore::~SqlMessageStore() = default;
 
-Result<void> SqlMessageStore::openChannel(const ChannelId &channelId, const std::vector<MetaDataColumn> &columns)
+Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
+                                          const std::vector<MetaDataColumn> &columns)
 {
     if (const Result<void> writable = refuseReadOnly(); !writable)
         return writable;
@@ -169,9 +192,13 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId, const std:
         const Result<LocalChannelId> local = Schema::createChannelTables(connection, channelId);
         if (!local)
             return local.error();
-        if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, *local, columns); !reconciled)
-            return Error{reconciled.error().code, QStringLiteral("channel %1: %2").arg(channelId, reconciled.error().message)};
-        const Result<std::vector<MetaDataColumn>> stored = Schema::metaDataColumns(connection, *local);
+        if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, *local,
+                                                                             columns);
+            !reconciled)
+            return Error{reconciled.error().code,
+                         u"channel %1: %2"_s.arg(channelId, reconciled.error().message)};
+        const Result<std::vector<MetaDataColumn>> stored = Schema::metaDataColumns(connection,
+                                                                                   *local);
         if (!stored)
             return stored.error();
 
@@ -188,7 +215,8 @@ Result<void> SqlMessageStore::openChannel(const ChannelId &channelId, const std:
         }
         if (const Result<void> committed = transaction.commit(); !committed)
             return committed;
-        channel->tables = std::make_shared<const ChannelTables>(ChannelTables{*local, *stored, m_serverId});
+        channel->tables = std::make_shared<const ChannelTables>(
+            ChannelTables{*local, *stored, m_serverId});
         const std::unique_lock lock(m_mutex);
         m_channels[channelId] = channel;
         m_closedStatistics.erase(channelId);
@@ -212,7 +240,8 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
         SqlTransaction transaction(connection);
         if (const Result<void> begun = transaction.begin(); !begun)
             return begun;
-        if (const Result<void> removed = Schema::removeChannelNumber(connection, channelId); !removed)
+        if (const Result<void> removed = Schema::removeChannelNumber(connection, channelId);
+            !removed)
             return removed;
         const Result<void> committed = transaction.commit();
         m_writers->freeRemovedChannels();
@@ -236,17 +265,20 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
         const Result<MessageId> nextId = loadNextId(connection, **old);
         if (!nextId)
             return nextId.error();
-        const Result<LocalChannelId> local = Schema::recreateChannelTables(connection, channelId, *nextId);
+        const Result<LocalChannelId> local = Schema::recreateChannelTables(connection, channelId,
+                                                                           *nextId);
         if (!local)
             return local.error();
-        const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(connection, *local);
+        const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(connection,
+                                                                                    *local);
         if (!columns)
             return columns.error();
         if (const Result<void> committed = transaction.commit(); !committed)
             return committed;
 
         if (const std::shared_ptr<OpenChannel> channel = openedChannel(channelId))
-            channel->tables = std::make_shared<const ChannelTables>(ChannelTables{*local, *columns, m_serverId});
+            channel->tables = std::make_shared<const ChannelTables>(
+                ChannelTables{*local, *columns, m_serverId});
         changeStatistics(channelId, [](ChannelStatistics &statistics) {
             for (auto &[connector, row] : statistics.connectors)
                 takeFromQueue(statistics, connector, row.current.queued);
@@ -284,7 +316,9 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
             return {};
         });
         if (!removed)
-            return Error{removed.error().code, QStringLiteral("channel %1: messages can't be removed: %2").arg(removal.channelId, removed.error().message)};
+            return Error{removed.error().code,
+                         u"channel %1: messages can't be removed: %2"_s.arg(
+                             removal.channelId, removed.error().message)};
     }
     return counts;
 }
@@ -331,24 +365,27 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
     // then another process may be changing them.
     if (m_options.access == SqlStoreOptions::Access::ReadWrite) {
         const std::shared_lock lock(m_mutex);
-        if (const auto known = m_closedStatistics.find(channelId); known != m_closedStatistics.end())
+        if (const auto known = m_closedStatistics.find(channelId);
+            known != m_closedStatistics.end())
             return known->second;
     }
     ChannelStatistics statistics;
-    const Result<void> read = m_writers->run([&channelId, &statistics](SqlConnection &connection) -> Result<void> {
-        const auto local = Schema::localChannelId(connection, channelId);
-        if (!local)
-            return local.error();
-        if (!local->has_value())
+    const Result<void> read = m_writers->run(
+        [&channelId, &statistics](SqlConnection &connection) -> Result<void> {
+            const auto local = Schema::localChannelId(connection, channelId);
+            if (!local)
+                return local.error();
+            if (!local->has_value())
+                return {};
+            Result<ChannelStatistics> loaded = loadStatistics(connection, **local);
+            if (!loaded)
+                return loaded.error();
+            statistics = std::move(loaded).value();
             return {};
-        Result<ChannelStatistics> loaded = loadStatistics(connection, **local);
-        if (!loaded)
-            return loaded.error();
-        statistics = std::move(loaded).value();
-        return {};
-    });
+        });
     if (!read)
-        Log::error("store", QStringLiteral("Counters can't be read"), {{"channel", channelId}, {"reason", read.error().message}});
+        Log::error("store", u"Counters can't be read"_s,
+                   {{"channel", channelId}, {"reason", read.error().message}});
     const std::unique_lock lock(m_mutex);
     m_closedStatistics[channelId] = statistics;
     return statistics;
@@ -372,12 +409,15 @@ Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clea
             const std::lock_guard lock(channel->mutex);
             clearCounters(channel->unwritten, clearing);
         }
-        changeStatistics(clearing.channelId, [&clearing](ChannelStatistics &statistics) { clearCounters(statistics, clearing); });
+        changeStatistics(clearing.channelId, [&clearing](ChannelStatistics &statistics) {
+            clearCounters(statistics, clearing);
+        });
         return {};
     });
 }
 
-void SqlMessageStore::changeStatistics(const ChannelId &channelId, const std::function<void(ChannelStatistics &)> &change)
+void SqlMessageStore::changeStatistics(const ChannelId &channelId,
+                                       const std::function<void(ChannelStatistics &)> &change)
 {
     if (const std::shared_ptr<OpenChannel> channel = openedChannel(channelId)) {
         const std::lock_guard lock(channel->mutex);
@@ -397,16 +437,18 @@ std::unique_ptr<MessageReader> SqlMessageStore::openReader()
 Result<std::vector<StoredChannel>> SqlMessageStore::channels()
 {
     std::vector<StoredChannel> channels;
-    const Result<void> read = m_writers->run([&channels](SqlConnection &connection) -> Result<void> {
-        Result<QSqlQuery> query = connection.query(QStringLiteral("SELECT id, name, revision, channel FROM channel ORDER BY name, id"));
-        if (!query)
-            return query.error();
-        while (query->next()) {
-            channels.push_back({query->value(0).toString(), query->value(1).toString(), query->value(2).toInt(),
-                                query->value(3).toByteArray()});
-        }
-        return {};
-    });
+    const Result<void> read = m_writers->run(
+        [&channels](SqlConnection &connection) -> Result<void> {
+            Result<QSqlQuery> query = connection.query(
+                u"SELECT id, name, revision, channel FROM channel ORDER BY name, id"_s);
+            if (!query)
+                return query.error();
+            while (query->next()) {
+                channels.push_back({query->value(0).toString(), query->value(1).toString(),
+                                    query->value(2).toInt(), query->value(3).toByteArray()});
+            }
+            return {};
+        });
     if (!read)
         return read.error();
     return channels;
@@ -414,22 +456,26 @@ Result<std::vector<StoredChannel>> SqlMessageStore::channels()
 
 Result<void> SqlMessageStore::saveChannel(const StoredChannel &channel)
 {
-    return write(QStringLiteral("INSERT INTO channel (id, name, revision, channel) VALUES (?, ?, ?, ?) ON CONFLICT (id) DO UPDATE"
-                                " SET name = excluded.name, revision = excluded.revision, channel = excluded.channel"),
-                 {channel.id, channel.name, channel.revision, channel.xml});
+    return write(
+        u"INSERT INTO channel (id, name, revision, channel) VALUES (?, ?, ?, ?) ON CONFLICT "
+        "(id) DO UPDATE"
+        " SET name = excluded.name, revision = excluded.revision, channel = excluded.channel"_s,
+        {channel.id, channel.name, channel.revision, channel.xml});
 }
 
 Result<void> SqlMessageStore::removeStoredChannel(const ChannelId &id)
 {
-    return write(QStringLiteral("DELETE FROM channel WHERE id = ?"), {id});
+    return write(u"DELETE FROM channel WHERE id = ?"_s, {id});
 }
 
-Result<std::optional<QString>> SqlMessageStore::setting(const QString &category, const QString &name)
+Result<std::optional<QString>> SqlMessageStore::setting(const QString &category,
+                                                        const QString &name)
 {
     std::optional<QString> value;
-    const Result<void> read = m_writers->run([&category, &name, &value](SqlConnection &connection) -> Result<void> {
+    const Result<void> read = m_writers->run([&category, &name,
+                                              &value](SqlConnection &connection) -> Result<void> {
         Result<QSqlQuery> query = connection.query(
-            QStringLiteral("SELECT value FROM configuration WHERE category = ? AND name = ?"), {category, name});
+            u"SELECT value FROM configuration WHERE category = ? AND name = ?"_s, {category, name});
         if (!query)
             return query.error();
         if (query->next())
@@ -444,14 +490,16 @@ Result<std::optional<QString>> SqlMessageStore::setting(const QString &category,
 Result<std::map<QString, QString>> SqlMessageStore::settings(const QString &category)
 {
     std::map<QString, QString> values;
-    const Result<void> read = m_writers->run([&category, &values](SqlConnection &connection) -> Result<void> {
-        Result<QSqlQuery> query = connection.query(QStringLiteral("SELECT name, value FROM configuration WHERE category = ?"), {category});
-        if (!query)
-            return query.error();
-        while (query->next())
-            values[query->value(0).toString()] = query->value(1).toString();
-        return {};
-    });
+    const Result<void> read = m_writers->run(
+        [&category, &values](SqlConnection &connection) -> Result<void> {
+            Result<QSqlQuery> query = connection.query(
+                u"SELECT name, value FROM configuration WHERE category = ?"_s, {category});
+            if (!query)
+                return query.error();
+            while (query->next())
+                values[query->value(0).toString()] = query->value(1).toString();
+            return {};
+        });
     if (!read)
         return read.error();
     return values;
@@ -459,10 +507,11 @@ Result<std::map<QString, QString>> SqlMessageStore::settings(const QString &cate
 
 Result<void> SqlMessageStore::removeSetting(const QString &category, const QString &name)
 {
-    return write(QStringLiteral("DELETE FROM configuration WHERE category = ? AND name = ?"), {category, name});
+    return write(u"DELETE FROM configuration WHERE category = ? AND name = ?"_s, {category, name});
 }
 
-Result<void> SqlMessageStore::saveSetting(const QString &category, const QString &name, const QString &value)
+Result<void> SqlMessageStore::saveSetting(const QString &category, const QString &name,
+                                          const QString &value)
 {
     return write(saveSettingSql, {category, name, value});
 }
@@ -488,7 +537,7 @@ Result<void> SqlMessageStore::write(const QString &sql, const QVariantList &valu
 Result<void> SqlMessageStore::refuseReadOnly() const
 {
     if (m_options.access == DatabaseAccess::ReadOnly)
-        return Error{ErrorCode::Io, QStringLiteral("%1 is open for reading only").arg(m_name)};
+        return Error{ErrorCode::Io, u"%1 is open for reading only"_s.arg(m_name)};
     return {};
 }
 

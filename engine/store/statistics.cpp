@@ -29,7 +29,8 @@ void add(ConnectorStatistics &row, qint64 Counters::*counter, qint64 difference)
     row.lifetime.*counter = std::max<qint64>(0, row.lifetime.*counter + difference);
 }
 
-void countStatus(ChannelStatistics &statistics, MetaDataId connector, MessageStatus status, qint64 difference, QueueCounting queue)
+void countStatus(ChannelStatistics &statistics, MetaDataId connector, MessageStatus status,
+                 qint64 difference, QueueCounting queue)
 {
     qint64 Counters::*const counter = counterOf(status);
     const bool isSource = connector == sourceMetaDataId;
@@ -40,7 +41,8 @@ void countStatus(ChannelStatistics &statistics, MetaDataId connector, MessageSta
         add(statistics.channel, counter, difference);
 }
 
-constexpr qint64 Counters::*allCounters[] = {&Counters::received, &Counters::filtered, &Counters::sent, &Counters::error, &Counters::queued};
+constexpr qint64 Counters::*allCounters[] = {&Counters::received, &Counters::filtered,
+                                             &Counters::sent, &Counters::error, &Counters::queued};
 
 ConnectorStatistics difference(const ConnectorStatistics &now, const ConnectorStatistics &before)
 {
@@ -57,7 +59,8 @@ void addDifference(ConnectorStatistics &row, const ConnectorStatistics &differen
     const qint64 least = floor == Floor::Zero ? 0 : std::numeric_limits<qint64>::min();
     for (qint64 Counters::*counter : allCounters) {
         row.current.*counter = std::max(least, row.current.*counter + difference.current.*counter);
-        row.lifetime.*counter = std::max(least, row.lifetime.*counter + difference.lifetime.*counter);
+        row.lifetime
+            .*counter = std::max(least, row.lifetime.*counter + difference.lifetime.*counter);
     }
 }
 
@@ -70,8 +73,8 @@ void countReceived(ChannelStatistics &statistics, MetaDataId connector)
         add(statistics.channel, &Counters::received, 1);
 }
 
-void countTransition(ChannelStatistics &statistics, MetaDataId connector, std::optional<MessageStatus> previous, MessageStatus now,
-                     QueueCounting queue)
+void countTransition(ChannelStatistics &statistics, MetaDataId connector,
+                     std::optional<MessageStatus> previous, MessageStatus now, QueueCounting queue)
 {
     if (previous == now)
         return;
@@ -80,7 +83,8 @@ void countTransition(ChannelStatistics &statistics, MetaDataId connector, std::o
     countStatus(statistics, connector, now, +1, queue);
 }
 
-void countReplaced(ChannelStatistics &statistics, MetaDataId connector, MessageStatus status, QueueCounting queue)
+void countReplaced(ChannelStatistics &statistics, MetaDataId connector, MessageStatus status,
+                   QueueCounting queue)
 {
     add(statistics.connectors[connector], &Counters::received, -1);
     if (connector == sourceMetaDataId)
@@ -92,7 +96,9 @@ void clearCounters(ChannelStatistics &statistics, const ClearStatisticsRequest &
 {
     const auto clear = [&clearing](ConnectorStatistics &row) {
         for (const MessageStatus status : clearing.statuses) {
-            qint64 Counters::*const counter = status == MessageStatus::Received ? &Counters::received : counterOf(status);
+            qint64 Counters::*const counter = status == MessageStatus::Received
+                ? &Counters::received
+                : counterOf(status);
             if (!counter || status == MessageStatus::Queued)
                 continue;
             row.current.*counter = 0;
@@ -103,7 +109,9 @@ void clearCounters(ChannelStatistics &statistics, const ClearStatisticsRequest &
     if (clearing.channelTotals)
         clear(statistics.channel);
     for (auto &[connector, row] : statistics.connectors) {
-        if (!clearing.connectors || std::find(clearing.connectors->begin(), clearing.connectors->end(), connector) != clearing.connectors->end())
+        if (!clearing.connectors
+            || std::find(clearing.connectors->begin(), clearing.connectors->end(), connector)
+                != clearing.connectors->end())
             clear(row);
     }
 }
@@ -114,7 +122,8 @@ ChannelStatistics difference(const ChannelStatistics &now, const ChannelStatisti
     result.channel = difference(now.channel, before.channel);
     for (const auto &[connector, row] : now.connectors) {
         const auto earlier = before.connectors.find(connector);
-        const ConnectorStatistics change = difference(row, earlier == before.connectors.end() ? ConnectorStatistics() : earlier->second);
+        const ConnectorStatistics change = difference(
+            row, earlier == before.connectors.end() ? ConnectorStatistics() : earlier->second);
         if (earlier == before.connectors.end() || change != ConnectorStatistics())
             result.connectors[connector] = change;
     }
@@ -131,7 +140,8 @@ void addDifference(ChannelStatistics &statistics, const ChannelStatistics &diffe
 bool isStored(const ConnectorStatistics &difference)
 {
     for (const Counters &counters : {difference.current, difference.lifetime}) {
-        if (counters.received != 0 || counters.filtered != 0 || counters.sent != 0 || counters.error != 0)
+        if (counters.received != 0 || counters.filtered != 0 || counters.sent != 0
+            || counters.error != 0)
             return true;
     }
     return false;

@@ -22,10 +22,11 @@ enum class QueueCounting { Rows, None };
 void countReceived(ChannelStatistics &statistics, MetaDataId connector);
 /// Decrements the counter of `previous` and increments that of `now`. Only FILTERED, SENT, ERROR
 /// and QUEUED are counted here.
-void countTransition(ChannelStatistics &statistics, MetaDataId connector, std::optional<MessageStatus> previous, MessageStatus now,
-                     QueueCounting queue);
+void countTransition(ChannelStatistics &statistics, MetaDataId connector,
+                     std::optional<MessageStatus> previous, MessageStatus now, QueueCounting queue);
 /// Undoes the counts of a connector message that reprocessing overwrites.
-void countReplaced(ChannelStatistics &statistics, MetaDataId connector, MessageStatus status, QueueCounting queue);
+void countReplaced(ChannelStatistics &statistics, MetaDataId connector, MessageStatus status,
+                   QueueCounting queue);
 /// Resets the selected counters. Queued is never reset.
 void clearCounters(ChannelStatistics &statistics, const ClearStatisticsRequest &clearing);
 

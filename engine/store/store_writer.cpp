@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/store_writer.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/store/statistics.h"
@@ -13,8 +14,8 @@ namespace millrace {
 namespace {
 
 constexpr std::chrono::seconds flushInterval{1};
-// A batch that nobody waits for yet stays this long for others to share its transaction: the batches of one message usually
-// end up in two, one before the send and one before the reply.
+// A batch that nobody waits for yet stays this long for others to share its transaction: the
+// batches of one message usually end up in two, one before the send and one before the reply.
 constexpr std::chrono::milliseconds lingerTime{2};
 // A group ends here, so that its first batch does not wait for ever and memory stays bounded.
 constexpr size_t maxBatches = 1000;
@@ -43,9 +44,11 @@ qsizetype contentBytes(const WriteBatch &batch)
 
 void count(const WriteBatch &batch, ChannelStatistics &statistics)
 {
-    const QueueCounting queue = batch.settings().enabled ? QueueCounting::Rows : QueueCounting::None;
+    const QueueCounting queue = batch.settings().enabled ? QueueCounting::Rows
+                                                         : QueueCounting::None;
     for (const WriteBatch::Operation &operation : batch.operations()) {
-        if (const auto *insert = std::get_if<WriteBatch::InsertConnectorMessage>(&operation); insert && insert->isCounted) {
+        if (const auto *insert = std::get_if<WriteBatch::InsertConnectorMessage>(&operation);
+            insert && insert->isCounted) {
             countReceived(statistics, insert->metaDataId);
             countTransition(statistics, insert->metaDataId, std::nullopt, insert->status, queue);
         } else if (const auto *update = std::get_if<WriteBatch::UpdateStatus>(&operation)) {
@@ -73,7 +76,8 @@ Result<std::unique_ptr<StoreWriter>> StoreWriter::start(Options options)
     auto writer = std::unique_ptr<StoreWriter>(new StoreWriter(std::move(options)));
     std::promise<Result<void>> opened;
     std::future<Result<void>> result = opened.get_future();
-    writer->m_thread = std::thread([&writer = *writer, opened = std::move(opened)]() mutable { writer.work(opened); });
+    writer->m_thread = std::thread(
+        [&writer = *writer, opened = std::move(opened)]() mutable { writer.work(opened); });
     if (const Result<void> outcome = result.get(); !outcome)
         return outcome.error();
     return writer;
@@ -89,7 +93,8 @@ StoreWriter::~StoreWriter()
     m_thread.join();
 }
 
-CommitTicket StoreWriter::submit(std::shared_ptr<OpenChannel> channel, WriteBatch batch, Durability durability)
+CommitTicket StoreWriter::submit(std::shared_ptr<OpenChannel> channel, WriteBatch batch,
+                                 Durability durability)
 {
     auto job = std::make_shared<CommitTicket::State>();
     job->channel = std::move(channel);
@@ -113,7 +118,7 @@ CommitTicket StoreWriter::enqueue(Job job)
     {
         const Lock lock(m_mutex);
         if (m_stopping)
-            return failed({ErrorCode::Stopped, QStringLiteral("the store is closed")});
+            return failed({ErrorCode::Stopped, u"the store is closed"_s});
         m_waiting.push_back(job);
         wakes = m_isAsleep || job->pause || m_waiting.size() == maxBatches;
         m_isAsleep = false;
@@ -127,7 +132,7 @@ Result<void> StoreWriter::wait(const CommitTicket &ticket)
 {
     CommitTicket::State *state = ticket.state().get();
     if (!state)
-        return Error{ErrorCode::Invalid, QStringLiteral("nothing was submitted")};
+        return Error{ErrorCode::Invalid, u"nothing was submitted"_s};
     return state->writer ? state->writer->waitFor(*state) : state->result;
 }
 
@@ -166,8 +171,10 @@ bool StoreWriter::isDue() const
 {
     if (m_waiting.empty())
         return false;
-    return m_stopping || m_waiting.front() == m_lingered || m_waiting.size() >= maxBatches || !isForAnyThread(*m_waiting.front())
-           || std::any_of(m_waiting.begin(), m_waiting.end(), [](const Job &job) { return job->waiters > 0; });
+    return m_stopping || m_waiting.front() == m_lingered || m_waiting.size() >= maxBatches
+        || !isForAnyThread(*m_waiting.front())
+        || std::any_of(m_waiting.begin(), m_waiting.end(),
+                       [](const Job &job) { return job->waiters > 0; });
 }
 
 // Works while nobody else does, marks `group` done, and tells those who wait for it.
@@ -227,7 +234,7 @@ StoreWriter::Group StoreWriter::takeGroup(On thread)
 
 void StoreWriter::work(std::promise<Result<void>> &opened)
 {
-    const ThreadName name(QStringLiteral("Store Writer"));
+    const ThreadName name(u"Store Writer"_s);
     m_isFreeing = m_options.frees; // what an earlier run may have left
     const Result<void> outcome = connect(m_options.prepare);
     {
@@ -250,7 +257,8 @@ void StoreWriter::workOn(Lock &lock)
             sleep(lock);
         else if (isDue())
             writeNext(lock, On::OwnThread);
-        else if (!m_unflushed.empty() && (isLast || std::chrono::steady_clock::now() >= m_nextFlush))
+        else if (!m_unflushed.empty()
+                 && (isLast || std::chrono::steady_clock::now() >= m_nextFlush))
             write(lock, {}, [this] { flushStatistics(); });
         else if (isLast)
             return;
@@ -287,7 +295,8 @@ Result<void> StoreWriter::connect(const Task &prepare)
         return {};
     m_appliers.clear();
     m_connection.reset();
-    Result<std::unique_ptr<SqlConnection>> connection = SqlConnection::open(m_options.database, m_options.access);
+    Result<std::unique_ptr<SqlConnection>> connection = SqlConnection::open(m_options.database,
+                                                                            m_options.access);
     if (!connection)
         return connection.error();
     if (const Result<void> prepared = prepare(**connection); !prepared)
@@ -305,7 +314,8 @@ void StoreWriter::standStill(const Group &group)
     } else {
         job->pause->arrived.wait();
         if (m_connection && !m_connection->execute("SELECT 1"))
-            Log::warning("store", QStringLiteral("The database did not respond; reconnecting"), {{"database", m_connection->name()}});
+            Log::warning("store", u"The database did not respond; reconnecting"_s,
+                         {{"database", m_connection->name()}});
         job->result = connect(m_options.reconnect);
         if (job->result)
             job->result = m_connection->setDurability(Durability::Durable);
@@ -314,16 +324,19 @@ void StoreWriter::standStill(const Group &group)
         job->pause->over.count_down();
     }
     // The task may have removed channels, or given them other tables.
-    std::erase_if(m_appliers, [](const auto &known) { return known.second->tables() != known.first->tables; });
+    std::erase_if(m_appliers,
+                  [](const auto &known) { return known.second->tables() != known.first->tables; });
 }
 
 void StoreWriter::commitGroup(const Group &group)
 {
-    if (std::any_of(group.begin(), group.end(), [](const Job &job) { return writes(job->batch); })) {
+    if (std::any_of(group.begin(), group.end(),
+                    [](const Job &job) { return writes(job->batch); })) {
         Isolation isolation = Isolation::None;
         int triesLeft = SqlConnection::dialectOf(m_options.database).conflictRetries;
         for (Outcome outcome = Outcome::TryAgain; outcome != Outcome::Settled;) {
-            outcome = writeGroup(group, isolation, triesLeft > 0 ? Retry::Allowed : Retry::Exhausted);
+            outcome = writeGroup(group, isolation,
+                                 triesLeft > 0 ? Retry::Allowed : Retry::Exhausted);
             if (outcome == Outcome::TryWithSavepoints)
                 isolation = Isolation::Savepoints;
             else
@@ -358,7 +371,8 @@ StoreWriter::Outcome StoreWriter::writeGroup(const Group &group, Isolation isola
         job->result = apply(job, isolation);
         if (job->result) {
             addEnding(job, endings);
-        } else if (isolation == Isolation::None || !m_connection->inTransaction() || canTryAgain(job->result.error())) {
+        } else if (isolation == Isolation::None || !m_connection->inTransaction()
+                   || canTryAgain(job->result.error())) {
             state = job->result; // the whole transaction is given up
         } else {
             endSeries(job->batch);
@@ -391,7 +405,7 @@ StoreWriter::Outcome StoreWriter::writeGroup(const Group &group, Isolation isola
 Result<void> StoreWriter::apply(const Job &job, Isolation isolation)
 {
     if (const BatchSeries *series = job->batch.series(); series && series->hasFailed)
-        return Error{ErrorCode::Io, QStringLiteral("an earlier commit of this message failed")};
+        return Error{ErrorCode::Io, u"an earlier commit of this message failed"_s};
     const Result<BatchApplier *> applier = applierOf(job->channel);
     if (!applier)
         return applier.error();
@@ -406,16 +420,19 @@ Result<void> StoreWriter::apply(const Job &job, Isolation isolation)
     if (applied)
         return m_connection->execute("RELEASE batch");
     if (m_connection->inTransaction() && !m_connection->isLost()) {
-        if (const Result<void> undone = m_connection->execute("ROLLBACK TO batch; RELEASE batch"); !undone)
-            Log::error("store", QStringLiteral("A savepoint could not be rolled back"), {{"reason", undone.error().message}});
+        if (const Result<void> undone = m_connection->execute("ROLLBACK TO batch; RELEASE batch");
+            !undone)
+            Log::error("store", u"A savepoint could not be rolled back"_s,
+                       {{"reason", undone.error().message}});
     }
-    return Error{applied.error().code, QStringLiteral("channel %1: %2").arg(job->channel->id, applied.error().message)};
+    return Error{applied.error().code,
+                 u"channel %1: %2"_s.arg(job->channel->id, applied.error().message)};
 }
 
 Result<BatchApplier *> StoreWriter::applierOf(const std::shared_ptr<OpenChannel> &channel)
 {
     if (!channel->tables)
-        return Error{ErrorCode::NotFound, QStringLiteral("channel %1 was removed").arg(channel->id)};
+        return Error{ErrorCode::NotFound, u"channel %1 was removed"_s.arg(channel->id)};
     std::unique_ptr<BatchApplier> &applier = m_appliers[channel];
     if (!applier)
         applier = std::make_unique<BatchApplier>(*m_connection, channel->tables);
@@ -427,7 +444,7 @@ void StoreWriter::failGroup(const Group &group, const Error &error)
 {
     Error told = error;
     if (error.code != ErrorCode::NotFound && m_connection)
-        told.message = QStringLiteral("%1: %2").arg(m_connection->name(), error.message);
+        told.message = u"%1: %2"_s.arg(m_connection->name(), error.message);
     if (error.code == ErrorCode::Busy || group.size() > 1)
         told.code = ErrorCode::Io;
     for (const Job &job : group) {
@@ -435,13 +452,14 @@ void StoreWriter::failGroup(const Group &group, const Error &error)
             continue;
         endSeries(job->batch);
         if (job->result || group.size() == 1)
-            job->result = Error{told.code, QStringLiteral("channel %1: %2").arg(job->channel->id, told.message)};
+            job->result = Error{told.code, u"channel %1: %2"_s.arg(job->channel->id, told.message)};
     }
 }
 
 bool StoreWriter::canTryAgain(const Error &error) const
 {
-    return m_connection->dialect().conflictRetries > 0 && (error.code == ErrorCode::Busy || m_connection->isLost());
+    return m_connection->dialect().conflictRetries > 0
+        && (error.code == ErrorCode::Busy || m_connection->isLost());
 }
 
 void StoreWriter::addEnding(const Job &job, Endings &endings)
@@ -467,20 +485,23 @@ Result<void> StoreWriter::storeEndings(Endings &endings)
         if (ending.nextId == 0)
             continue;
         const Result<BatchApplier *> applier = applierOf(ending.channel);
-        const Result<void> stored = applier ? (*applier)->storeNextId(ending.nextId) : Result<void>(applier.error());
+        const Result<void> stored = applier ? (*applier)->storeNextId(ending.nextId)
+                                            : Result<void>(applier.error());
         if (!stored)
             return stored;
     }
     return {};
 }
 
-Result<void> StoreWriter::storeCounters(const std::shared_ptr<OpenChannel> &channel, const ChannelStatistics &difference)
+Result<void> StoreWriter::storeCounters(const std::shared_ptr<OpenChannel> &channel,
+                                        const ChannelStatistics &difference)
 {
     const Result<BatchApplier *> applier = applierOf(channel);
     if (!applier)
         return applier.error();
     if (isStored(difference.channel)) {
-        if (const Result<void> added = (*applier)->addStatistics(std::nullopt, difference.channel); !added)
+        if (const Result<void> added = (*applier)->addStatistics(std::nullopt, difference.channel);
+            !added)
             return added;
     }
     for (const auto &[connector, row] : difference.connectors) {
@@ -502,7 +523,8 @@ void StoreWriter::publish(const Group &group)
             const std::lock_guard lock(job->channel->mutex);
             const ChannelStatistics before = job->channel->statistics;
             count(job->batch, job->channel->statistics);
-            addDifference(job->channel->unwritten, difference(job->channel->statistics, before), Floor::None);
+            addDifference(job->channel->unwritten, difference(job->channel->statistics, before),
+                          Floor::None);
             if (m_unflushed.empty())
                 m_nextFlush = std::chrono::steady_clock::now() + flushInterval;
             m_unflushed.insert(job->channel);
@@ -544,7 +566,8 @@ void StoreWriter::flushStatistics()
         const std::lock_guard lock(entry.first->mutex);
         addDifference(entry.first->unwritten, entry.second, Floor::None);
     }
-    Log::error("store", QStringLiteral("The counters could not be written"), {{"reason", state.error().message}});
+    Log::error("store", u"The counters could not be written"_s,
+               {{"reason", state.error().message}});
 }
 
 void StoreWriter::freeSlice()
@@ -552,10 +575,13 @@ void StoreWriter::freeSlice()
     Result<void> state = connect(m_options.reconnect);
     if (state)
         state = m_connection->setDurability(Durability::Relaxed);
-    const Result<bool> freed = state ? Schema::freeRemovedSlice(*m_connection) : Result<bool>(state.error());
+    const Result<bool> freed = state ? Schema::freeRemovedSlice(*m_connection)
+                                     : Result<bool>(state.error());
     m_isFreeing = freed && *freed;
     if (!freed)
-        Log::error("store", QStringLiteral("A removed channel's tables can't be dropped; this will be retried at the next start"),
+        Log::error("store",
+                   u"A removed channel's tables can't be dropped; this will be "
+                   "retried at the next start"_s,
                    {{"reason", freed.error().message}});
 }
 

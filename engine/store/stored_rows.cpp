@@ -12,8 +12,8 @@ namespace {
 // Maps are small and often rewritten, so they are worth comparing.
 bool isMap(ContentType type)
 {
-    return type == ContentType::SourceMap || type == ContentType::ConnectorMap || type == ContentType::ChannelMap
-           || type == ContentType::ResponseMap;
+    return type == ContentType::SourceMap || type == ContentType::ConnectorMap
+        || type == ContentType::ChannelMap || type == ContentType::ResponseMap;
 }
 
 } // namespace
@@ -35,7 +35,8 @@ public:
         if (!row)
             return true;
         const auto stored = row->contents.find(operation.type);
-        if (isMap(operation.type) && stored != row->contents.end() && stored->second == operation.content)
+        if (isMap(operation.type) && stored != row->contents.end()
+            && stored->second == operation.content)
             return false;
         row->contents[operation.type] = isMap(operation.type) ? operation.content : QByteArray();
         return true;
@@ -56,7 +57,10 @@ public:
     bool operator()(const WriteBatch::RemoveContent &) { return forget(); }
     bool operator()(const WriteBatch::ReopenMessage &) { return forget(); }
     template<typename Other>
-    bool operator()(const Other &) { return true; }
+    bool operator()(const Other &)
+    {
+        return true;
+    }
 
 private:
     template<typename Operation>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/workspace_database.h"
 
+#include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 
 #include <QDir>
@@ -13,7 +14,7 @@ namespace {
 
 QString fileOf(const QString &folder)
 {
-    return QDir(folder).filePath(QStringLiteral("database"));
+    return QDir(folder).filePath(u"database"_s);
 }
 
 // Returns the recorded URI, or an empty string.
@@ -23,10 +24,11 @@ Result<QString> remembered(const QString &folder)
     if (!file.exists())
         return QString();
     if (!file.open(QIODevice::ReadOnly))
-        return Error{ErrorCode::Io, QStringLiteral("%1: %2").arg(file.fileName(), file.errorString())};
+        return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
     const QString address = QString::fromUtf8(file.readAll()).trimmed();
     if (!SqlConnection::isAddress(address))
-        return Error{ErrorCode::Invalid, QStringLiteral("%1 does not hold a postgresql:// address").arg(file.fileName())};
+        return Error{ErrorCode::Invalid,
+                     u"%1 does not hold a postgresql:// address"_s.arg(file.fileName())};
     return address;
 }
 
@@ -37,16 +39,21 @@ Result<QString> workspaceDatabase(const QString &folder, const QString &requeste
     const Result<QString> known = remembered(folder);
     if (!known)
         return known;
-    const QString file = QDir(folder).filePath(QStringLiteral("millrace.db"));
+    const QString file = QDir(folder).filePath(u"millrace.db"_s);
     if (requested.isEmpty())
         return known->isEmpty() ? file : *known;
     if (!SqlConnection::isAddress(requested))
-        return Error{ErrorCode::Invalid, QStringLiteral("a database is given as postgresql://user@host:port/name")};
+        return Error{ErrorCode::Invalid,
+                     u"a database is given as postgresql://user@host:port/name"_s};
     if (known->isEmpty() && QFileInfo::exists(file))
-        return Error{ErrorCode::Invalid, QStringLiteral("the workspace %1 already stores its messages in millrace.db; use an empty folder").arg(folder)};
+        return Error{
+            ErrorCode::Invalid,
+            u"the workspace %1 already stores its messages in millrace.db; use an empty folder"_s
+                .arg(folder)};
     if (!known->isEmpty() && SqlConnection::nameOf(*known) != SqlConnection::nameOf(requested))
-        return Error{ErrorCode::Invalid, QStringLiteral("the workspace %1 already uses %2 (see its file \"database\")")
-                                             .arg(folder, SqlConnection::nameOf(*known))};
+        return Error{ErrorCode::Invalid,
+                     u"the workspace %1 already uses %2 (see its file \"database\")"_s.arg(
+                         folder, SqlConnection::nameOf(*known))};
     return requested;
 }
 
@@ -55,8 +62,9 @@ Result<void> saveWorkspaceDatabase(const QString &folder, const QString &databas
     if (!SqlConnection::isAddress(database) || QFileInfo::exists(fileOf(folder)))
         return {};
     QSaveFile file(fileOf(folder));
-    if (!file.open(QIODevice::WriteOnly) || file.write(SqlConnection::nameOf(database).toUtf8() + '\n') < 0 || !file.commit())
-        return Error{ErrorCode::Io, QStringLiteral("%1: %2").arg(file.fileName(), file.errorString())};
+    if (!file.open(QIODevice::WriteOnly)
+        || file.write(SqlConnection::nameOf(database).toUtf8() + '\n') < 0 || !file.commit())
+        return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
     return {};
 }
 

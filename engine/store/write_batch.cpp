@@ -5,19 +5,22 @@
 
 namespace millrace {
 
-WriteBatch::WriteBatch(ChannelId channelId, const StorageSettings &settings, Transaction transaction)
+WriteBatch::WriteBatch(ChannelId channelId, const StorageSettings &settings,
+                       Transaction transaction)
     : m_channelId(std::move(channelId)), m_settings(settings), m_transaction(transaction)
 {
     m_operations.reserve(24);
 }
 
-void WriteBatch::insertMessage(MessageId messageId, Timestamp receivedDate, std::optional<MessageId> originalId)
+void WriteBatch::insertMessage(MessageId messageId, Timestamp receivedDate,
+                               std::optional<MessageId> originalId)
 {
     if (m_settings.enabled)
         m_operations.push_back(InsertMessage{messageId, receivedDate, false, originalId, {}, {}});
 }
 
-void WriteBatch::reopenMessage(MessageId messageId, const std::optional<std::vector<MetaDataId>> &destinations)
+void WriteBatch::reopenMessage(MessageId messageId,
+                               const std::optional<std::vector<MetaDataId>> &destinations)
 {
     if (!m_settings.enabled)
         return;
@@ -25,27 +28,37 @@ void WriteBatch::reopenMessage(MessageId messageId, const std::optional<std::vec
     m_operations.push_back(ReopenMessage{messageId, destinations, {}});
 }
 
-void WriteBatch::importMessage(const Message &message, const std::vector<Attachment> &attachments, MessageId importId, const ChannelId &importChannelId)
+void WriteBatch::importMessage(const Message &message, const std::vector<Attachment> &attachments,
+                               MessageId importId, const ChannelId &importChannelId)
 {
     if (!m_settings.enabled)
         return;
-    m_operations.push_back(InsertMessage{message.messageId, message.receivedDate, true, message.originalId, importId, importChannelId});
+    m_operations.push_back(InsertMessage{message.messageId, message.receivedDate, true,
+                                         message.originalId, importId, importChannelId});
     for (const ConnectorMessage &row : message.connectorMessages) {
         const bool isFinal = isCompleted(row.status) || row.status == MessageStatus::Error;
-        m_operations.push_back(InsertConnectorMessage{message.messageId, row.metaDataId, row.receivedDate,
-                                                      isFinal ? row.status : MessageStatus::Error, row.connectorName, row.chainId, row.orderId, false});
+        m_operations.push_back(
+            InsertConnectorMessage{message.messageId, row.metaDataId, row.receivedDate,
+                                   isFinal ? row.status : MessageStatus::Error, row.connectorName,
+                                   row.chainId, row.orderId, false});
         updateSend(row);
         const std::pair<ContentType, const std::optional<Content> *> contents[] = {
-            {ContentType::Raw, &row.raw},   {ContentType::ProcessedRaw, &row.processedRaw}, {ContentType::Transformed, &row.transformed},
-            {ContentType::Encoded, &row.encoded}, {ContentType::Sent, &row.sent},           {ContentType::ResponseTransformed, &row.responseTransformed}};
+            {ContentType::Raw, &row.raw},
+            {ContentType::ProcessedRaw, &row.processedRaw},
+            {ContentType::Transformed, &row.transformed},
+            {ContentType::Encoded, &row.encoded},
+            {ContentType::Sent, &row.sent},
+            {ContentType::ResponseTransformed, &row.responseTransformed}};
         for (const auto &[type, content] : contents) {
             if (*content)
                 storeContent(row, type, (*content)->data, (*content)->dataType);
         }
         if (row.response)
-            storeContent(row, ContentType::Response, row.response->toStored(), row.responseDataType);
+            storeContent(row, ContentType::Response, row.response->toStored(),
+                         row.responseDataType);
         if (row.processedResponse)
-            storeContent(row, ContentType::ProcessedResponse, row.processedResponse->toStored(), row.processedResponseDataType);
+            storeContent(row, ContentType::ProcessedResponse, row.processedResponse->toStored(),
+                         row.processedResponseDataType);
         storeMap(row, ContentType::ConnectorMap, row.connectorMap);
         storeMap(row, ContentType::ChannelMap, row.channelMap);
         storeMap(row, ContentType::ResponseMap, row.responseMap);
@@ -63,11 +76,13 @@ void WriteBatch::importMessage(const Message &message, const std::vector<Attachm
 // This and updateStatus() are recorded even in Disabled mode, because they drive the statistics.
 void WriteBatch::insertConnectorMessage(const ConnectorMessage &message)
 {
-    m_operations.push_back(InsertConnectorMessage{message.messageId, message.metaDataId, message.receivedDate, message.status,
-                                                  message.connectorName, message.chainId, message.orderId, true});
+    m_operations.push_back(InsertConnectorMessage{
+        message.messageId, message.metaDataId, message.receivedDate, message.status,
+        message.connectorName, message.chainId, message.orderId, true});
 }
 
-void WriteBatch::storeContent(const ConnectorMessage &owner, ContentType type, const QByteArray &content, const QString &dataType)
+void WriteBatch::storeContent(const ConnectorMessage &owner, ContentType type,
+                              const QByteArray &content, const QString &dataType)
 {
     const bool isStoredElsewhere = type == ContentType::Raw && !owner.isSource();
     if (m_settings.enabled && !isStoredElsewhere && m_settings.stores(type, owner.isSource()))
@@ -95,7 +110,12 @@ void WriteBatch::storeErrors(const ConnectorMessage &owner, ErrorKinds kinds)
 {
     if (!m_settings.enabled)
         return;
-    const struct { ErrorKind kind; ContentType type; const QString *text; } errors[] = {
+    const struct
+    {
+        ErrorKind kind;
+        ContentType type;
+        const QString *text;
+    } errors[] = {
         {ErrorKind::Processing, ContentType::ProcessingError, &owner.processingError},
         {ErrorKind::Postprocessor, ContentType::PostprocessorError, &owner.postprocessorError},
         {ErrorKind::Response, ContentType::ResponseError, &owner.responseError},
@@ -106,19 +126,24 @@ void WriteBatch::storeErrors(const ConnectorMessage &owner, ErrorKinds kinds)
         if (text->isEmpty())
             dropContent(owner, type);
         else
-            putContent(StoreContent{owner.messageId, owner.metaDataId, type, text->toUtf8(), {}, false});
+            putContent(
+                StoreContent{owner.messageId, owner.metaDataId, type, text->toUtf8(), {}, false});
     }
     const int written = kinds.toInt();
-    m_operations.push_back(UpdateErrorCode{owner.messageId, owner.metaDataId, owner.errorCode() & written, allErrorKinds.toInt() & ~written});
+    m_operations.push_back(UpdateErrorCode{owner.messageId, owner.metaDataId,
+                                           owner.errorCode() & written,
+                                           allErrorKinds.toInt() & ~written});
 }
 
 template<typename Kind>
 std::vector<WriteBatch::Operation>::iterator WriteBatch::find(const ConnectorMessage &owner)
 {
-    return std::find_if(m_operations.begin(), m_operations.end(), [&owner](const Operation &operation) {
-        const Kind *found = std::get_if<Kind>(&operation);
-        return found && found->metaDataId == owner.metaDataId && found->messageId == owner.messageId;
-    });
+    return std::find_if(m_operations.begin(), m_operations.end(),
+                        [&owner](const Operation &operation) {
+                            const Kind *found = std::get_if<Kind>(&operation);
+                            return found && found->metaDataId == owner.metaDataId
+                                && found->messageId == owner.messageId;
+                        });
 }
 
 // Repeated calls are merged into one write, in which null does not overwrite a value.
@@ -151,7 +176,8 @@ void WriteBatch::updateStatus(const ConnectorMessage &owner, MessageStatus previ
 void WriteBatch::updateSend(const ConnectorMessage &owner)
 {
     if (m_settings.enabled)
-        m_operations.push_back(UpdateSend{owner.messageId, owner.metaDataId, owner.sendAttempts, owner.sendDate, owner.responseDate});
+        m_operations.push_back(UpdateSend{owner.messageId, owner.metaDataId, owner.sendAttempts,
+                                          owner.sendDate, owner.responseDate});
 }
 
 void WriteBatch::markProcessed(MessageId messageId)
@@ -196,14 +222,16 @@ void WriteBatch::storeMap(const ConnectorMessage &owner, ContentType type, const
     if (map.isEmpty())
         dropContent(owner, type);
     else
-        putContent(StoreContent{owner.messageId, owner.metaDataId, type, mapToStored(map), {}, false});
+        putContent(
+            StoreContent{owner.messageId, owner.metaDataId, type, mapToStored(map), {}, false});
 }
 
 // Only the last write of a content row in a batch is kept.
 void WriteBatch::putContent(StoreContent content)
 {
     for (auto it = m_operations.rbegin(); it != m_operations.rend(); ++it) {
-        if (std::holds_alternative<RemoveContent>(*it) || std::holds_alternative<DeleteContent>(*it))
+        if (std::holds_alternative<RemoveContent>(*it)
+            || std::holds_alternative<DeleteContent>(*it))
             break;
         auto *earlier = std::get_if<StoreContent>(&*it);
         if (earlier && earlier->type == content.type && earlier->metaDataId == content.metaDataId
@@ -220,8 +248,9 @@ void WriteBatch::dropContent(const ConnectorMessage &owner, ContentType type)
     bool stored = !isNew(owner); // a row that this very batch makes has no contents yet
     for (const Operation &operation : m_operations) {
         const auto *earlier = std::get_if<StoreContent>(&operation);
-        stored = stored || (earlier && earlier->type == type && earlier->metaDataId == owner.metaDataId
-                            && earlier->messageId == owner.messageId);
+        stored = stored
+            || (earlier && earlier->type == type && earlier->metaDataId == owner.metaDataId
+                && earlier->messageId == owner.messageId);
     }
     if (stored)
         m_operations.push_back(DeleteContent{owner.messageId, owner.metaDataId, type});
@@ -229,10 +258,12 @@ void WriteBatch::dropContent(const ConnectorMessage &owner, ContentType type)
 
 bool WriteBatch::isNew(const ConnectorMessage &owner) const
 {
-    return std::any_of(m_operations.begin(), m_operations.end(), [&owner](const Operation &operation) {
-        const auto *insert = std::get_if<InsertConnectorMessage>(&operation);
-        return insert && insert->metaDataId == owner.metaDataId && insert->messageId == owner.messageId;
-    });
+    return std::any_of(m_operations.begin(), m_operations.end(),
+                       [&owner](const Operation &operation) {
+                           const auto *insert = std::get_if<InsertConnectorMessage>(&operation);
+                           return insert && insert->metaDataId == owner.metaDataId
+                               && insert->messageId == owner.messageId;
+                       });
 }
 
 } // namespace millrace

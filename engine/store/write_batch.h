@@ -20,7 +20,7 @@ namespace millrace {
 struct BatchSeries
 {
     std::atomic<int> writer{-1}; // which one has it, from its first batch on
-    bool hasFailed = false;      // that writer's thread only
+    bool hasFailed = false; // that writer's thread only
     StoredRows rows;
 };
 
@@ -48,23 +48,28 @@ enum class Transaction {
 class WriteBatch
 {
 public:
-    WriteBatch(ChannelId channelId, const StorageSettings &settings, Transaction transaction = Transaction::Other);
+    WriteBatch(ChannelId channelId, const StorageSettings &settings,
+               Transaction transaction = Transaction::Other);
 
     /// Inserts an unprocessed message. `originalId` is the message that it reprocesses, if any.
-    void insertMessage(MessageId messageId, Timestamp receivedDate, std::optional<MessageId> originalId = {});
+    void insertMessage(MessageId messageId, Timestamp receivedDate,
+                       std::optional<MessageId> originalId = {});
     /// Prepares a message for reprocessing under the same ID. Deletes its attachments and the
     /// connector messages of the source and of `destinations` (all, if unset), and undoes their
     /// statistics unless the message was imported. The batch fails with NotFound if the message is
     /// missing or unprocessed.
-    void reopenMessage(MessageId messageId, const std::optional<std::vector<MetaDataId>> &destinations);
+    void reopenMessage(MessageId messageId,
+                       const std::optional<std::vector<MetaDataId>> &destinations);
     /// Inserts an exported message as processed, without counting it. Unfinished connector messages
     /// become ERROR. The storage mode applies to content only. `importId` and `importChannelId`
     /// record its origin.
-    void importMessage(const Message &message, const std::vector<Attachment> &attachments, MessageId importId, const ChannelId &importChannelId);
+    void importMessage(const Message &message, const std::vector<Attachment> &attachments,
+                       MessageId importId, const ChannelId &importChannelId);
     /// Inserts a connector message with its current status and counts it as received.
     void insertConnectorMessage(const ConnectorMessage &message);
     /// Inserts or replaces one content row. A destination's Raw content is never stored.
-    void storeContent(const ConnectorMessage &owner, ContentType type, const QByteArray &content, const QString &dataType = {});
+    void storeContent(const ConnectorMessage &owner, ContentType type, const QByteArray &content,
+                      const QString &dataType = {});
     /// Stores the connector, channel and response maps. An empty map deletes its row.
     void storeMaps(const ConnectorMessage &owner);
     void storeSourceMap(const ConnectorMessage &source);
@@ -86,7 +91,8 @@ public:
     /// the message is processed and every connector message is FILTERED, TRANSFORMED or SENT.
     enum class RemovalWhen { Decided, Complete };
     /// Deletes the message's content, maps and errors.
-    void removeContent(MessageId messageId, RemovalScope scope, RemovalWhen when = RemovalWhen::Decided);
+    void removeContent(MessageId messageId, RemovalScope scope,
+                       RemovalWhen when = RemovalWhen::Decided);
     void removeAttachments(MessageId messageId, RemovalWhen when = RemovalWhen::Decided);
     /// Inserts or replaces an attachment. The batch fails with NotFound if the message is missing.
     void storeAttachment(MessageId messageId, Attachment attachment);
@@ -106,23 +112,105 @@ public:
     bool isEmpty() const { return m_operations.empty() && m_callbacks.empty(); }
 
     // The recorded operations, for use by the store.
-    struct InsertMessage { MessageId messageId; Timestamp receivedDate; bool processed; std::optional<MessageId> originalId; std::optional<MessageId> importId; ChannelId importChannelId; };
-    struct ReplacedRow { MetaDataId metaDataId; MessageStatus status; };
-    struct ReopenMessage { MessageId messageId; std::optional<std::vector<MetaDataId>> destinations; std::vector<ReplacedRow> counted; /* filled in by the store */ };
-    struct InsertConnectorMessage { MessageId messageId; MetaDataId metaDataId; Timestamp receivedDate; MessageStatus status; QString connectorName; int chainId; int orderId; bool isCounted; };
-    struct StoreContent { MessageId messageId; MetaDataId metaDataId; ContentType type; QByteArray content; QString dataType; bool isCompressed; };
-    struct DeleteContent { MessageId messageId; MetaDataId metaDataId; ContentType type; };
-    struct StoreMetaData { MessageId messageId; MetaDataId metaDataId; ValueMap columns; };
-    struct UpdateErrorCode { MessageId messageId; MetaDataId metaDataId; int errorCode; int otherBits; }; // otherBits stay
-    struct UpdateSend { MessageId messageId; MetaDataId metaDataId; int attempts; Timestamp sendDate; Timestamp responseDate; };
-    struct UpdateStatus { MessageId messageId; MetaDataId metaDataId; MessageStatus previous; MessageStatus now; std::optional<UpdateSend> send; };
-    struct MarkProcessed { MessageId messageId; };
-    struct RemoveContent { MessageId messageId; RemovalScope scope; RemovalWhen when; };
-    struct RemoveAttachments { MessageId messageId; RemovalWhen when; };
-    struct StoreAttachment { MessageId messageId; Attachment attachment; };
-    using Operation = std::variant<InsertMessage, ReopenMessage, InsertConnectorMessage, StoreContent, DeleteContent, StoreMetaData,
-                                   UpdateStatus, UpdateErrorCode, UpdateSend, MarkProcessed, RemoveContent, RemoveAttachments,
-                                   StoreAttachment>;
+    struct InsertMessage
+    {
+        MessageId messageId;
+        Timestamp receivedDate;
+        bool processed;
+        std::optional<MessageId> originalId;
+        std::optional<MessageId> importId;
+        ChannelId importChannelId;
+    };
+    struct ReplacedRow
+    {
+        MetaDataId metaDataId;
+        MessageStatus status;
+    };
+    struct ReopenMessage
+    {
+        MessageId messageId;
+        std::optional<std::vector<MetaDataId>> destinations;
+        std::vector<ReplacedRow> counted; /* filled in by the store */
+    };
+    struct InsertConnectorMessage
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        Timestamp receivedDate;
+        MessageStatus status;
+        QString connectorName;
+        int chainId;
+        int orderId;
+        bool isCounted;
+    };
+    struct StoreContent
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        ContentType type;
+        QByteArray content;
+        QString dataType;
+        bool isCompressed;
+    };
+    struct DeleteContent
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        ContentType type;
+    };
+    struct StoreMetaData
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        ValueMap columns;
+    };
+    struct UpdateErrorCode
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        int errorCode;
+        int otherBits;
+    }; // otherBits stay
+    struct UpdateSend
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        int attempts;
+        Timestamp sendDate;
+        Timestamp responseDate;
+    };
+    struct UpdateStatus
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        MessageStatus previous;
+        MessageStatus now;
+        std::optional<UpdateSend> send;
+    };
+    struct MarkProcessed
+    {
+        MessageId messageId;
+    };
+    struct RemoveContent
+    {
+        MessageId messageId;
+        RemovalScope scope;
+        RemovalWhen when;
+    };
+    struct RemoveAttachments
+    {
+        MessageId messageId;
+        RemovalWhen when;
+    };
+    struct StoreAttachment
+    {
+        MessageId messageId;
+        Attachment attachment;
+    };
+    using Operation =
+        std::variant<InsertMessage, ReopenMessage, InsertConnectorMessage, StoreContent,
+                     DeleteContent, StoreMetaData, UpdateStatus, UpdateErrorCode, UpdateSend,
+                     MarkProcessed, RemoveContent, RemoveAttachments, StoreAttachment>;
 
     const ChannelId &channelId() const { return m_channelId; }
     Transaction transaction() const { return m_transaction; }

@@ -9,8 +9,10 @@ Result<std::unique_ptr<WriterPool>> WriterPool::start(const Options &options)
     const bool writes = options.access == DatabaseAccess::ReadWrite;
     const int count = writes ? SqlConnection::dialectOf(options.database).writers : 1;
     for (int i = 0; i < count; ++i) {
-        auto writer = StoreWriter::start({.database = options.database, .access = options.access,
-                                          .prepare = i == 0 ? options.prepare : options.join, .reconnect = options.join,
+        auto writer = StoreWriter::start({.database = options.database,
+                                          .access = options.access,
+                                          .prepare = i == 0 ? options.prepare : options.join,
+                                          .reconnect = options.join,
                                           .frees = writes && i == 0});
         if (!writer)
             return writer.error();
@@ -19,7 +21,8 @@ Result<std::unique_ptr<WriterPool>> WriterPool::start(const Options &options)
     return pool;
 }
 
-CommitTicket WriterPool::submit(std::shared_ptr<OpenChannel> channel, WriteBatch batch, Durability durability)
+CommitTicket WriterPool::submit(std::shared_ptr<OpenChannel> channel, WriteBatch batch,
+                                Durability durability)
 {
     StoreWriter &writer = writerFor(batch.series());
     return writer.submit(std::move(channel), std::move(batch), durability);
@@ -41,7 +44,8 @@ Result<void> WriterPool::run(StoreWriter::Task task)
 // By the thread; for a series by the thread that began it.
 StoreWriter &WriterPool::writerFor(BatchSeries *series)
 {
-    const auto own = int(std::hash<std::thread::id>{}(std::this_thread::get_id()) % m_writers.size());
+    const auto own = int(std::hash<std::thread::id>{}(std::this_thread::get_id())
+                         % m_writers.size());
     int chosen = own;
     if (series) {
         int none = -1;

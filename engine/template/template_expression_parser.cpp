@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/template/template_nesting.h"
 #include "engine/template/template_parser.h"
 
@@ -20,12 +21,13 @@ struct Operator
 
 // An operator must precede any operator that is its prefix.
 constexpr Operator operators[] = {
-    {"||", Kind::Or, 0}, {"or", Kind::Or, 0}, {"&&", Kind::And, 1}, {"and", Kind::And, 1},
-    {"==", Kind::Equal, 2}, {"eq", Kind::Equal, 2}, {"!=", Kind::NotEqual, 2}, {"ne", Kind::NotEqual, 2},
-    {"<=", Kind::LessEqual, 3}, {">=", Kind::GreaterEqual, 3}, {"<", Kind::Less, 3}, {">", Kind::Greater, 3},
-    {"lt", Kind::Less, 3}, {"gt", Kind::Greater, 3}, {"le", Kind::LessEqual, 3}, {"ge", Kind::GreaterEqual, 3},
-    {"+", Kind::Add, 4}, {"-", Kind::Subtract, 4},
-    {"*", Kind::Multiply, 5}, {"/", Kind::Divide, 5}, {"%", Kind::Modulo, 5},
+    {"||", Kind::Or, 0},           {"or", Kind::Or, 0},       {"&&", Kind::And, 1},
+    {"and", Kind::And, 1},         {"==", Kind::Equal, 2},    {"eq", Kind::Equal, 2},
+    {"!=", Kind::NotEqual, 2},     {"ne", Kind::NotEqual, 2}, {"<=", Kind::LessEqual, 3},
+    {">=", Kind::GreaterEqual, 3}, {"<", Kind::Less, 3},      {">", Kind::Greater, 3},
+    {"lt", Kind::Less, 3},         {"gt", Kind::Greater, 3},  {"le", Kind::LessEqual, 3},
+    {"ge", Kind::GreaterEqual, 3}, {"+", Kind::Add, 4},       {"-", Kind::Subtract, 4},
+    {"*", Kind::Multiply, 5},      {"/", Kind::Divide, 5},    {"%", Kind::Modulo, 5},
 };
 constexpr int tightestLevel = 5;
 
@@ -45,7 +47,8 @@ bool startsWithOperator(QByteArrayView rest, const char *written)
     if (!rest.startsWith(word))
         return false;
     const bool isWord = isNameStart(written[0]);
-    return !isWord || rest.size() == word.size() || !(isNameStart(rest[word.size()]) || isDigit(rest[word.size()]));
+    return !isWord || rest.size() == word.size()
+        || !(isNameStart(rest[word.size()]) || isDigit(rest[word.size()]));
 }
 
 // Expands Unicode escapes. Other backslashes are literal.
@@ -172,7 +175,9 @@ bool TemplateParser::parseExpression(TemplateExpression &expression, int level)
     for (bool isChain = false;; isChain = true) {
         const QByteArrayView rest = QByteArrayView(m_text).sliced(std::min(m_at, m_text.size()));
         const Operator *found = std::find_if(std::begin(operators), std::end(operators),
-                                             [rest](const Operator &candidate) { return startsWithOperator(rest, candidate.written); });
+                                             [rest](const Operator &candidate) {
+                                                 return startsWithOperator(rest, candidate.written);
+                                             });
         if (found == std::end(operators) || found->level != level)
             return true;
         if (!isChain) {
@@ -197,7 +202,8 @@ bool TemplateParser::parseUnary(TemplateExpression &expression)
     m_at = skipWhiteSpace(m_at);
     const qsizetype start = m_at;
     const QByteArrayView rest = QByteArrayView(m_text).sliced(std::min(m_at, m_text.size()));
-    const bool isNot = (peek(m_at) == '!' && peek(m_at + 1) != '=') || startsWithOperator(rest, "not");
+    const bool isNot = (peek(m_at) == '!' && peek(m_at + 1) != '=')
+        || startsWithOperator(rest, "not");
     const bool isNegation = peek(m_at) == '-' && !isDigit(peek(m_at + 1)) && peek(m_at + 1) != '.';
     if (!isNot && !isNegation) {
         if (!parsePrimary(expression))
@@ -226,7 +232,8 @@ bool TemplateParser::parsePrimary(TemplateExpression &expression)
         return parseMap(expression);
     if (c == '$') {
         expression.kind = Kind::Reference;
-        return parseReference(expression.reference) == Found::Yes || fail(QStringLiteral("'$' is not followed by a reference"));
+        return parseReference(expression.reference) == Found::Yes
+            || fail(u"'$' is not followed by a reference"_s);
     }
     if (c == '(') {
         ++m_at;
@@ -241,7 +248,7 @@ bool TemplateParser::parsePrimary(TemplateExpression &expression)
             return true;
         }
     }
-    return fail(QStringLiteral("a value is missing"));
+    return fail(u"a value is missing"_s);
 }
 
 // [a, b] or [1..3].
@@ -306,7 +313,7 @@ bool TemplateParser::parseString(TemplateExpression &expression)
     for (;;) {
         const qsizetype end = m_text.indexOf(quote, start);
         if (end < 0)
-            return fail(QStringLiteral("a string has no closing quote"));
+            return fail(u"a string has no closing quote"_s);
         content += QByteArrayView(m_text).sliced(start, end - start);
         start = end + 1;
         if (peek(start) != quote)
@@ -322,7 +329,7 @@ bool TemplateParser::parseString(TemplateExpression &expression)
             return false;
         Result<TemplateTree> tree = TemplateParser(content, m_depth).parse();
         if (!tree)
-            return fail(QStringLiteral("in a quoted string: ") + tree.error().message);
+            return fail(u"in a quoted string: "_s + tree.error().message);
         expression.kind = Kind::Interpolated;
         expression.block = std::make_shared<const TemplateBlock>(std::move(tree->statements));
         for (TemplateMacro &macro : tree->macros)
@@ -361,12 +368,13 @@ bool TemplateParser::parseNumber(TemplateExpression &expression)
     const QByteArray written = m_text.mid(start, m_at - start);
     bool ok = false;
     if (const qint64 value = written.toLongLong(&ok); isWhole && ok) {
-        const bool isInteger = value >= std::numeric_limits<qint32>::min() && value <= std::numeric_limits<qint32>::max();
+        const bool isInteger = value >= std::numeric_limits<qint32>::min()
+            && value <= std::numeric_limits<qint32>::max();
         expression.constant = isInteger ? TemplateValue(qint32(value)) : TemplateValue(value);
         return true;
     }
     expression.constant = written.toDouble(&ok);
-    return ok || fail(QStringLiteral("'%1' is not a number").arg(QString::fromUtf8(written)));
+    return ok || fail(u"'%1' is not a number"_s.arg(QString::fromUtf8(written)));
 }
 
 } // namespace millrace

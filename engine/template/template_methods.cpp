@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_methods.h"
 
+#include "engine/base/literals.h"
 #include "engine/template/template_string_methods.h"
 
 #include <cmath>
@@ -33,7 +34,9 @@ private:
 class MapEntry final : public TemplateObject
 {
 public:
-    MapEntry(TemplateValue key, TemplateValue value) : m_key(std::move(key)), m_value(std::move(value)) {}
+    MapEntry(TemplateValue key, TemplateValue value)
+        : m_key(std::move(key)), m_value(std::move(value))
+    {}
     QByteArray className() const override { return "java.util.Map.Entry"; }
     QByteArray text() const override { return m_key.text() + '=' + m_value.text(); }
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
@@ -51,13 +54,14 @@ private:
 
 std::optional<qint64> wholeNumber(const TemplateArguments &arguments, size_t i)
 {
-    const std::optional<TemplateValue> number = i < arguments.size() ? arguments[i].number() : std::nullopt;
+    const std::optional<TemplateValue> number = i < arguments.size() ? arguments[i].number()
+                                                                     : std::nullopt;
     return number ? std::optional(number->toLong()) : std::nullopt;
 }
 
 TemplateCall outOfBounds(qint64 index, size_t size)
 {
-    return TemplateCall::failed(QStringLiteral("index %1 is out of bounds for length %2").arg(index).arg(size));
+    return TemplateCall::failed(u"index %1 is out of bounds for length %2"_s.arg(index).arg(size));
 }
 
 qint32 listIndexOf(const TemplateList &list, const TemplateValue &value)
@@ -69,11 +73,13 @@ qint32 listIndexOf(const TemplateList &list, const TemplateValue &value)
     return -1;
 }
 
-TemplateCall readList(TemplateList &list, const QByteArray &method, const TemplateArguments &arguments)
+TemplateCall readList(TemplateList &list, const QByteArray &method,
+                      const TemplateArguments &arguments)
 {
     auto &items = list.items;
     if (arguments.empty()) {
-        if (method == "size" || (method == "getLength" && list.kind == TemplateList::Kind::JavaScript))
+        if (method == "size"
+            || (method == "getLength" && list.kind == TemplateList::Kind::JavaScript))
             return Done::done(qint32(items.size()));
         if (method == "isEmpty")
             return Done::done(items.empty());
@@ -87,14 +93,16 @@ TemplateCall readList(TemplateList &list, const QByteArray &method, const Templa
         const std::optional<qint64> index = wholeNumber(arguments, 0);
         if (!index)
             return {};
-        return *index >= 0 && size_t(*index) < items.size() ? Done::done(items[size_t(*index)]) : outOfBounds(*index, items.size());
+        return *index >= 0 && size_t(*index) < items.size() ? Done::done(items[size_t(*index)])
+                                                            : outOfBounds(*index, items.size());
     }
     if (method == "contains" && arguments.size() == 1)
         return Done::done(listIndexOf(list, arguments[0]) >= 0);
     if (method == "indexOf" && arguments.size() == 1)
         return Done::done(listIndexOf(list, arguments[0]));
     if (method == "subList" && arguments.size() == 2) {
-        const std::optional<qint64> from = wholeNumber(arguments, 0), to = wholeNumber(arguments, 1);
+        const std::optional<qint64> from = wholeNumber(arguments, 0),
+                                    to = wholeNumber(arguments, 1);
         if (!from || !to)
             return {};
         if (*from < 0 || *to < *from || size_t(*to) > items.size())
@@ -106,7 +114,8 @@ TemplateCall readList(TemplateList &list, const QByteArray &method, const Templa
     return {};
 }
 
-TemplateCall changeList(TemplateList &list, const QByteArray &method, const TemplateArguments &arguments)
+TemplateCall changeList(TemplateList &list, const QByteArray &method,
+                        const TemplateArguments &arguments)
 {
     auto &items = list.items;
     if (method == "clear" && arguments.empty()) {
@@ -123,8 +132,10 @@ TemplateCall changeList(TemplateList &list, const QByteArray &method, const Temp
         return Done::done(!added.list()->items.empty());
     }
     const std::optional<qint64> index = wholeNumber(arguments, 0);
-    if (!index || !((method == "add" && arguments.size() == 2) || (method == "set" && arguments.size() == 2)
-                    || (method == "remove" && arguments.size() == 1)))
+    if (!index
+        || !((method == "add" && arguments.size() == 2)
+             || (method == "set" && arguments.size() == 2)
+             || (method == "remove" && arguments.size() == 1)))
         return {};
     const qint64 end = qint64(items.size()) + (method == "add" ? 1 : 0);
     if (*index < 0 || *index >= end)
@@ -169,7 +180,8 @@ TemplateCall callMap(TemplateMap &map, const QByteArray &method, const TemplateA
             return mapView(map, [](const Entry &entry) { return deepCopy(entry.second); });
         if (method == "entrySet") {
             return mapView(map, [](const Entry &entry) {
-                return TemplateValue(std::shared_ptr<TemplateObject>(std::make_shared<MapEntry>(entry.first, deepCopy(entry.second))));
+                return TemplateValue(std::shared_ptr<TemplateObject>(
+                    std::make_shared<MapEntry>(entry.first, deepCopy(entry.second))));
             });
         }
         if (method == "clear") {
@@ -186,7 +198,9 @@ TemplateCall callMap(TemplateMap &map, const QByteArray &method, const TemplateA
             return Done::done(map.find(arguments[0]) != nullptr);
         if (method == "containsValue") {
             return Done::done(std::any_of(map.entries.begin(), map.entries.end(),
-                                          [&arguments](const Entry &entry) { return equalValues(entry.second, arguments[0]); }));
+                                          [&arguments](const Entry &entry) {
+                                              return equalValues(entry.second, arguments[0]);
+                                          }));
         }
         if (method == "remove")
             return Done::done(map.remove(arguments[0]));
@@ -203,33 +217,36 @@ TemplateCall callMap(TemplateMap &map, const QByteArray &method, const TemplateA
         if (method == "getOrDefault")
             return Done::done(map.find(arguments[0]) ? valueOf(arguments[0]) : arguments[1]);
         return {};
-    default:
-        return {};
+    default: return {};
     }
 }
 
-// $Integer.parseInt(…) is how templates turn text into a number: static methods are called on any value of the class.
+// $Integer.parseInt(…) is how templates turn text into a number: static methods are called on any
+// value of the class.
 TemplateCall parseNumber(const QByteArray &method, const QByteArray &text)
 {
     bool ok = false;
     if (method == "parseInt" || method == "parseLong") {
         const qint64 value = text.toLongLong(&ok);
         if (!ok || (method == "parseInt" && value != qint32(value)))
-            return TemplateCall::failed(QStringLiteral("for input string: \"%1\"").arg(QString::fromUtf8(text)));
+            return TemplateCall::failed(u"for input string: \"%1\""_s.arg(QString::fromUtf8(text)));
         return method == "parseInt" ? Done::done(qint32(value)) : Done::done(value);
     }
     const double value = text.toDouble(&ok);
-    return ok ? Done::done(value) : TemplateCall::failed(QStringLiteral("for input string: \"%1\"").arg(QString::fromUtf8(text)));
+    return ok ? Done::done(value)
+              : TemplateCall::failed(u"for input string: \"%1\""_s.arg(QString::fromUtf8(text)));
 }
 
-TemplateCall callNumber(const TemplateValue &number, const QByteArray &method, const TemplateArguments &arguments)
+TemplateCall callNumber(const TemplateValue &number, const QByteArray &method,
+                        const TemplateArguments &arguments)
 {
     if (arguments.empty()) {
         if (method == "intValue" || method == "shortValue" || method == "byteValue") {
             const qint64 value = number.toLong();
             if (method == "shortValue")
                 return Done::done(qint32(qint16(value)));
-            return method == "byteValue" ? Done::done(qint32(qint8(value))) : Done::done(qint32(value));
+            return method == "byteValue" ? Done::done(qint32(qint8(value)))
+                                         : Done::done(qint32(value));
         }
         if (method == "longValue")
             return Done::done(number.toLong());
@@ -243,7 +260,8 @@ TemplateCall callNumber(const TemplateValue &number, const QByteArray &method, c
     }
     if (arguments[0].isNull())
         return {};
-    if (arguments.size() == 1 && (method == "parseInt" || method == "parseLong" || method == "parseDouble"))
+    if (arguments.size() == 1
+        && (method == "parseInt" || method == "parseLong" || method == "parseDouble"))
         return parseNumber(method, arguments[0].text());
     const std::optional<TemplateValue> other = arguments[0].number();
     if (arguments.size() == 1 && method == "compareTo" && other) {
@@ -253,7 +271,8 @@ TemplateCall callNumber(const TemplateValue &number, const QByteArray &method, c
     return {};
 }
 
-TemplateCall callDate(TemplateDate date, const QByteArray &method, const TemplateArguments &arguments)
+TemplateCall callDate(TemplateDate date, const QByteArray &method,
+                      const TemplateArguments &arguments)
 {
     if (arguments.empty() && (method == "getTime" || method == "getTimeInMillis"))
         return Done::done(date.time);
@@ -270,30 +289,36 @@ TemplateCall callDate(TemplateDate date, const QByteArray &method, const Templat
 }
 
 // The methods of java.lang.Object.
-TemplateCall callAnything(const TemplateValue &receiver, const QByteArray &method, const TemplateArguments &arguments)
+TemplateCall callAnything(const TemplateValue &receiver, const QByteArray &method,
+                          const TemplateArguments &arguments)
 {
     if (arguments.empty() && method == "toString")
         return Done::done(receiver.text());
     if (arguments.empty() && method == "getClass")
-        return Done::done(TemplateValue(std::shared_ptr<TemplateObject>(std::make_shared<ClassObject>(receiver.className()))));
+        return Done::done(TemplateValue(
+            std::shared_ptr<TemplateObject>(std::make_shared<ClassObject>(receiver.className()))));
     if (arguments.size() == 1 && method == "equals")
         return Done::done(equalValues(receiver, arguments[0]));
     return {};
 }
 
-TemplateCall callByClass(const TemplateValue &receiver, const QByteArray &method, const TemplateArguments &arguments)
+TemplateCall callByClass(const TemplateValue &receiver, const QByteArray &method,
+                         const TemplateArguments &arguments)
 {
     if (const auto *text = receiver.get<QByteArray>())
         return callString(*text, method, arguments);
     if (receiver.isNumber())
         return callNumber(receiver, method, arguments);
     if (const auto *boolean = receiver.get<bool>())
-        return method == "booleanValue" && arguments.empty() ? Done::done(*boolean) : TemplateCall();
+        return method == "booleanValue" && arguments.empty() ? Done::done(*boolean)
+                                                             : TemplateCall();
     if (const auto *date = receiver.get<TemplateDate>())
         return callDate(*date, method, arguments);
     if (TemplateList *list = receiver.list()) {
         TemplateCall call = readList(*list, method, arguments);
-        return call.outcome == TemplateCall::Outcome::NoSuchMethod ? changeList(*list, method, arguments) : call;
+        return call.outcome == TemplateCall::Outcome::NoSuchMethod
+            ? changeList(*list, method, arguments)
+            : call;
     }
     if (TemplateMap *map = receiver.map())
         return callMap(*map, method, arguments);
@@ -302,10 +327,13 @@ TemplateCall callByClass(const TemplateValue &receiver, const QByteArray &method
 
 } // namespace
 
-TemplateCall callMethod(const TemplateValue &receiver, const QByteArray &method, const TemplateArguments &arguments)
+TemplateCall callMethod(const TemplateValue &receiver, const QByteArray &method,
+                        const TemplateArguments &arguments)
 {
     TemplateCall call = callByClass(receiver, method, arguments);
-    return call.outcome == TemplateCall::Outcome::NoSuchMethod ? callAnything(receiver, method, arguments) : call;
+    return call.outcome == TemplateCall::Outcome::NoSuchMethod
+        ? callAnything(receiver, method, arguments)
+        : call;
 }
 
 TemplateCall readProperty(const TemplateValue &receiver, const QByteArray &name)
@@ -327,7 +355,8 @@ TemplateCall readIndex(const TemplateValue &receiver, const TemplateValue &index
     const TemplateList *list = receiver.list();
     const auto *number = index.get<qint32>();
     if (list && number && *number < 0)
-        return callMethod(receiver, "get", {TemplateValue(qint32(qint64(list->items.size()) + *number))});
+        return callMethod(receiver, "get",
+                          {TemplateValue(qint32(qint64(list->items.size()) + *number))});
     return callMethod(receiver, "get", {index});
 }
 

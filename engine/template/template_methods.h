@@ -12,7 +12,8 @@
 namespace millrace {
 
 /// Evaluates `$receiver.method(arguments)`. `receiver` must not be null.
-TemplateCall callMethod(const TemplateValue &receiver, const QByteArray &method, const TemplateArguments &arguments);
+TemplateCall callMethod(const TemplateValue &receiver, const QByteArray &method,
+                        const TemplateArguments &arguments);
 /// Evaluates `$receiver.name` by trying getName(), a map key, get("name") and isName().
 TemplateCall readProperty(const TemplateValue &receiver, const QByteArray &name);
 /// Evaluates `$receiver[index]`. A negative index counts from the end.

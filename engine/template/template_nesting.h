@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/template/template_parser.h"
 
 namespace millrace {
@@ -11,7 +12,7 @@ class TemplateParser::Nesting
 public:
     explicit Nesting(TemplateParser &parser) : m_parser(parser)
     {
-        m_isAllowed = ++parser.m_depth <= maxDepth || parser.fail(QStringLiteral("it is nested too deep"));
+        m_isAllowed = ++parser.m_depth <= maxDepth || parser.fail(u"it is nested too deep"_s);
     }
     ~Nesting() { --m_parser.m_depth; }
     Nesting(const Nesting &) = delete;

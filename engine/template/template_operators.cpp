@@ -43,9 +43,12 @@ std::optional<qint64> wholeResult(Kind operation, qint64 a, qint64 b)
 {
     qint64 result = 0;
     switch (operation) {
-    case Kind::Add: return __builtin_add_overflow(a, b, &result) ? std::nullopt : std::optional(result);
-    case Kind::Subtract: return __builtin_sub_overflow(a, b, &result) ? std::nullopt : std::optional(result);
-    case Kind::Multiply: return __builtin_mul_overflow(a, b, &result) ? std::nullopt : std::optional(result);
+    case Kind::Add:
+        return __builtin_add_overflow(a, b, &result) ? std::nullopt : std::optional(result);
+    case Kind::Subtract:
+        return __builtin_sub_overflow(a, b, &result) ? std::nullopt : std::optional(result);
+    case Kind::Multiply:
+        return __builtin_mul_overflow(a, b, &result) ? std::nullopt : std::optional(result);
     case Kind::Divide: return b == -1 ? wholeResult(Kind::Subtract, 0, a) : std::optional(a / b);
     default: return b == -1 ? 0 : a % b;
     }
@@ -89,7 +92,8 @@ TemplateValue calculate(Kind operation, const TemplateValue &left, const Templat
         return {};
     if (isWhole(*a) && isWhole(*b)) {
         if (const std::optional<qint64> result = wholeResult(operation, a->toLong(), b->toLong())) {
-            const bool isInteger = a->get<qint32>() && b->get<qint32>() && *result >= std::numeric_limits<qint32>::min()
+            const bool isInteger = a->get<qint32>() && b->get<qint32>()
+                && *result >= std::numeric_limits<qint32>::min()
                 && *result <= std::numeric_limits<qint32>::max();
             return isInteger ? TemplateValue(qint32(*result)) : TemplateValue(*result);
         }

@@ -10,10 +10,12 @@
 namespace millrace {
 
 /// Applies `comparison`, one of Equal through GreaterEqual.
-bool compareValues(TemplateExpression::Kind comparison, const TemplateValue &left, const TemplateValue &right);
+bool compareValues(TemplateExpression::Kind comparison, const TemplateValue &left,
+                   const TemplateValue &right);
 /// Applies `operation`, one of Add through Modulo. Returns null for a non-numeric operand or a
 /// division by zero.
-TemplateValue calculate(TemplateExpression::Kind operation, const TemplateValue &left, const TemplateValue &right);
+TemplateValue calculate(TemplateExpression::Kind operation, const TemplateValue &left,
+                        const TemplateValue &right);
 /// Returns `-value`, or null if it is not a number.
 TemplateValue negate(const TemplateValue &value);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_parser.h"
 
+#include "engine/base/literals.h"
 #include "engine/template/template_nesting.h"
 
 #include <algorithm>
@@ -26,7 +27,8 @@ bool endsBlock(const QByteArray &name)
 
 bool isMacroCall(const QByteArray &name)
 {
-    static const QByteArrayList others = {"foreach", "macro", "define", "evaluate", "include", "parse", "break", "stop"};
+    static const QByteArrayList others = {"foreach", "macro", "define", "evaluate",
+                                          "include", "parse", "break",  "stop"};
     return !others.contains(name);
 }
 
@@ -51,7 +53,7 @@ Result<TemplateTree> TemplateParser::parse()
     TemplateTree tree;
     std::optional<Word> terminator;
     if (parseStatements(tree.statements, terminator) && terminator)
-        fail(QStringLiteral("#%1 is outside a block").arg(QString::fromUtf8(terminator->name)));
+        fail(u"#%1 is outside a block"_s.arg(QString::fromUtf8(terminator->name)));
     if (m_error)
         return *m_error;
     tree.macros = std::move(m_macros);
@@ -94,8 +96,11 @@ bool TemplateParser::parseStatement(TemplateBlock &block)
 // Consumes text up to the end of the line or the next special character.
 void TemplateParser::parseText(TemplateBlock &block)
 {
-    const auto isSpecial = [](char c) { return c == '$' || c == '#' || c == '\\' || c == '\n' || c == '\r'; };
-    const qsizetype end = std::find_if(m_text.begin() + m_at, m_text.end(), isSpecial) - m_text.begin();
+    const auto isSpecial = [](char c) {
+        return c == '$' || c == '#' || c == '\\' || c == '\n' || c == '\r';
+    };
+    const qsizetype end = std::find_if(m_text.begin() + m_at, m_text.end(), isSpecial)
+        - m_text.begin();
     const qsizetype next = lineEnd(end);
     m_isAfterNewline = next > end;
     appendText(block, QByteArrayView(m_text).sliced(m_at, next - m_at));
@@ -105,13 +110,11 @@ void TemplateParser::parseText(TemplateBlock &block)
 bool TemplateParser::parseDollar(TemplateBlock &block, int backslashes)
 {
     m_isAfterNewline = false;
-    TemplateStatement statement{.kind = TemplateStatement::Kind::Reference, .backslashes = backslashes};
+    TemplateStatement statement{.kind = TemplateStatement::Kind::Reference,
+                                .backslashes = backslashes};
     switch (parseReference(statement.target)) {
-    case Found::Bad:
-        return false;
-    case Found::Yes:
-        block.push_back(std::move(statement));
-        return true;
+    case Found::Bad: return false;
+    case Found::Yes: block.push_back(std::move(statement)); return true;
     case Found::No:
         appendText(block, QByteArray(backslashes, '\\') + '$');
         ++m_at;
@@ -130,7 +133,7 @@ bool TemplateParser::parseHash(TemplateBlock &block)
     if (next == '[' && peek(m_at + 2) == '[') {
         const qsizetype end = m_text.indexOf("]]#", m_at + 3);
         if (end < 0)
-            return fail(QStringLiteral("#[[ is not closed by ]]#"));
+            return fail(u"#[[ is not closed by ]]#"_s);
         appendText(block, QByteArrayView(m_text).sliced(m_at + 3, end - m_at - 3));
         m_at = end + 3;
         return true;
@@ -151,7 +154,7 @@ bool TemplateParser::skipComment()
     }
     const qsizetype end = m_text.indexOf("*#", m_at + 2);
     if (end < 0)
-        return fail(QStringLiteral("#* is not closed by *#"));
+        return fail(u"#* is not closed by *#"_s);
     m_at = end + 2;
     m_isAfterNewline = false;
     return true;
@@ -183,10 +186,12 @@ bool TemplateParser::parseBackslashes(TemplateBlock &block)
 
 bool TemplateParser::isDirectiveName(const QByteArray &name) const
 {
-    static const QByteArrayList names = {"if", "else", "elseif", "end", "set", "foreach", "macro", "define", "evaluate",
-                                         "include", "parse", "break", "stop"};
+    static const QByteArrayList names = {"if",      "else",  "elseif", "end",      "set",
+                                         "foreach", "macro", "define", "evaluate", "include",
+                                         "parse",   "break", "stop"};
     return names.contains(name)
-        || std::any_of(m_macros.begin(), m_macros.end(), [&name](const TemplateMacro &macro) { return macro.name == name; });
+        || std::any_of(m_macros.begin(), m_macros.end(),
+                       [&name](const TemplateMacro &macro) { return macro.name == name; });
 }
 
 std::optional<TemplateParser::Word> TemplateParser::wordAt(qsizetype at) const
@@ -230,7 +235,7 @@ bool TemplateParser::parseIf(TemplateBlock &block, const Word &word)
             if (!expect('(') || !parseExpression(*branch.condition) || !expect(')'))
                 return false;
         } else if (!statement.branches.back().condition) {
-            return fail(QStringLiteral("#if has two #else"));
+            return fail(u"#if has two #else"_s);
         }
         if (gobbleLineEnd())
             m_isAfterNewline = true;
@@ -239,9 +244,9 @@ bool TemplateParser::parseIf(TemplateBlock &block, const Word &word)
             return false;
         statement.branches.push_back(std::move(branch));
         if (!next)
-            return fail(QStringLiteral("#if has no #end"));
+            return fail(u"#if has no #end"_s);
         if (next->name == "elseif" && part.name == "else")
-            return fail(QStringLiteral("#elseif follows #else"));
+            return fail(u"#elseif follows #else"_s);
         if (next->name == "end") {
             m_at = next->end;
             break;
@@ -258,7 +263,7 @@ bool TemplateParser::parseSet(TemplateBlock &block, const Word &word)
     TemplateStatement statement{.kind = TemplateStatement::Kind::Set};
     m_at = skipWhiteSpace(skipBlanks(word.end) + 1);
     if (parseReference(statement.target) != Found::Yes)
-        return fail(QStringLiteral("#set needs a reference to set"));
+        return fail(u"#set needs a reference to set"_s);
     m_at = skipWhiteSpace(m_at);
     statement.arguments.emplace_back();
     if (!expect('=') || !parseExpression(statement.arguments.front()) || !expect(')'))
@@ -280,7 +285,8 @@ bool TemplateParser::parseNamed(TemplateBlock &block, const Word &word, qsizetyp
         if (!parseArguments(arguments, word))
             return false;
     }
-    const bool takesLineEnd = isBlock || newlineAtStart || word.name == "include" || word.name == "parse";
+    const bool takesLineEnd = isBlock || newlineAtStart || word.name == "include"
+        || word.name == "parse";
     m_isAfterNewline = takesLineEnd && gobbleLineEnd();
     TemplateStatement statement;
     if (isBlock && !parseBody(statement, newlineAtStart))
@@ -297,8 +303,9 @@ bool TemplateParser::parseBody(TemplateStatement &statement, bool newlineAtStart
         statement.branches.emplace_back();
         if (!parseStatements(statement.branches.back().block, terminator))
             return false;
-        if (!terminator || terminator->name == "elseif" || (terminator->name == "else" && statement.branches.size() > 1))
-            return fail(QStringLiteral("a block has no #end"));
+        if (!terminator || terminator->name == "elseif"
+            || (terminator->name == "else" && statement.branches.size() > 1))
+            return fail(u"a block has no #end"_s);
         m_at = terminator->end;
         if (terminator->name == "end")
             break;
@@ -309,31 +316,36 @@ bool TemplateParser::parseBody(TemplateStatement &statement, bool newlineAtStart
     return true;
 }
 
-bool TemplateParser::finishNamed(TemplateBlock &block, TemplateStatement statement, std::vector<Argument> arguments, const Word &word)
+bool TemplateParser::finishNamed(TemplateBlock &block, TemplateStatement statement,
+                                 std::vector<Argument> arguments, const Word &word)
 {
     using Kind = TemplateStatement::Kind;
     const QByteArray &name = word.name;
-    const auto is = [&arguments](size_t i, Argument::Kind kind) { return i < arguments.size() && arguments[i].kind == kind; };
+    const auto is = [&arguments](size_t i, Argument::Kind kind) {
+        return i < arguments.size() && arguments[i].kind == kind;
+    };
     if (statement.branches.size() > 1 && name != "foreach")
-        return fail(QStringLiteral("#else has no matching #if"));
+        return fail(u"#else has no matching #if"_s);
     if (name == "macro")
         return addMacro(std::move(statement), std::move(arguments));
     if (name == "foreach") {
-        if (arguments.size() < 3 || !is(0, Argument::Kind::Reference) || !is(1, Argument::Kind::Word) || is(2, Argument::Kind::Word))
-            return fail(QStringLiteral("#foreach needs ($name in $list)"));
+        if (arguments.size() < 3 || !is(0, Argument::Kind::Reference)
+            || !is(1, Argument::Kind::Word) || is(2, Argument::Kind::Word))
+            return fail(u"#foreach needs ($name in $list)"_s);
         statement.kind = Kind::Foreach;
         statement.target = std::move(arguments[0].expression.reference);
         statement.arguments.push_back(std::move(arguments[2].expression));
     } else if (name == "define") {
         if (arguments.size() != 1 || !is(0, Argument::Kind::Reference))
-            return fail(QStringLiteral("#define needs ($name)"));
+            return fail(u"#define needs ($name)"_s);
         statement.kind = Kind::Define;
         statement.target = std::move(arguments[0].expression.reference);
-        statement.block = std::make_shared<const TemplateBlock>(std::move(statement.branches[0].block));
+        statement.block = std::make_shared<const TemplateBlock>(
+            std::move(statement.branches[0].block));
         statement.branches.clear();
     } else if (name == "evaluate") {
         if (arguments.size() != 1 || is(0, Argument::Kind::Word))
-            return fail(QStringLiteral("#evaluate needs one value"));
+            return fail(u"#evaluate needs one value"_s);
         statement.kind = Kind::Evaluate;
         statement.arguments.push_back(std::move(arguments[0].expression));
     } else if (name == "include" || name == "parse") {
@@ -355,15 +367,17 @@ bool TemplateParser::finishNamed(TemplateBlock &block, TemplateStatement stateme
 bool TemplateParser::addMacro(TemplateStatement statement, std::vector<Argument> arguments)
 {
     if (arguments.empty() || arguments[0].kind != Argument::Kind::Word)
-        return fail(QStringLiteral("#macro needs a name"));
+        return fail(u"#macro needs a name"_s);
     TemplateMacro macro{.name = arguments[0].word};
     for (size_t i = 1; i < arguments.size(); ++i) {
         Argument &argument = arguments[i];
         if (argument.kind != Argument::Kind::Reference && argument.kind != Argument::Kind::Default)
-            return fail(QStringLiteral("a parameter of #macro must be a reference"));
-        if (!argument.defaultValue && !macro.parameters.empty() && macro.parameters.back().defaultValue)
-            return fail(QStringLiteral("a parameter with a default must be among the last of #macro"));
-        macro.parameters.push_back({argument.expression.reference.root, std::move(argument.defaultValue)});
+            return fail(u"a parameter of #macro must be a reference"_s);
+        if (!argument.defaultValue && !macro.parameters.empty()
+            && macro.parameters.back().defaultValue)
+            return fail(u"a parameter with a default must be among the last of #macro"_s);
+        macro.parameters.push_back(
+            {argument.expression.reference.root, std::move(argument.defaultValue)});
     }
     macro.body = std::make_shared<const TemplateBlock>(std::move(statement.branches[0].block));
     m_macros.push_back(std::move(macro));
@@ -392,9 +406,10 @@ bool TemplateParser::parseArgument(Argument &argument, const Word &word)
     while (isWordPart(peek(m_at)) && (m_at > start || isLetter(peek(m_at))))
         ++m_at;
     const QByteArray text = m_text.mid(start, m_at - start);
-    static const QByteArrayList operators = {"and", "or", "not", "eq", "ne", "lt", "gt", "le", "ge"};
+    static const QByteArrayList operators = {"and", "or", "not", "eq", "ne",
+                                             "lt",  "gt", "le",  "ge"};
     if (operators.contains(text))
-        return fail(QStringLiteral("#%1 takes no expression").arg(QString::fromUtf8(word.name)));
+        return fail(u"#%1 takes no expression"_s.arg(QString::fromUtf8(word.name)));
     if (!text.isEmpty() && text != "true" && text != "false") {
         argument.kind = Argument::Kind::Word;
         argument.word = text;
@@ -402,11 +417,12 @@ bool TemplateParser::parseArgument(Argument &argument, const Word &word)
     }
     m_at = start;
     if (peek(m_at) == '(' || !parsePrimary(argument.expression))
-        return fail(QStringLiteral("#%1 takes no such argument").arg(QString::fromUtf8(word.name)));
+        return fail(u"#%1 takes no such argument"_s.arg(QString::fromUtf8(word.name)));
     if (argument.expression.kind != TemplateExpression::Kind::Reference)
         return true;
     argument.kind = Argument::Kind::Reference;
-    if (const qsizetype equals = skipWhiteSpace(m_at); word.name == "macro" && peek(equals) == '=') {
+    if (const qsizetype equals = skipWhiteSpace(m_at);
+        word.name == "macro" && peek(equals) == '=') {
         m_at = skipWhiteSpace(equals + 1);
         TemplateExpression defaultValue;
         if (!parsePrimary(defaultValue))
@@ -451,7 +467,7 @@ bool TemplateParser::gobbleLineEnd()
 bool TemplateParser::expect(char c)
 {
     if (peek(m_at) != c)
-        return fail(QStringLiteral("'%1' is missing").arg(QLatin1Char(c)));
+        return fail(u"'%1' is missing"_s.arg(QLatin1Char(c)));
     ++m_at;
     return true;
 }
@@ -459,8 +475,9 @@ bool TemplateParser::expect(char c)
 bool TemplateParser::fail(const QString &what)
 {
     if (!m_error) {
-        const qsizetype line = 1 + std::count(m_text.begin(), m_text.begin() + std::min(m_at, m_text.size()), '\n');
-        m_error = Error{ErrorCode::Invalid, QStringLiteral("line %1 of the template: %2").arg(line).arg(what)};
+        const qsizetype line = 1
+            + std::count(m_text.begin(), m_text.begin() + std::min(m_at, m_text.size()), '\n');
+        m_error = Error{ErrorCode::Invalid, u"line %1 of the template: %2"_s.arg(line).arg(what)};
     }
     return false;
 }

@@ -15,7 +15,9 @@ class TemplateParser
 {
 public:
     /// `text` is UTF-8. `depth` is the nesting depth so far when parsing an interpolated string.
-    explicit TemplateParser(QByteArray text, int depth = 0) : m_text(std::move(text)), m_depth(depth) {}
+    explicit TemplateParser(QByteArray text, int depth = 0)
+        : m_text(std::move(text)), m_depth(depth)
+    {}
 
     /// Parses the text. Fails with ErrorCode::Invalid, giving the line and what was expected there.
     Result<TemplateTree> parse();
@@ -48,7 +50,8 @@ private:
     bool parseSet(TemplateBlock &block, const Word &word);
     bool parseNamed(TemplateBlock &block, const Word &word, qsizetype begin);
     bool parseBody(TemplateStatement &statement, bool newlineAtStart);
-    bool finishNamed(TemplateBlock &block, TemplateStatement statement, std::vector<Argument> arguments, const Word &word);
+    bool finishNamed(TemplateBlock &block, TemplateStatement statement,
+                     std::vector<Argument> arguments, const Word &word);
     bool addMacro(TemplateStatement statement, std::vector<Argument> arguments);
     bool parseArguments(std::vector<Argument> &arguments, const Word &word);
     bool parseArgument(Argument &argument, const Word &word);

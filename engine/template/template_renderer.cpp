@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_renderer.h"
 
+#include "engine/base/literals.h"
 #include "engine/template/template_methods.h"
 #include "engine/template/template_operators.h"
 #include "engine/template/template_parser.h"
@@ -13,7 +14,7 @@ namespace millrace {
 namespace {
 
 constexpr int maxDepth = 1000; // Keeps recursion within a thread's stack.
-constexpr int maxMacroDepth = 20;  // Velocity's
+constexpr int maxMacroDepth = 20; // Velocity's
 constexpr qint64 maxRange = 1'000'000;
 
 // The value of a #define, which is rendered on each use.
@@ -22,7 +23,10 @@ class DefinedBlock final : public TemplateObject
 public:
     explicit DefinedBlock(std::shared_ptr<const TemplateBlock> block) : m_block(std::move(block)) {}
     const TemplateBlock &block() const { return *m_block; }
-    QByteArray className() const override { return "org.apache.velocity.runtime.directive.Block.Reference"; }
+    QByteArray className() const override
+    {
+        return "org.apache.velocity.runtime.directive.Block.Reference";
+    }
     TemplateCall call(const QByteArray &, const TemplateArguments &) override { return {}; }
 
 private:
@@ -36,7 +40,10 @@ public:
     LoopState(TemplateValue parent, size_t size) : m_parent(std::move(parent)), m_size(size) {}
     void next() { ++m_count; }
 
-    QByteArray className() const override { return "org.apache.velocity.runtime.directive.ForeachScope"; }
+    QByteArray className() const override
+    {
+        return "org.apache.velocity.runtime.directive.ForeachScope";
+    }
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
     {
         if (!arguments.empty())
@@ -73,7 +80,7 @@ public:
     explicit Depth(TemplateRenderer &renderer) : m_renderer(renderer)
     {
         if (++renderer.m_depth > maxDepth)
-            renderer.fail(QStringLiteral("the recursion is too deep"));
+            renderer.fail(u"the recursion is too deep"_s);
     }
     ~Depth() { --m_renderer.m_depth; }
     Depth(const Depth &) = delete;
@@ -87,9 +94,11 @@ private:
 class TemplateRenderer::Scoped
 {
 public:
-    Scoped(TemplateRenderer &renderer, QByteArray name) : m_renderer(renderer), m_name(std::move(name))
+    Scoped(TemplateRenderer &renderer, QByteArray name)
+        : m_renderer(renderer), m_name(std::move(name))
     {
-        if (const auto found = renderer.m_variables.constFind(m_name); found != renderer.m_variables.constEnd())
+        if (const auto found = renderer.m_variables.constFind(m_name);
+            found != renderer.m_variables.constEnd())
             m_old = *found;
     }
     ~Scoped()
@@ -137,7 +146,8 @@ TemplateRenderer::Flow TemplateRenderer::renderBlock(const TemplateBlock &block,
     return hasFailed() ? Flow::Stop : Flow::Next;
 }
 
-TemplateRenderer::Flow TemplateRenderer::renderStatement(const TemplateStatement &statement, QByteArray &out)
+TemplateRenderer::Flow TemplateRenderer::renderStatement(const TemplateStatement &statement,
+                                                         QByteArray &out)
 {
     using Kind = TemplateStatement::Kind;
     switch (statement.kind) {
@@ -146,10 +156,14 @@ TemplateRenderer::Flow TemplateRenderer::renderStatement(const TemplateStatement
     case Kind::If: return renderIf(statement, out);
     case Kind::Foreach: return renderForeach(statement, out);
     case Kind::Set: assign(statement.target, evaluate(statement.arguments.front())); break;
-    case Kind::Define: assign(statement.target, TemplateValue(std::shared_ptr<TemplateObject>(std::make_shared<DefinedBlock>(statement.block)))); break;
+    case Kind::Define:
+        assign(statement.target,
+               TemplateValue(std::shared_ptr<TemplateObject>(
+                   std::make_shared<DefinedBlock>(statement.block))));
+        break;
     case Kind::Call: return renderCall(statement, out);
     case Kind::Evaluate: return renderEvaluate(statement, out);
-    case Kind::Include: fail(QStringLiteral("#include and #parse are not supported")); break;
+    case Kind::Include: fail(u"#include and #parse are not supported"_s); break;
     case Kind::Break: return Flow::Break;
     case Kind::Stop: return Flow::Stop;
     }
@@ -172,7 +186,8 @@ void TemplateRenderer::renderReference(const TemplateStatement &statement, QByte
     }
 }
 
-TemplateRenderer::Flow TemplateRenderer::renderIf(const TemplateStatement &statement, QByteArray &out)
+TemplateRenderer::Flow TemplateRenderer::renderIf(const TemplateStatement &statement,
+                                                  QByteArray &out)
 {
     for (const TemplateBranch &branch : statement.branches) {
         if (branch.condition && !evaluate(*branch.condition).isTrue())
@@ -182,7 +197,8 @@ TemplateRenderer::Flow TemplateRenderer::renderIf(const TemplateStatement &state
     return Flow::Next;
 }
 
-TemplateRenderer::Flow TemplateRenderer::renderForeach(const TemplateStatement &statement, QByteArray &out)
+TemplateRenderer::Flow TemplateRenderer::renderForeach(const TemplateStatement &statement,
+                                                       QByteArray &out)
 {
     const TemplateValue all = evaluate(statement.arguments.front());
     std::vector<TemplateValue> items; // A copy, because the loop may modify the collection.
@@ -195,7 +211,8 @@ TemplateRenderer::Flow TemplateRenderer::renderForeach(const TemplateStatement &
     if (!spend(qint64(items.size())))
         return Flow::Stop;
     if (items.empty())
-        return statement.branches.size() > 1 ? renderBlock(statement.branches[1].block, out) : Flow::Next;
+        return statement.branches.size() > 1 ? renderBlock(statement.branches[1].block, out)
+                                             : Flow::Next;
 
     Scoped element(*this, statement.target.root);
     Scoped loop(*this, loopName);
@@ -204,7 +221,8 @@ TemplateRenderer::Flow TemplateRenderer::renderForeach(const TemplateStatement &
     for (TemplateValue &item : items) {
         state->next();
         element.set(std::move(item));
-        if (const Flow flow = renderBlock(statement.branches.front().block, out); flow == Flow::Stop)
+        if (const Flow flow = renderBlock(statement.branches.front().block, out);
+            flow == Flow::Stop)
             return flow;
         else if (flow == Flow::Break)
             break;
@@ -212,7 +230,8 @@ TemplateRenderer::Flow TemplateRenderer::renderForeach(const TemplateStatement &
     return Flow::Next;
 }
 
-TemplateRenderer::Flow TemplateRenderer::renderCall(const TemplateStatement &statement, QByteArray &out)
+TemplateRenderer::Flow TemplateRenderer::renderCall(const TemplateStatement &statement,
+                                                    QByteArray &out)
 {
     const TemplateMacro *macro = m_macros.value(statement.name);
     if (!macro) {
@@ -220,11 +239,11 @@ TemplateRenderer::Flow TemplateRenderer::renderCall(const TemplateStatement &sta
         return Flow::Next;
     }
     if (statement.hasWordArguments) {
-        fail(QStringLiteral("an argument of #%1 is not a value").arg(QString::fromUtf8(statement.name)));
+        fail(u"an argument of #%1 is not a value"_s.arg(QString::fromUtf8(statement.name)));
         return Flow::Stop;
     }
     if (m_macroDepth >= maxMacroDepth) {
-        fail(QStringLiteral("#%1 is called too deep").arg(QString::fromUtf8(statement.name)));
+        fail(u"#%1 is called too deep"_s.arg(QString::fromUtf8(statement.name)));
         return Flow::Stop;
     }
     ++m_macroDepth;
@@ -233,11 +252,14 @@ TemplateRenderer::Flow TemplateRenderer::renderCall(const TemplateStatement &sta
     return flow == Flow::Break ? Flow::Next : flow; // #break leaves the macro
 }
 
-TemplateRenderer::Flow TemplateRenderer::renderMacro(const TemplateMacro &macro, const TemplateStatement &call, QByteArray &out)
+TemplateRenderer::Flow TemplateRenderer::renderMacro(const TemplateMacro &macro,
+                                                     const TemplateStatement &call, QByteArray &out)
 {
     std::vector<TemplateValue> values;
     for (size_t i = 0; i < macro.parameters.size(); ++i) {
-        const TemplateExpression *given = i < call.arguments.size() ? &call.arguments[i] : macro.parameters[i].defaultValue.get();
+        const TemplateExpression *given = i < call.arguments.size()
+            ? &call.arguments[i]
+            : macro.parameters[i].defaultValue.get();
         values.push_back(given ? evaluate(*given) : TemplateValue());
     }
     std::vector<std::unique_ptr<Scoped>> parameters;
@@ -259,7 +281,8 @@ TemplateRenderer::Flow TemplateRenderer::renderMacro(const TemplateMacro &macro,
     return flow;
 }
 
-TemplateRenderer::Flow TemplateRenderer::renderEvaluate(const TemplateStatement &statement, QByteArray &out)
+TemplateRenderer::Flow TemplateRenderer::renderEvaluate(const TemplateStatement &statement,
+                                                        QByteArray &out)
 {
     const TemplateValue value = evaluate(statement.arguments.front());
     if (value.isNull() || hasFailed())
@@ -269,7 +292,7 @@ TemplateRenderer::Flow TemplateRenderer::renderEvaluate(const TemplateStatement 
         return Flow::Stop;
     Result<TemplateTree> tree = TemplateParser(text).parse();
     if (!tree) {
-        fail(QStringLiteral("#evaluate: ") + tree.error().message);
+        fail(u"#evaluate: "_s + tree.error().message);
         return Flow::Stop;
     }
     m_evaluated.push_back(std::make_shared<const TemplateTree>(std::move(*tree)));
@@ -293,7 +316,9 @@ void TemplateRenderer::assign(const TemplateReference &target, const TemplateVal
     const TemplateStep &last = target.steps.back();
     if (holder.isNull() || last.kind == TemplateStep::Kind::Method || hasFailed())
         return;
-    const TemplateValue key = last.kind == TemplateStep::Kind::Index ? evaluate(last.arguments.front()) : TemplateValue(last.name);
+    const TemplateValue key = last.kind == TemplateStep::Kind::Index
+        ? evaluate(last.arguments.front())
+        : TemplateValue(last.name);
     if (TemplateMap *map = holder.map())
         map->put(key, copyForContainer(value));
     else if (holder.list() && last.kind == TemplateStep::Kind::Index)
@@ -348,7 +373,7 @@ TemplateValue TemplateRenderer::evaluateRange(const TemplateExpression &expressi
     const qint64 first = qint32(from->toLong()), last = qint32(to->toLong());
     const qint64 count = (first < last ? last - first : first - last) + 1;
     if (count > maxRange)
-        fail(QStringLiteral("the range has %1 numbers, more than %2").arg(count).arg(maxRange));
+        fail(u"the range has %1 numbers, more than %2"_s.arg(count).arg(maxRange));
     if (hasFailed() || !spend(count))
         return {};
     auto list = std::make_shared<TemplateList>();
@@ -372,7 +397,8 @@ TemplateValue TemplateRenderer::evaluateChain(const TemplateExpression &expressi
         if (isLogical)
             result = right.isTrue();
         else if (operation == Kind::Add && (result.get<QByteArray>() || right.get<QByteArray>()))
-            result = joined(result, i == 0 ? expression.operands[0].written : QByteArray(), right, expression.operands[i + 1].written);
+            result = joined(result, i == 0 ? expression.operands[0].written : QByteArray(), right,
+                            expression.operands[i + 1].written);
         else if (operation >= Kind::Equal && operation <= Kind::GreaterEqual)
             result = compareValues(operation, result, right);
         else
@@ -382,8 +408,8 @@ TemplateValue TemplateRenderer::evaluateChain(const TemplateExpression &expressi
 }
 
 // Concatenates the operands. A null operand contributes its source text.
-TemplateValue TemplateRenderer::joined(const TemplateValue &left, const QByteArray &leftWritten, const TemplateValue &right,
-                                       const QByteArray &rightWritten)
+TemplateValue TemplateRenderer::joined(const TemplateValue &left, const QByteArray &leftWritten,
+                                       const TemplateValue &right, const QByteArray &rightWritten)
 {
     QByteArray text;
     put(text, left.isNull() ? leftWritten.trimmed() : textOf(left));
@@ -404,7 +430,8 @@ TemplateValue TemplateRenderer::evaluateReference(const TemplateReference &refer
     return hasFailed() ? TemplateValue() : value;
 }
 
-std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &value, const TemplateStep &step)
+std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &value,
+                                                        const TemplateStep &step)
 {
     using Kind = TemplateStep::Kind;
     TemplateArguments arguments;
@@ -412,10 +439,15 @@ std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &val
         arguments.push_back(evaluate(argument));
     if (hasFailed())
         return std::nullopt;
-    static const QByteArrayList quick = {"get", "size", "isEmpty", "add", "set", "put", "containsKey", "getOrDefault"};
-    qint64 work = step.kind != Kind::Method || (!value.get<QByteArray>() && quick.contains(step.name)) ? 1 : value.size();
+    static const QByteArrayList quick = {"get", "size", "isEmpty",     "add",
+                                         "set", "put",  "containsKey", "getOrDefault"};
+    qint64 work = step.kind != Kind::Method
+            || (!value.get<QByteArray>() && quick.contains(step.name))
+        ? 1
+        : value.size();
     for (const TemplateValue &argument : arguments)
-        work += argument.get<QByteArray>() ? argument.size() : 4 * argument.weight(); // lists and maps may be copied
+        work += argument.get<QByteArray>() ? argument.size()
+                                           : 4 * argument.weight(); // lists and maps may be copied
     if (!spend(work))
         return std::nullopt;
     TemplateCall call;
@@ -431,7 +463,7 @@ std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &val
 std::optional<TemplateValue> TemplateRenderer::finished(TemplateCall call, const QByteArray &what)
 {
     if (call.outcome == TemplateCall::Outcome::Failed)
-        fail(QStringLiteral("%1: %2").arg(QString::fromUtf8(what), call.failure));
+        fail(u"%1: %2"_s.arg(QString::fromUtf8(what), call.failure));
     if (call.outcome != TemplateCall::Outcome::Done)
         return std::nullopt;
     if (const auto *text = call.value.get<QByteArray>())
@@ -477,7 +509,7 @@ bool TemplateRenderer::spend(qint64 steps)
 {
     m_remaining.steps -= steps;
     if (m_remaining.steps < 0)
-        fail(QStringLiteral("it takes too many steps"));
+        fail(u"it takes too many steps"_s);
     return !hasFailed();
 }
 
@@ -485,7 +517,7 @@ bool TemplateRenderer::spendBytes(qint64 bytes)
 {
     m_remaining.bytes -= bytes;
     if (m_remaining.bytes < 0)
-        fail(QStringLiteral("the output is too large"));
+        fail(u"the output is too large"_s);
     return !hasFailed();
 }
 

@@ -17,7 +17,9 @@ namespace millrace {
 class TemplateRenderer
 {
 public:
-    TemplateRenderer(TemplateContext &context, const TemplateLimits &limits) : m_context(context), m_remaining(limits) {}
+    TemplateRenderer(TemplateContext &context, const TemplateLimits &limits)
+        : m_context(context), m_remaining(limits)
+    {}
 
     /// Returns the UTF-8 output. Fails with ErrorCode::Invalid if a method fails, the template
     /// includes a file, or a limit is exceeded.
@@ -44,7 +46,8 @@ private:
     TemplateValue evaluateList(const TemplateExpression &expression);
     TemplateValue evaluateRange(const TemplateExpression &expression);
     TemplateValue evaluateChain(const TemplateExpression &expression);
-    TemplateValue joined(const TemplateValue &left, const QByteArray &leftWritten, const TemplateValue &right, const QByteArray &rightWritten);
+    TemplateValue joined(const TemplateValue &left, const QByteArray &leftWritten,
+                         const TemplateValue &right, const QByteArray &rightWritten);
     /// Returns nullopt if the reference must be output literally.
     std::optional<TemplateValue> takeStep(const TemplateValue &value, const TemplateStep &step);
     std::optional<TemplateValue> finished(TemplateCall call, const QByteArray &what);

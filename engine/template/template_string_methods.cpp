@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_string_methods.h"
 
+#include "engine/base/literals.h"
+
 #include <QRegularExpression>
 #include <QString>
 
@@ -27,20 +29,23 @@ QString textAt(const TemplateArguments &arguments, size_t i)
 // Reads an index or count argument.
 std::optional<qint32> intAt(const TemplateArguments &arguments, size_t i)
 {
-    const std::optional<TemplateValue> number = i < arguments.size() ? arguments[i].number() : std::nullopt;
+    const std::optional<TemplateValue> number = i < arguments.size() ? arguments[i].number()
+                                                                     : std::nullopt;
     if (!number)
         return std::nullopt;
-    return qint32(std::clamp<qint64>(number->toLong(), std::numeric_limits<qint32>::min(), std::numeric_limits<qint32>::max()));
+    return qint32(std::clamp<qint64>(number->toLong(), std::numeric_limits<qint32>::min(),
+                                     std::numeric_limits<qint32>::max()));
 }
 
 TemplateCall stringIndexOutOfBounds(const QString &text, qint64 index)
 {
-    return TemplateCall::failed(QStringLiteral("index %1 is out of bounds for a text of length %2").arg(index).arg(text.size()));
+    return TemplateCall::failed(
+        u"index %1 is out of bounds for a text of length %2"_s.arg(index).arg(text.size()));
 }
 
 TemplateCall tooLarge()
 {
-    return TemplateCall::failed(QStringLiteral("the result of a method is too large"));
+    return TemplateCall::failed(u"the result of a method is too large"_s);
 }
 
 std::shared_ptr<TemplateList> listOf(const QStringList &texts)
@@ -76,14 +81,16 @@ bool isBlankChar(QChar c)
 QString trimmed(const QString &text)
 {
     const auto begin = std::find_if_not(text.begin(), text.end(), isBlankChar);
-    const auto end = std::find_if_not(text.rbegin(), std::make_reverse_iterator(begin), isBlankChar).base();
+    const auto end =
+        std::find_if_not(text.rbegin(), std::make_reverse_iterator(begin), isBlankChar).base();
     return QString(begin, end - begin);
 }
 
 TemplateCall substring(const QString &text, const TemplateArguments &arguments)
 {
     const std::optional<qint32> from = intAt(arguments, 0);
-    const std::optional<qint32> to = arguments.size() > 1 ? intAt(arguments, 1) : std::optional(qint32(text.size()));
+    const std::optional<qint32> to = arguments.size() > 1 ? intAt(arguments, 1)
+                                                          : std::optional(qint32(text.size()));
     if (!from || !to)
         return {};
     if (*from < 0 || *to > text.size() || *from > *to)
@@ -96,25 +103,31 @@ TemplateCall charAt(const QString &text, const TemplateArguments &arguments)
     const std::optional<qint32> at = intAt(arguments, 0);
     if (!at)
         return {};
-    return *at >= 0 && *at < text.size() ? done(QString(text[*at])) : stringIndexOutOfBounds(text, *at);
+    return *at >= 0 && *at < text.size() ? done(QString(text[*at]))
+                                         : stringIndexOutOfBounds(text, *at);
 }
 
 TemplateCall indexOf(const QString &text, const TemplateArguments &arguments)
 {
     const std::optional<qint32> from = arguments.size() > 1 ? intAt(arguments, 1) : 0;
-    return from ? done(qint32(text.indexOf(textAt(arguments, 0), std::max(0, *from)))) : TemplateCall();
+    return from ? done(qint32(text.indexOf(textAt(arguments, 0), std::max(0, *from))))
+                : TemplateCall();
 }
 
 TemplateCall lastIndexOf(const QString &text, const TemplateArguments &arguments)
 {
     const QString sought = textAt(arguments, 0);
-    const std::optional<qint32> from = arguments.size() > 1 ? intAt(arguments, 1) : std::optional(qint32(text.size()));
+    const std::optional<qint32> from = arguments.size() > 1 ? intAt(arguments, 1)
+                                                            : std::optional(qint32(text.size()));
     if (!from)
         return {};
-    return done(*from < 0 ? qint32(-1) : qint32(text.lastIndexOf(sought, std::min(qsizetype(*from), text.size() - sought.size()))));
+    return done(*from < 0 ? qint32(-1)
+                          : qint32(text.lastIndexOf(
+                                sought, std::min(qsizetype(*from), text.size() - sought.size()))));
 }
 
-// What replaces a match: $1 and ${name} stand for groups, a backslash takes the next character as it is.
+// What replaces a match: $1 and ${name} stand for groups, a backslash takes the next character as
+// it is.
 std::optional<QString> expanded(const QString &replacement, const QRegularExpressionMatch &match)
 {
     QString out;
@@ -122,12 +135,14 @@ std::optional<QString> expanded(const QString &replacement, const QRegularExpres
         const QChar c = replacement[i];
         if (c == QLatin1Char('\\') && i + 1 < replacement.size()) {
             out += replacement[++i];
-        } else if (c == QLatin1Char('$') && i + 1 < replacement.size() && replacement[i + 1].isDigit()) {
+        } else if (c == QLatin1Char('$') && i + 1 < replacement.size()
+                   && replacement[i + 1].isDigit()) {
             int group = replacement[++i].digitValue();
             if (group > match.regularExpression().captureCount())
                 return std::nullopt;
             while (i + 1 < replacement.size() && replacement[i + 1].isDigit()
-                   && group * 10 + replacement[i + 1].digitValue() <= match.regularExpression().captureCount())
+                   && group * 10 + replacement[i + 1].digitValue()
+                       <= match.regularExpression().captureCount())
                 group = group * 10 + replacement[++i].digitValue();
             out += match.captured(group);
         } else if (c == QLatin1Char('$')) {
@@ -145,12 +160,13 @@ std::optional<QString> expanded(const QString &replacement, const QRegularExpres
 
 TemplateCall badPattern(const QString &why)
 {
-    return TemplateCall::failed(QStringLiteral("the regular expression can't be used: ") + why);
+    return TemplateCall::failed(u"the regular expression can't be used: "_s + why);
 }
 
 enum class Occurrences { First, All };
 
-TemplateCall replaceMatches(const QString &text, const TemplateArguments &arguments, Occurrences which)
+TemplateCall replaceMatches(const QString &text, const TemplateArguments &arguments,
+                            Occurrences which)
 {
     const QRegularExpression pattern(textAt(arguments, 0), QRegularExpression::NoPatternOption);
     if (!pattern.isValid())
@@ -163,7 +179,7 @@ TemplateCall replaceMatches(const QString &text, const TemplateArguments &argume
         const QRegularExpressionMatch match = matches.next();
         const std::optional<QString> put = expanded(replacement, match);
         if (!put)
-            return badPattern(QStringLiteral("no such group in \"%1\"").arg(replacement));
+            return badPattern(u"no such group in \"%1\""_s.arg(replacement));
         out.append(QStringView(text).mid(copied, match.capturedStart() - copied)).append(*put);
         copied = match.capturedEnd();
         if (out.size() > maxLength)
@@ -188,7 +204,8 @@ TemplateCall split(const QString &text, const TemplateArguments &arguments)
     QRegularExpressionMatchIterator matches = pattern.globalMatch(text);
     while (matches.isValid() && matches.hasNext() && (*limit <= 0 || parts.size() + 1 < *limit)) {
         const QRegularExpressionMatch match = matches.next();
-        if (match.capturedEnd() == 0 || (match.capturedLength() == 0 && match.capturedStart() == text.size()))
+        if (match.capturedEnd() == 0
+            || (match.capturedLength() == 0 && match.capturedStart() == text.size()))
             continue;
         parts << text.mid(start, match.capturedStart() - start);
         start = match.capturedEnd();
@@ -204,7 +221,8 @@ TemplateCall split(const QString &text, const TemplateArguments &arguments)
 TemplateCall matches(const QString &text, const TemplateArguments &arguments)
 {
     const QRegularExpression pattern(QRegularExpression::anchoredPattern(textAt(arguments, 0)));
-    return pattern.isValid() ? done(pattern.match(text).hasMatch()) : badPattern(pattern.errorString());
+    return pattern.isValid() ? done(pattern.match(text).hasMatch())
+                             : badPattern(pattern.errorString());
 }
 
 TemplateCall repeat(const QString &text, const TemplateArguments &arguments)
@@ -271,14 +289,18 @@ constexpr Method methods[] = {
     {"contains", 1, 1, [](Text t, Arguments a) { return done(t.contains(textAt(a, 0))); }},
     {"startsWith", 1, 1, [](Text t, Arguments a) { return done(t.startsWith(textAt(a, 0))); }},
     {"endsWith", 1, 1, [](Text t, Arguments a) { return done(t.endsWith(textAt(a, 0))); }},
-    {"equalsIgnoreCase", 1, 1, [](Text t, Arguments a) { return done(t.compare(textAt(a, 0), Qt::CaseInsensitive) == 0); }},
+    {"equalsIgnoreCase", 1, 1,
+     [](Text t, Arguments a) { return done(t.compare(textAt(a, 0), Qt::CaseInsensitive) == 0); }},
     {"compareTo", 1, 1, [](Text t, Arguments a) { return done(compareTexts(t, textAt(a, 0))); }},
-    {"compareToIgnoreCase", 1, 1, [](Text t, Arguments a) { return done(compareTexts(t.toLower(), textAt(a, 0).toLower())); }},
+    {"compareToIgnoreCase", 1, 1,
+     [](Text t, Arguments a) { return done(compareTexts(t.toLower(), textAt(a, 0).toLower())); }},
     {"indexOf", 1, 2, indexOf},
     {"lastIndexOf", 1, 2, lastIndexOf},
     {"replace", 2, 2, replace},
-    {"replaceAll", 2, 2, [](Text t, Arguments a) { return replaceMatches(t, a, Occurrences::All); }},
-    {"replaceFirst", 2, 2, [](Text t, Arguments a) { return replaceMatches(t, a, Occurrences::First); }},
+    {"replaceAll", 2, 2,
+     [](Text t, Arguments a) { return replaceMatches(t, a, Occurrences::All); }},
+    {"replaceFirst", 2, 2,
+     [](Text t, Arguments a) { return replaceMatches(t, a, Occurrences::First); }},
     {"matches", 1, 1, matches},
     {"split", 1, 2, split},
     {"repeat", 1, 1, repeat},
@@ -286,13 +308,16 @@ constexpr Method methods[] = {
 
 } // namespace
 
-TemplateCall callString(const QByteArray &text, const QByteArray &method, const TemplateArguments &arguments)
+TemplateCall callString(const QByteArray &text, const QByteArray &method,
+                        const TemplateArguments &arguments)
 {
     const auto isMeant = [&](const Method &m) {
-        return method == m.name && arguments.size() >= m.leastArguments && arguments.size() <= m.mostArguments;
+        return method == m.name && arguments.size() >= m.leastArguments
+            && arguments.size() <= m.mostArguments;
     };
     const auto found = std::find_if(std::begin(methods), std::end(methods), isMeant);
-    const bool hasNull = std::any_of(arguments.begin(), arguments.end(), [](const TemplateValue &v) { return v.isNull(); });
+    const bool hasNull = std::any_of(arguments.begin(), arguments.end(),
+                                     [](const TemplateValue &v) { return v.isNull(); });
     if (found == std::end(methods) || hasNull)
         return {};
     return found->call(QString::fromUtf8(text), arguments);

@@ -8,6 +8,7 @@ namespace millrace {
 /// Calls a java.lang.String method on the UTF-8 `text` for a template. The outcome is NoSuchMethod
 /// for an unknown name or signature, and Failed if Java would throw or the result is too large.
 /// Thread-safe.
-TemplateCall callString(const QByteArray &text, const QByteArray &method, const TemplateArguments &arguments);
+TemplateCall callString(const QByteArray &text, const QByteArray &method,
+                        const TemplateArguments &arguments);
 
 } // namespace millrace

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_text_tools.h"
 
-#include "engine/xml/xml_reader.h"
+#include "engine/base/literals.h"
 #include "engine/model/json_text.h"
+#include "engine/xml/xml_reader.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -20,7 +21,7 @@ struct Element
 {
     QByteArray name = {};
     std::vector<std::pair<QByteArray, QByteArray>> attributes = {};
-    QByteArray text = {};               // of an element without children
+    QByteArray text = {}; // of an element without children
     std::vector<Element> children = {}; // in mixed content a text is an element without a name
     bool isText() const { return name.isEmpty(); }
 };
@@ -53,8 +54,7 @@ std::optional<Element> readElement(XmlReader &reader)
                 element.text = std::exchange(element.children, {})[0].text;
             return element;
         case XmlReader::Token::EndOfDocument:
-        case XmlReader::Token::Bad:
-            return std::nullopt;
+        case XmlReader::Token::Bad: return std::nullopt;
         }
     }
 }
@@ -79,8 +79,7 @@ std::optional<Element> readDocument(const QByteArray &xml)
             }
             return std::nullopt;
         }
-        default:
-            return std::nullopt;
+        default: return std::nullopt;
         }
     }
 }
@@ -134,7 +133,8 @@ void appendPretty(QByteArray &out, const Element &element, int depth)
 // Text that reads as a JSON number, true, false or null is that; "01" is text.
 void appendInferred(QByteArray &out, const QByteArray &text)
 {
-    static const QRegularExpression literal(QStringLiteral("^(true|false|null|-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?)$"));
+    static const QRegularExpression literal(
+        u"^(true|false|null|-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?)$"_s);
     if (literal.match(QString::fromUtf8(text)).hasMatch())
         out += text;
     else
@@ -166,7 +166,8 @@ bool appendMembers(QByteArray &out, const Element &element)
     }
     for (size_t i = 0; i < element.children.size();) {
         size_t end = i + 1;
-        while (end < element.children.size() && element.children[end].name == element.children[i].name)
+        while (end < element.children.size()
+               && element.children[end].name == element.children[i].name)
             ++end;
         if (element.children[i].isText())
             return false;
@@ -216,7 +217,8 @@ qsizetype tokenEnd(const QByteArray &json, qsizetype at)
 void appendJsonToken(QByteArray &out, const QByteArray &token)
 {
     if (token.contains('\\'))
-        appendJsonString(out, QStringView(QJsonDocument::fromJson('[' + token + ']').array().at(0).toString()));
+        appendJsonString(
+            out, QStringView(QJsonDocument::fromJson('[' + token + ']').array().at(0).toString()));
     else
         out += token;
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_tools.h"
 
-#include "engine/text/java_date_format.h"
+#include "engine/base/literals.h"
 #include "engine/template/template_text_tools.h"
+#include "engine/text/java_date_format.h"
 
 #include <QDateTime>
 
@@ -59,7 +60,8 @@ public:
             return TemplateCall::done(formattedDate(arguments[0].text(), now()));
         if (method == "format" && arguments.size() == 2) {
             const std::optional<TemplateDate> date = dateOf(arguments[1]);
-            return TemplateCall::done(date ? formattedDate(arguments[0].text(), date->time) : TemplateValue());
+            return TemplateCall::done(date ? formattedDate(arguments[0].text(), date->time)
+                                           : TemplateValue());
         }
         if (method == "getSystemTime" && arguments.empty())
             return TemplateCall::done(now());
@@ -75,7 +77,8 @@ public:
 private:
     static TemplateCall part(const QByteArray &method, const TemplateArguments &arguments)
     {
-        const std::optional<TemplateDate> date = arguments.empty() ? TemplateDate{now()} : dateOf(arguments[0]);
+        const std::optional<TemplateDate> date = arguments.empty() ? TemplateDate{now()}
+                                                                   : dateOf(arguments[0]);
         if (arguments.size() > 1 || !date)
             return {};
         const QDate day = QDateTime::fromMSecsSinceEpoch(date->time).date();
@@ -95,16 +98,21 @@ class TextTool final : public TemplateObject
 public:
     using Method = std::optional<QByteArray> (*)(const QByteArray &text);
     using Methods = std::vector<std::pair<QByteArray, Method>>;
-    TextTool(QByteArray className, Methods methods) : m_className(std::move(className)), m_methods(std::move(methods)) {}
+    TextTool(QByteArray className, Methods methods)
+        : m_className(std::move(className)), m_methods(std::move(methods))
+    {}
 
     QByteArray className() const override { return m_className; }
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
     {
-        const auto found = std::find_if(m_methods.begin(), m_methods.end(), [&method](const auto &known) { return known.first == method; });
+        const auto found = std::find_if(
+            m_methods.begin(), m_methods.end(),
+            [&method](const auto &known) { return known.first == method; });
         if (found == m_methods.end() || arguments.size() != 1 || arguments[0].isNull())
             return {};
         const std::optional<QByteArray> result = found->second(arguments[0].text());
-        return result ? TemplateCall::done(*result) : TemplateCall::failed(QStringLiteral("the text can't be read"));
+        return result ? TemplateCall::done(*result)
+                      : TemplateCall::failed(u"the text can't be read"_s);
     }
 
 private:
@@ -126,12 +134,15 @@ std::optional<TemplateValue> findTemplateTool(const QByteArray &name)
     if (name == "date") {
         tool = std::make_shared<DateTool>();
     } else if (name == "JsonUtil") {
-        tool = std::make_shared<TextTool>("com.mirth.connect.userutil.JsonUtil",
-                                          TextTool::Methods{{"escape", escapedForJson}, {"prettyPrint", prettyJson}});
-    } else if (name == "XmlUtil") {
         tool = std::make_shared<TextTool>(
-            "com.mirth.connect.userutil.XmlUtil",
-            TextTool::Methods{{"encode", encodedForXml}, {"decode", decodedEntity}, {"prettyPrint", prettyXml}, {"toJson", xmlToJson}});
+            "com.mirth.connect.userutil.JsonUtil",
+            TextTool::Methods{{"escape", escapedForJson}, {"prettyPrint", prettyJson}});
+    } else if (name == "XmlUtil") {
+        tool = std::make_shared<TextTool>("com.mirth.connect.userutil.XmlUtil",
+                                          TextTool::Methods{{"encode", encodedForXml},
+                                                            {"decode", decodedEntity},
+                                                            {"prettyPrint", prettyXml},
+                                                            {"toJson", xmlToJson}});
     } else {
         return std::nullopt;
     }

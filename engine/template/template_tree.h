@@ -42,12 +42,28 @@ struct TemplateReference
 struct TemplateExpression
 {
     enum class Kind {
-        Constant, Interpolated, Reference, List, Map, Range,
-        Not, Negate,
+        Constant,
+        Interpolated,
+        Reference,
+        List,
+        Map,
+        Range,
+        Not,
+        Negate,
         Chain, ///< Operands joined by operators of equal precedence: `a + b - c`.
-        Or, And,
-        Equal, NotEqual, Less, Greater, LessEqual, GreaterEqual,
-        Add, Subtract, Multiply, Divide, Modulo,
+        Or,
+        And,
+        Equal,
+        NotEqual,
+        Less,
+        Greater,
+        LessEqual,
+        GreaterEqual,
+        Add,
+        Subtract,
+        Multiply,
+        Divide,
+        Modulo,
     };
     Kind kind = Kind::Constant;
     TemplateValue constant = {}; ///< Never a list, map or object.

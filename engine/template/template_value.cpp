@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/template/template_value.h"
 
-#include "engine/text/java_date_format.h"
+#include "engine/base/literals.h"
 #include "engine/model/value.h"
+#include "engine/text/java_date_format.h"
 
 #include <algorithm>
 #include <cmath>
@@ -25,7 +26,7 @@ Overloaded(Handlers...) -> Overloaded<Handlers...>;
 
 QByteArray dateText(TemplateDate date)
 {
-    const auto text = formatJavaDate(QStringLiteral("EEE MMM dd HH:mm:ss zzz yyyy"), date.time);
+    const auto text = formatJavaDate(u"EEE MMM dd HH:mm:ss zzz yyyy"_s, date.time);
     return text ? text->toUtf8() : QByteArray();
 }
 
@@ -68,7 +69,10 @@ QByteArray indexKey(const TemplateValue &key)
 bool isDecimal(const QByteArray &text)
 {
     return !text.isEmpty() && text.size() <= 400
-        && std::all_of(text.begin(), text.end(), [](char c) { return (c >= '0' && c <= '9') || c == '.' || c == '-' || c == '+' || c == 'e' || c == 'E'; });
+        && std::all_of(text.begin(), text.end(), [](char c) {
+               return (c >= '0' && c <= '9') || c == '.' || c == '-' || c == '+' || c == 'e'
+                   || c == 'E';
+           });
 }
 
 } // namespace
@@ -94,47 +98,53 @@ TemplateObject *TemplateValue::object() const
 QByteArray TemplateValue::text() const
 {
     return std::visit(Overloaded{
-        [](std::monostate) { return QByteArray("null"); },
-        [](bool v) { return QByteArray(v ? "true" : "false"); },
-        [](qint32 v) { return QByteArray::number(v); },
-        [](qint64 v) { return QByteArray::number(v); },
-        [](double v) { return Value(v).toText().toLatin1(); },
-        [](const QByteArray &v) { return v; },
-        [](TemplateDate v) { return dateText(v); },
-        [](const std::shared_ptr<TemplateList> &v) { return listText(*v); },
-        [](const std::shared_ptr<TemplateMap> &v) { return mapText(*v); },
-        [](const std::shared_ptr<TemplateObject> &v) { return v->text(); },
-    }, m_v);
+                          [](std::monostate) { return QByteArray("null"); },
+                          [](bool v) { return QByteArray(v ? "true" : "false"); },
+                          [](qint32 v) { return QByteArray::number(v); },
+                          [](qint64 v) { return QByteArray::number(v); },
+                          [](double v) { return Value(v).toText().toLatin1(); },
+                          [](const QByteArray &v) { return v; },
+                          [](TemplateDate v) { return dateText(v); },
+                          [](const std::shared_ptr<TemplateList> &v) { return listText(*v); },
+                          [](const std::shared_ptr<TemplateMap> &v) { return mapText(*v); },
+                          [](const std::shared_ptr<TemplateObject> &v) { return v->text(); },
+                      },
+                      m_v);
 }
 
 bool TemplateValue::isTrue() const
 {
     return std::visit(Overloaded{
-        [](std::monostate) { return false; },
-        [](bool v) { return v; },
-        [](const QByteArray &v) { return !v.isEmpty(); },
-        [](TemplateDate) { return true; },
-        [](const std::shared_ptr<TemplateList> &v) { return !v->items.empty(); },
-        [](const std::shared_ptr<TemplateMap> &v) { return !v->entries.empty(); },
-        [](const std::shared_ptr<TemplateObject> &) { return true; },
-        [](auto number) { return number != 0; },
-    }, m_v);
+                          [](std::monostate) { return false; },
+                          [](bool v) { return v; },
+                          [](const QByteArray &v) { return !v.isEmpty(); },
+                          [](TemplateDate) { return true; },
+                          [](const std::shared_ptr<TemplateList> &v) { return !v->items.empty(); },
+                          [](const std::shared_ptr<TemplateMap> &v) { return !v->entries.empty(); },
+                          [](const std::shared_ptr<TemplateObject> &) { return true; },
+                          [](auto number) { return number != 0; },
+                      },
+                      m_v);
 }
 
 QByteArray TemplateValue::className() const
 {
-    return std::visit(Overloaded{
-        [](std::monostate) { return QByteArray(); },
-        [](bool) { return QByteArray("java.lang.Boolean"); },
-        [](qint32) { return QByteArray("java.lang.Integer"); },
-        [](qint64) { return QByteArray("java.lang.Long"); },
-        [](double) { return QByteArray("java.lang.Double"); },
-        [](const QByteArray &) { return QByteArray("java.lang.String"); },
-        [](TemplateDate) { return QByteArray("java.util.Date"); },
-        [](const std::shared_ptr<TemplateList> &) { return QByteArray("java.util.ArrayList"); },
-        [](const std::shared_ptr<TemplateMap> &) { return QByteArray("java.util.LinkedHashMap"); },
-        [](const std::shared_ptr<TemplateObject> &v) { return v->className(); },
-    }, m_v);
+    return std::visit(
+        Overloaded{
+            [](std::monostate) { return QByteArray(); },
+            [](bool) { return QByteArray("java.lang.Boolean"); },
+            [](qint32) { return QByteArray("java.lang.Integer"); },
+            [](qint64) { return QByteArray("java.lang.Long"); },
+            [](double) { return QByteArray("java.lang.Double"); },
+            [](const QByteArray &) { return QByteArray("java.lang.String"); },
+            [](TemplateDate) { return QByteArray("java.util.Date"); },
+            [](const std::shared_ptr<TemplateList> &) { return QByteArray("java.util.ArrayList"); },
+            [](const std::shared_ptr<TemplateMap> &) {
+                return QByteArray("java.util.LinkedHashMap");
+            },
+            [](const std::shared_ptr<TemplateObject> &v) { return v->className(); },
+        },
+        m_v);
 }
 
 qint64 TemplateValue::size() const
@@ -199,14 +209,18 @@ bool equalValues(const TemplateValue &left, const TemplateValue &right)
         return false;
     if (const TemplateList *a = left.list()) {
         const TemplateList *b = right.list();
-        return a == b || std::equal(a->items.begin(), a->items.end(), b->items.begin(), b->items.end(), equalValues);
+        return a == b
+            || std::equal(a->items.begin(), a->items.end(), b->items.begin(), b->items.end(),
+                          equalValues);
     }
     if (const TemplateMap *a = left.map()) {
         const TemplateMap *b = right.map();
-        return a == b || (a->entries.size() == b->entries.size() && std::all_of(a->entries.begin(), a->entries.end(), [b](const auto &entry) {
-            const TemplateValue *other = b->find(entry.first);
-            return other && equalValues(entry.second, *other);
-        }));
+        return a == b
+            || (a->entries.size() == b->entries.size()
+                && std::all_of(a->entries.begin(), a->entries.end(), [b](const auto &entry) {
+                       const TemplateValue *other = b->find(entry.first);
+                       return other && equalValues(entry.second, *other);
+                   }));
     }
     if (left.object())
         return left.object() == right.object();

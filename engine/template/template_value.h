@@ -33,7 +33,8 @@ struct TemplateDate
 class TemplateValue
 {
 public:
-    using Variant = std::variant<std::monostate, bool, qint32, qint64, double, QByteArray, TemplateDate, std::shared_ptr<TemplateList>,
+    using Variant = std::variant<std::monostate, bool, qint32, qint64, double, QByteArray,
+                                 TemplateDate, std::shared_ptr<TemplateList>,
                                  std::shared_ptr<TemplateMap>, std::shared_ptr<TemplateObject>>;
 
     TemplateValue() = default; ///< Constructs null.
@@ -52,7 +53,11 @@ public:
     bool isNull() const { return std::holds_alternative<std::monostate>(m_v); }
     bool isNumber() const { return get<qint32>() || get<qint64>() || get<double>(); }
     const Variant &variant() const { return m_v; }
-    template<typename T> const T *get() const { return std::get_if<T>(&m_v); }
+    template<typename T>
+    const T *get() const
+    {
+        return std::get_if<T>(&m_v);
+    }
     TemplateList *list() const;
     TemplateMap *map() const;
     TemplateObject *object() const;

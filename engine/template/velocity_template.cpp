@@ -30,10 +30,12 @@ private:
     {
         for (const TemplateStatement &statement : block) {
             const TemplateReference &target = statement.target;
-            const bool isWritten = target.written.startsWith("${") && !target.isQuiet && !target.alternate && statement.backslashes % 2 == 0;
+            const bool isWritten = target.written.startsWith("${") && !target.isQuiet
+                && !target.alternate && statement.backslashes % 2 == 0;
             if (statement.kind == Kind::Reference && isWritten && !m_found.contains(target.root))
                 m_found << target.root;
-            else if (statement.kind == Kind::Foreach || statement.kind == Kind::Set || statement.kind == Kind::Define)
+            else if (statement.kind == Kind::Foreach || statement.kind == Kind::Set
+                     || statement.kind == Kind::Define)
                 m_own << target.root;
             for (const TemplateBranch &branch : statement.branches)
                 walk(branch.block);
@@ -56,7 +58,8 @@ Result<VelocityTemplate> VelocityTemplate::parse(const QByteArray &text)
     return VelocityTemplate(std::make_shared<const TemplateTree>(std::move(*tree)));
 }
 
-Result<QByteArray> VelocityTemplate::render(TemplateContext &context, const TemplateLimits &limits) const
+Result<QByteArray> VelocityTemplate::render(TemplateContext &context,
+                                            const TemplateLimits &limits) const
 {
     return TemplateRenderer(context, limits).render(*m_tree);
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/charset.h"
 
+#include "engine/base/literals.h"
+
 #include <QStringDecoder>
 #include <QStringEncoder>
 
@@ -15,7 +17,8 @@ Result<Charset> Charset::named(const QString &name)
     }
     const QByteArray bytes = trimmed.toLatin1();
     if (!QStringDecoder(bytes.constData()).isValid())
-        return Error{ErrorCode::Invalid, QStringLiteral("charsetEncoding: unknown character set \"%1\"").arg(trimmed)};
+        return Error{ErrorCode::Invalid,
+                     u"charsetEncoding: unknown character set \"%1\""_s.arg(trimmed)};
     return Charset(bytes);
 }
 

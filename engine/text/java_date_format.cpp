@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/java_date_format.h"
 
+#include "engine/base/literals.h"
+
 #include <QCalendar>
 #include <QDateTime>
 #include <QLocale>
@@ -25,8 +27,8 @@ struct Moment
     int day;
 
     explicit Moment(const QDateTime &at)
-        : dateTime(at),
-          calendar(at.date() < firstGregorianDay ? QCalendar::System::Julian : QCalendar::System::Gregorian)
+        : dateTime(at), calendar(at.date() < firstGregorianDay ? QCalendar::System::Julian
+                                                               : QCalendar::System::Gregorian)
     {
         const QCalendar::YearMonthDay parts = calendar.partsFromDate(at.date());
         era = parts.year > 0 ? 1 : 0;
@@ -59,23 +61,26 @@ QString yearText(int year, int count)
 QString offsetText(int seconds, bool colon)
 {
     const int minutes = std::abs(seconds) / 60;
-    return QLatin1Char(seconds < 0 ? '-' : '+') + padded(minutes / 60, 2) + QLatin1String(colon ? ":" : "") + padded(minutes % 60, 2);
+    return QLatin1Char(seconds < 0 ? '-' : '+') + padded(minutes / 60, 2)
+        + QLatin1String(colon ? ":" : "") + padded(minutes % 60, 2);
 }
 
 QString zoneName(const QDateTime &at, int count)
 {
     if (at.timeSpec() == Qt::UTC || at.timeZone() == QTimeZone::utc())
-        return count >= 4 ? QStringLiteral("Coordinated Universal Time") : QStringLiteral("UTC");
-    return count >= 4 ? at.timeZone().displayName(at, QTimeZone::LongName, QLocale::c()) : at.timeZoneAbbreviation();
+        return count >= 4 ? u"Coordinated Universal Time"_s : u"UTC"_s;
+    return count >= 4 ? at.timeZone().displayName(at, QTimeZone::LongName, QLocale::c())
+                      : at.timeZoneAbbreviation();
 }
 
 Result<QString> isoOffset(const QDateTime &at, int count)
 {
     if (count > 3)
-        return Error{ErrorCode::Invalid, QStringLiteral("A date format may have one to three X, not %1").arg(count)};
+        return Error{ErrorCode::Invalid,
+                     u"A date format may have one to three X, not %1"_s.arg(count)};
     const int seconds = at.offsetFromUtc();
     if (seconds == 0)
-        return QStringLiteral("Z");
+        return u"Z"_s;
     const QString text = offsetText(seconds, count == 3);
     return count == 1 ? text.left(3) : text;
 }
@@ -86,7 +91,7 @@ Result<QString> field(const Moment &at, char letter, int count)
     const QLocale english = QLocale::c();
     const auto format = count >= 4 ? QLocale::LongFormat : QLocale::ShortFormat;
     switch (letter) {
-    case 'G': return at.era == 1 ? QStringLiteral("AD") : QStringLiteral("BC");
+    case 'G': return at.era == 1 ? u"AD"_s : u"BC"_s;
     case 'y': return yearText(at.yearOfEra, count);
     case 'Y': return yearText(at.weekYear(), count);
     case 'M':
@@ -98,7 +103,7 @@ Result<QString> field(const Moment &at, char letter, int count)
     case 'F': return padded((at.day - 1) / 7 + 1, count);
     case 'E': return english.dayName(at.date().dayOfWeek(), format);
     case 'u': return padded(at.date().dayOfWeek(), count);
-    case 'a': return hour < 12 ? QStringLiteral("AM") : QStringLiteral("PM");
+    case 'a': return hour < 12 ? u"AM"_s : u"PM"_s;
     case 'H': return padded(hour, count);
     case 'k': return padded(hour == 0 ? 24 : hour, count);
     case 'K': return padded(hour % 12, count);
@@ -109,13 +114,16 @@ Result<QString> field(const Moment &at, char letter, int count)
     case 'z': return zoneName(at.dateTime, count);
     case 'Z': return offsetText(at.dateTime.offsetFromUtc(), false);
     case 'X': return isoOffset(at.dateTime, count);
-    default: return Error{ErrorCode::Invalid, QStringLiteral("Illegal pattern character '%1'").arg(QLatin1Char(letter))};
+    default:
+        return Error{ErrorCode::Invalid,
+                     u"Illegal pattern character '%1'"_s.arg(QLatin1Char(letter))};
     }
 }
 
 bool isLetter(QChar c)
 {
-    return (c >= QLatin1Char('a') && c <= QLatin1Char('z')) || (c >= QLatin1Char('A') && c <= QLatin1Char('Z'));
+    return (c >= QLatin1Char('a') && c <= QLatin1Char('z'))
+        || (c >= QLatin1Char('A') && c <= QLatin1Char('Z'));
 }
 
 Result<QString> format(const QString &pattern, const Moment &at)
@@ -148,7 +156,8 @@ Result<QString> format(const QString &pattern, const Moment &at)
         i = end;
     }
     if (quoted)
-        return Error{ErrorCode::Invalid, QStringLiteral("A quote is not closed in the date format \"%1\"").arg(pattern)};
+        return Error{ErrorCode::Invalid,
+                     u"A quote is not closed in the date format \"%1\""_s.arg(pattern)};
     return out;
 }
 
@@ -156,7 +165,9 @@ Result<QString> format(const QString &pattern, const Moment &at)
 
 Result<QString> formatJavaDate(const QString &pattern, Timestamp time, DateZone zone)
 {
-    return format(pattern, Moment(QDateTime::fromMSecsSinceEpoch(time, zone == DateZone::Utc ? Qt::UTC : Qt::LocalTime)));
+    return format(pattern,
+                  Moment(QDateTime::fromMSecsSinceEpoch(
+                      time, zone == DateZone::Utc ? Qt::UTC : Qt::LocalTime)));
 }
 
 Result<QString> formatJavaDate(const QString &pattern, Timestamp time, const QTimeZone &zone)

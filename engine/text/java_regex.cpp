@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/java_regex.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -13,9 +15,19 @@ namespace {
 QString translated(const QString &pattern)
 {
     static constexpr std::array<std::pair<const char *, const char *>, 13> classes{{
-        {"Alpha", "[:alpha:]"}, {"Digit", "[:digit:]"}, {"Alnum", "[:alnum:]"}, {"Upper", "[:upper:]"}, {"Lower", "[:lower:]"},
-        {"Punct", "[:punct:]"}, {"Space", "[:space:]"}, {"Blank", "[:blank:]"}, {"Cntrl", "[:cntrl:]"}, {"Graph", "[:graph:]"},
-        {"Print", "[:print:]"}, {"XDigit", "[:xdigit:]"}, {"ASCII", "\\x00-\\x7F"},
+        {"Alpha", "[:alpha:]"},
+        {"Digit", "[:digit:]"},
+        {"Alnum", "[:alnum:]"},
+        {"Upper", "[:upper:]"},
+        {"Lower", "[:lower:]"},
+        {"Punct", "[:punct:]"},
+        {"Space", "[:space:]"},
+        {"Blank", "[:blank:]"},
+        {"Cntrl", "[:cntrl:]"},
+        {"Graph", "[:graph:]"},
+        {"Print", "[:print:]"},
+        {"XDigit", "[:xdigit:]"},
+        {"ASCII", "\\x00-\\x7F"},
     }};
     if (!pattern.contains(QLatin1String("\\p{")) && !pattern.contains(QLatin1String("\\P{")))
         return pattern;
@@ -31,7 +43,8 @@ QString translated(const QString &pattern)
         const QChar kind = pattern[i + 1];
         const qsizetype end = pattern.indexOf(QLatin1Char('}'), i);
         const char *posix = nullptr;
-        if ((kind == QLatin1Char('p') || kind == QLatin1Char('P')) && i + 2 < pattern.size() && pattern[i + 2] == QLatin1Char('{') && end > 0) {
+        if ((kind == QLatin1Char('p') || kind == QLatin1Char('P')) && i + 2 < pattern.size()
+            && pattern[i + 2] == QLatin1Char('{') && end > 0) {
             const QString name = pattern.mid(i + 3, end - i - 3);
             for (const auto &[javaName, posixClass] : classes) {
                 if (name == QLatin1String(javaName))
@@ -48,7 +61,8 @@ QString translated(const QString &pattern)
         if (brackets > 0 && !negated)
             result += QLatin1String(posix);
         else
-            result += (negated ? QLatin1String("[^") : QLatin1String("[")) + QLatin1String(posix) + QLatin1Char(']');
+            result += (negated ? QLatin1String("[^") : QLatin1String("[")) + QLatin1String(posix)
+                + QLatin1Char(']');
         i = end;
     }
     return result;
@@ -57,20 +71,24 @@ QString translated(const QString &pattern)
 const QLatin1String javaLines("(*ANYCRLF)"); // to be first in a pattern
 
 // Appends what `replacement` gives for `match`. False where it names a group that is not there.
-bool appendReplacement(QString &result, const QString &replacement, const QRegularExpressionMatch &match, int groups)
+bool appendReplacement(QString &result, const QString &replacement,
+                       const QRegularExpressionMatch &match, int groups)
 {
     for (qsizetype i = 0; i < replacement.size(); ++i) {
         const QChar c = replacement[i];
         if (c == QLatin1Char('\\') && i + 1 < replacement.size()) {
             result += replacement[++i];
-        } else if (c == QLatin1Char('$') && i + 1 < replacement.size() && replacement[i + 1].isDigit()) {
+        } else if (c == QLatin1Char('$') && i + 1 < replacement.size()
+                   && replacement[i + 1].isDigit()) {
             int group = replacement[++i].digitValue();
             if (group > groups)
                 return false;
-            while (i + 1 < replacement.size() && replacement[i + 1].isDigit() && group * 10 + replacement[i + 1].digitValue() <= groups)
+            while (i + 1 < replacement.size() && replacement[i + 1].isDigit()
+                   && group * 10 + replacement[i + 1].digitValue() <= groups)
                 group = group * 10 + replacement[++i].digitValue();
             result += match.capturedView(group);
-        } else if (c == QLatin1Char('$') && i + 1 < replacement.size() && replacement[i + 1] == QLatin1Char('{')) {
+        } else if (c == QLatin1Char('$') && i + 1 < replacement.size()
+                   && replacement[i + 1] == QLatin1Char('{')) {
             const qsizetype end = replacement.indexOf(QLatin1Char('}'), i);
             if (end < 0)
                 return false;
@@ -89,13 +107,17 @@ Result<QRegularExpression> javaPattern(const QString &pattern)
 {
     QRegularExpression expression(javaLines + translated(pattern));
     if (!expression.isValid()) {
-        const qsizetype offset = std::max(qsizetype(0), expression.patternErrorOffset() - javaLines.size());
-        return Error{ErrorCode::Invalid, QStringLiteral("%1 near index %2\n%3").arg(expression.errorString()).arg(offset).arg(pattern)};
+        const qsizetype offset = std::max(qsizetype(0),
+                                          expression.patternErrorOffset() - javaLines.size());
+        return Error{
+            ErrorCode::Invalid,
+            u"%1 near index %2\n%3"_s.arg(expression.errorString()).arg(offset).arg(pattern)};
     }
     return expression;
 }
 
-Result<QString> javaReplace(const QString &text, const QString &pattern, const QString &replacement, ReplaceScope scope)
+Result<QString> javaReplace(const QString &text, const QString &pattern, const QString &replacement,
+                            ReplaceScope scope)
 {
     const Result<QRegularExpression> expression = javaPattern(pattern);
     if (!expression)
@@ -107,7 +129,9 @@ Result<QString> javaReplace(const QString &text, const QString &pattern, const Q
         const QRegularExpressionMatch match = matches.next();
         result += QStringView(text).mid(done, match.capturedStart() - done);
         if (!appendReplacement(result, replacement, match, expression.value().captureCount()))
-            return Error{ErrorCode::Invalid, QStringLiteral("The replacement names a group that is not in the pattern: %1").arg(replacement)};
+            return Error{
+                ErrorCode::Invalid,
+                u"The replacement names a group that is not in the pattern: %1"_s.arg(replacement)};
         done = match.capturedEnd();
         if (scope == ReplaceScope::First)
             break;
@@ -121,7 +145,8 @@ Result<bool> javaMatches(const QString &text, const QString &pattern)
     const Result<QRegularExpression> expression = javaPattern(pattern);
     if (!expression)
         return expression.error();
-    const QRegularExpression whole(javaLines + QRegularExpression::anchoredPattern(translated(pattern)));
+    const QRegularExpression whole(javaLines
+                                   + QRegularExpression::anchoredPattern(translated(pattern)));
     return whole.match(text).hasMatch();
 }
 
@@ -135,7 +160,8 @@ Result<QStringList> javaSplit(const QString &text, const QString &pattern, int l
     auto matches = expression.value().globalMatch(text);
     while (matches.hasNext() && (limit <= 0 || parts.size() < limit - 1)) {
         const QRegularExpressionMatch match = matches.next();
-        if (match.capturedLength() == 0 && (match.capturedStart() == 0 || match.capturedStart() == text.size()))
+        if (match.capturedLength() == 0
+            && (match.capturedStart() == 0 || match.capturedStart() == text.size()))
             continue;
         if (match.capturedEnd() == 0)
             continue;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/xml/xml_reader.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -16,10 +18,12 @@ enum ByteClass : quint8 { NameStart = 1, NamePart = 2, XmlSpace = 4 };
 constexpr std::array<quint8, 256> byteClasses = [] {
     std::array<quint8, 256> classes{};
     for (int c = 0; c < 256; ++c) {
-        const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == ':' || c >= 0x80;
+        const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == ':'
+            || c >= 0x80;
         const bool digit = (c >= '0' && c <= '9') || c == '-' || c == '.';
         const bool space = c == ' ' || c == '\t' || c == '\n' || c == '\r';
-        classes[size_t(c)] = quint8((letter ? NameStart : 0) | (letter || digit ? NamePart : 0) | (space ? XmlSpace : 0));
+        classes[size_t(c)] = quint8((letter ? NameStart : 0) | (letter || digit ? NamePart : 0)
+                                    | (space ? XmlSpace : 0));
     }
     return classes;
 }();
@@ -82,7 +86,8 @@ XmlReader::Token XmlReader::next()
             const qsizetype tag = rest().indexOf('<');
             if (readText(tag < 0 ? m_document.size() : m_at + tag) == Token::Bad)
                 return Token::Bad;
-        } else if (m_at + 1 < m_document.size() && (m_document[m_at + 1] == '!' || m_document[m_at + 1] == '?')) {
+        } else if (m_at + 1 < m_document.size()
+                   && (m_document[m_at + 1] == '!' || m_document[m_at + 1] == '?')) {
             if (!skipMarkup())
                 return Token::Bad;
         } else {
@@ -95,7 +100,8 @@ XmlReader::Token XmlReader::next()
         return fail("text outside of the root element");
     if (m_at < m_document.size())
         return readTag();
-    return m_open.empty() && m_rootSeen ? Token::EndOfDocument : fail("the document ends too early");
+    return m_open.empty() && m_rootSeen ? Token::EndOfDocument
+                                        : fail("the document ends too early");
 }
 
 void XmlReader::clearText()
@@ -156,7 +162,8 @@ bool XmlReader::appendText(QByteArrayView raw)
 
 bool XmlReader::appendReference(QByteArrayView reference)
 {
-    static constexpr std::pair<const char *, char> named[] = {{"amp", '&'}, {"lt", '<'}, {"gt", '>'}, {"quot", '"'}, {"apos", '\''}};
+    static constexpr std::pair<const char *, char> named[] = {
+        {"amp", '&'}, {"lt", '<'}, {"gt", '>'}, {"quot", '"'}, {"apos", '\''}};
     for (const auto &[entity, character] : named) {
         if (reference == entity) {
             m_buffer += character;
@@ -168,7 +175,8 @@ bool XmlReader::appendReference(QByteArrayView reference)
     const bool hexadecimal = reference.startsWith("#x");
     const QByteArrayView digits = reference.sliced(hexadecimal ? 2 : 1);
     quint32 code = 0;
-    const auto [end, failure] = std::from_chars(digits.begin(), digits.end(), code, hexadecimal ? 16 : 10);
+    const auto [end, failure] = std::from_chars(digits.begin(), digits.end(), code,
+                                                hexadecimal ? 16 : 10);
     if (digits.isEmpty() || failure != std::errc() || end != digits.end() || code > 0x10ffff)
         return false;
     const char32_t high = std::exchange(m_highSurrogate, 0);
@@ -179,7 +187,9 @@ bool XmlReader::appendReference(QByteArrayView reference)
     if (isHigh)
         m_highSurrogate = code;
     else if (isLow)
-        appendUtf8(m_buffer, high ? 0x10000 + ((high - 0xd800) << 10) + (code - 0xdc00) : replacementCharacter);
+        appendUtf8(m_buffer,
+                   high ? 0x10000 + ((high - 0xd800) << 10) + (code - 0xdc00)
+                        : replacementCharacter);
     else
         appendUtf8(m_buffer, code);
     return true;
@@ -231,7 +241,8 @@ XmlReader::Token XmlReader::readEndTag()
     if (!m_open.empty()) {
         const QByteArrayView open = m_open.back();
         const qsizetype end = m_at + open.size();
-        if (end < m_document.size() && m_document[end] == '>' && m_document.sliced(m_at, open.size()) == open) {
+        if (end < m_document.size() && m_document[end] == '>'
+            && m_document.sliced(m_at, open.size()) == open) {
             m_at = end + 1;
             return endElement();
         }
@@ -347,7 +358,8 @@ Error XmlReader::errorHere(const QString &problem, const QString &detail) const
     const QByteArrayView before = m_document.first(m_at);
     const qsizetype line = std::count(before.begin(), before.end(), '\n') + 1;
     const qsizetype column = m_at - before.lastIndexOf('\n');
-    return Error{ErrorCode::Invalid, QStringLiteral("%1 at line %2, column %3: %4").arg(problem).arg(line).arg(column).arg(detail)};
+    return Error{ErrorCode::Invalid,
+                 u"%1 at line %2, column %3: %4"_s.arg(problem).arg(line).arg(column).arg(detail)};
 }
 
 } // namespace millrace

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reads XML of UTF-8 bytes piece by piece, without a tree: channel files, and the XML that scripts hand back to data types
-// (spec/datatypes.md 0.7). Not shared between threads.
+// Reads XML of UTF-8 bytes piece by piece, without a tree: channel files, and the XML that scripts
+// hand back to data types (spec/datatypes.md 0.7). Not shared between threads.
 
+#include "engine/base/literals.h"
 #include "engine/base/result.h"
 
 #include <QByteArray>
@@ -13,8 +14,9 @@
 
 namespace millrace {
 
-// Pulls one piece after another off an XML document or fragment. Checks that it is well formed, but for two things: control
-// characters are let through, and so are surrogate pairs written as two references. DOCTYPE is refused.
+// Pulls one piece after another off an XML document or fragment. Checks that it is well formed, but
+// for two things: control characters are let through, and so are surrogate pairs written as two
+// references. DOCTYPE is refused.
 class XmlReader
 {
 public:
@@ -23,20 +25,30 @@ public:
     // `document` must outlive the reader.
     explicit XmlReader(QByteArrayView document) : m_document(document) {}
 
-    // An empty element gives Start and End. Text comes in one piece between two tags, references replaced and line ends as
-    // LF; comments and processing instructions are passed over.
+    // An empty element gives Start and End. Text comes in one piece between two tags, references
+    // replaced and line ends as LF; comments and processing instructions are passed over.
     Token next();
 
     QByteArrayView name() const { return m_name; } // of Start and End
     QByteArrayView text() const { return m_text; } // of Text; valid until next()
-    const std::vector<std::pair<QByteArrayView, QByteArray>> &attributes() const { return m_attributes; } // of Start
-    qsizetype depth() const { return qsizetype(m_open.size()); } // elements open now, the one that starts included
+    const std::vector<std::pair<QByteArrayView, QByteArray>> &attributes() const
+    {
+        return m_attributes;
+    } // of Start
+    qsizetype depth() const
+    {
+        return qsizetype(m_open.size());
+    } // elements open now, the one that starts included
 
-    // As the reference does before it parses: white space before an opening tag and after a closing one is no text.
+    // As the reference does before it parses: white space before an opening tag and after a closing
+    // one is no text.
     void dropWhiteSpaceAroundElements() { m_dropWhiteSpace = true; }
 
     // Invalid, with line and column; only after Bad.
-    Error error() const { return errorHere(QStringLiteral("The XML is not well formed"), QLatin1String(m_failure)); }
+    Error error() const
+    {
+        return errorHere(u"The XML is not well formed"_s, QLatin1String(m_failure));
+    }
     // "<problem> at line l, column c: <detail>".
     Error errorHere(const QString &problem, const QString &detail) const;
 
@@ -68,7 +80,7 @@ private:
     char32_t m_highSurrogate = 0;
     bool m_dropWhiteSpace = false;
     bool m_afterElement = false; // the last tag closed an element
-    bool m_endPending = false;   // an empty element was opened
+    bool m_endPending = false; // an empty element was opened
     bool m_rootSeen = false;
 };
 

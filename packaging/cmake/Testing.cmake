@@ -33,7 +33,9 @@ endfunction()
 function(millrace_add_module_tests target)
     cmake_parse_arguments(ARG "" "" "DEPENDS;SOURCES" ${ARGN})
     file(GLOB tests CONFIGURE_DEPENDS tst_*.cpp)
-    millrace_add_test_tool(${target} DEPENDS ${ARG_DEPENDS} SOURCES ${tests} ${ARG_SOURCES})
+    millrace_add_test_tool(${target}
+        DEPENDS millrace_test_main ${ARG_DEPENDS}
+        SOURCES ${tests} ${ARG_SOURCES})
     set_target_properties(${target} PROPERTIES
         AUTOMOC ON AUTOMOC_EXECUTABLE "${MILLRACE_FAST_MOC}" UNITY_BUILD_BATCH_SIZE 16)
     get_filename_component(folder "${CMAKE_CURRENT_SOURCE_DIR}" NAME)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
 #include "app/command_line.h"
 #include "app/message_selection.h"
+#include "engine/base/literals.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -31,10 +32,14 @@ void TestCommandLine::understands_data()
     QTest::addColumn<QString>("dataDir");
     QTest::addColumn<QStringList>("files");
     QTest::newRow("window") << "--data-dir /tmp/x" << "" << "/tmp/x" << QStringList();
-    QTest::newRow("data dir before") << "--data-dir /tmp/x status" << "status" << "/tmp/x" << QStringList();
-    QTest::newRow("data dir after") << "status --data-dir=/tmp/x" << "status" << "/tmp/x" << QStringList();
-    QTest::newRow("send") << "send --channel A - --data-dir /d" << "send" << "/d" << QStringList{QStringLiteral("-")};
-    QTest::newRow("import") << "import a.xml b.xml --data-dir /d" << "import" << "/d" << QStringList{QStringLiteral("a.xml"), QStringLiteral("b.xml")};
+    QTest::newRow("data dir before")
+        << "--data-dir /tmp/x status" << "status" << "/tmp/x" << QStringList();
+    QTest::newRow("data dir after")
+        << "status --data-dir=/tmp/x" << "status" << "/tmp/x" << QStringList();
+    QTest::newRow("send") << "send --channel A - --data-dir /d" << "send" << "/d"
+                          << QStringList{u"-"_s};
+    QTest::newRow("import") << "import a.xml b.xml --data-dir /d" << "import" << "/d"
+                            << QStringList{u"a.xml"_s, u"b.xml"_s};
     QTest::newRow("version") << "--version --data-dir /d" << "version" << "/d" << QStringList();
 }
 
@@ -77,22 +82,26 @@ void TestCommandLine::refuses()
 void TestCommandLine::selectsMessages()
 {
     const auto selected = [](const QString &options) {
-        const auto line = parseCommandLine((QStringLiteral("reprocess --channel A ") + options).split(QLatin1Char(' ')));
+        const auto line = parseCommandLine(
+            (u"reprocess --channel A "_s + options).split(QLatin1Char(' ')));
         // there and back, as a command sends it to the engine
-        return selectionFromJson(QStringLiteral("c"), selectionToJson(*messageSelection(*line)));
+        return selectionFromJson(u"c"_s, selectionToJson(*messageSelection(*line)));
     };
-    QCOMPARE(selected(QStringLiteral("--id 3 --id 9000000000000001")).ids, (std::optional(std::vector<MessageId>{3, 9'000'000'000'000'001})));
-    const MessageSelection some = selected(QStringLiteral("--status error --status QUEUED --connector 2 --since 5 --text smith"
-                                                          " --from 2026-11-30T08:00:00Z --before 2026-11-30T08:00:01Z"));
+    QCOMPARE(selected(u"--id 3 --id 9000000000000001"_s).ids,
+             (std::optional(std::vector<MessageId>{3, 9'000'000'000'000'001})));
+    const MessageSelection some = selected(
+        u"--status error --status QUEUED --connector 2 --since 5 --text smith"
+        " --from 2026-11-30T08:00:00Z --before 2026-11-30T08:00:01Z"_s);
     QVERIFY(!some.ids);
-    QCOMPARE(some.query.channelId, QStringLiteral("c"));
-    QCOMPARE(some.query.statuses, (std::vector<MessageStatus>{MessageStatus::Error, MessageStatus::Queued}));
+    QCOMPARE(some.query.channelId, u"c"_s);
+    QCOMPARE(some.query.statuses,
+             (std::vector<MessageStatus>{MessageStatus::Error, MessageStatus::Queued}));
     QCOMPARE(some.query.connectors, (std::vector<MetaDataId>{2}));
     QCOMPARE(some.query.since, std::optional<MessageId>(5));
     QCOMPARE(some.query.contents.size(), 1u);
-    QCOMPARE(some.query.contents.front().text, QStringLiteral("smith"));
+    QCOMPARE(some.query.contents.front().text, u"smith"_s);
     QCOMPARE(*some.query.receivedBefore - *some.query.receivedFrom, 1000);
-    const MessageSelection all = selected(QStringLiteral("--all"));
+    const MessageSelection all = selected(u"--all"_s);
     QVERIFY(!all.ids && all.query.statuses.empty() && !all.query.since && !all.query.receivedFrom);
 }
 
@@ -112,7 +121,8 @@ void TestCommandLine::refusesUnclearSelections()
 {
     QFETCH(QString, options);
     QFETCH(QString, named);
-    const auto line = parseCommandLine((QStringLiteral("reprocess --channel A") + options).split(QLatin1Char(' ')));
+    const auto line = parseCommandLine(
+        (u"reprocess --channel A"_s + options).split(QLatin1Char(' ')));
     QVERIFY(line);
     const auto selection = messageSelection(*line);
     QVERIFY(!selection);
@@ -122,24 +132,27 @@ void TestCommandLine::refusesUnclearSelections()
 void TestCommandLine::oneContentIsOfOneConnector()
 {
     const auto content = [](const QString &options) {
-        return oneContent(*parseCommandLine((QStringLiteral("export-messages --channel A --all out") + options).split(QLatin1Char(' '))));
+        return oneContent(*parseCommandLine(
+            (u"export-messages --channel A --all out"_s + options).split(QLatin1Char(' '))));
     };
     QVERIFY(!*content({}));
-    const auto sent = content(QStringLiteral(" --content sent --connector 2 --name ${message.messageId}"));
+    const auto sent = content(u" --content sent --connector 2 --name ${message.messageId}"_s);
     QCOMPARE((*sent)->type, ContentType::Sent);
     QCOMPARE((*sent)->connector, 2);
-    QCOMPARE((*sent)->fileName, QStringLiteral("${message.messageId}"));
-    QCOMPARE((*content(QStringLiteral(" --content raw")))->connector, sourceMetaDataId);
+    QCOMPARE((*sent)->fileName, u"${message.messageId}"_s);
+    QCOMPARE((*content(u" --content raw"_s))->connector, sourceMetaDataId);
 
-    const auto several = content(QStringLiteral(" --content sent --connector 1 --connector 2"));
+    const auto several = content(u" --content sent --connector 1 --connector 2"_s);
     QVERIFY(!several);
     QCOMPARE(several.error().code, ErrorCode::Invalid);
-    QVERIFY2(several.error().message.contains(QStringLiteral("one --connector")), qPrintable(several.error().message));
-    QVERIFY(!content(QStringLiteral(" --content some")));
+    QVERIFY2(several.error().message.contains(u"one --connector"_s),
+             qPrintable(several.error().message));
+    QVERIFY(!content(u" --content some"_s));
 
-    const auto nameless = content(QStringLiteral(" --name x"));
+    const auto nameless = content(u" --name x"_s);
     QVERIFY(!nameless);
-    QVERIFY2(nameless.error().message.contains(QStringLiteral("--content")), qPrintable(nameless.error().message));
+    QVERIFY2(nameless.error().message.contains(u"--content"_s),
+             qPrintable(nameless.error().message));
 }
 
 MILLRACE_TEST(TestCommandLine)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// `millrace import` as scripts run it: the program itself, beside an engine that runs and without one.
+// `millrace import` as scripts run it: the program itself, beside an engine that runs and without
+// one.
 #include "tests/support/test_main.h"
 
 #include <QProcess>
@@ -26,10 +27,14 @@ private:
     Ended run(const QStringList &arguments) const
     {
         QProcess process;
-        process.start(QStringLiteral(MILLRACE_BINARY), arguments + QStringList{QStringLiteral("--data-dir"), m_folder.filePath(QStringLiteral("data"))});
+        process.start(QStringLiteral(MILLRACE_BINARY),
+                      arguments
+                          + QStringList{QStringLiteral("--data-dir"),
+                                        m_folder.filePath(QStringLiteral("data"))});
         if (!process.waitForFinished(60000))
             return {};
-        return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()), QString::fromUtf8(process.readAllStandardError())};
+        return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()),
+                QString::fromUtf8(process.readAllStandardError())};
     }
     QString write(const QString &name, const QByteArray &content) const
     {
@@ -57,14 +62,23 @@ void TestImportCommand::aKnownChannelIsReplacedOnlyIfAsked()
     QVERIFY(original.open(QIODevice::ReadOnly));
     const QByteArray xml = original.readAll();
     const QString first = write(QStringLiteral("first.xml"), xml);
-    const QString changed = write(QStringLiteral("changed.xml"), "<list>" + QByteArray(xml).replace("toUpperCase()", "toLowerCase()") + "</list>");
-    const QString other = write(QStringLiteral("other.xml"), QByteArray(xml).replace("4a74058f-3e2d-5b31-9ff5-15ddc38540e1", "other").replace("<name>raw_raw<", "<name>other<"));
+    const QString changed = write(
+        QStringLiteral("changed.xml"),
+        "<list>" + QByteArray(xml).replace("toUpperCase()", "toLowerCase()") + "</list>");
+    const QString other = write(QStringLiteral("other.xml"),
+                                QByteArray(xml)
+                                    .replace("4a74058f-3e2d-5b31-9ff5-15ddc38540e1", "other")
+                                    .replace("<name>raw_raw<", "<name>other<"));
 
     QProcess server;
     if (isServed) {
-        server.start(QStringLiteral(MILLRACE_BINARY), {QStringLiteral("serve"), QStringLiteral("--data-dir"), m_folder.filePath(QStringLiteral("data"))});
+        server.start(QStringLiteral(MILLRACE_BINARY),
+                     {QStringLiteral("serve"), QStringLiteral("--data-dir"),
+                      m_folder.filePath(QStringLiteral("data"))});
         QByteArray said;
-        const auto isReady = [&server, &said] { return (said += server.readAllStandardOutput()).contains("ready"); };
+        const auto isReady = [&server, &said] {
+            return (said += server.readAllStandardOutput()).contains("ready");
+        };
         QTRY_VERIFY_WITH_TIMEOUT(isReady(), 60000);
     }
     Ended ended = run({QStringLiteral("import"), first});
@@ -72,15 +86,22 @@ void TestImportCommand::aKnownChannelIsReplacedOnlyIfAsked()
 
     ended = run({QStringLiteral("import"), other, changed});
     QCOMPARE(ended.exitCode, 1);
-    QVERIFY2(ended.complained.contains(QStringLiteral("\"raw_raw\"")) && ended.complained.contains(QStringLiteral("--replace")), qPrintable(ended.complained));
-    const QStringList exportIt{QStringLiteral("export"), QStringLiteral("--channel"), QStringLiteral("raw_raw")};
+    QVERIFY2(ended.complained.contains(QStringLiteral("\"raw_raw\""))
+                 && ended.complained.contains(QStringLiteral("--replace")),
+             qPrintable(ended.complained));
+    const QStringList exportIt{QStringLiteral("export"), QStringLiteral("--channel"),
+                               QStringLiteral("raw_raw")};
     QVERIFY(run(exportIt).said.contains(QStringLiteral("toUpperCase()")));
-    QCOMPARE(run({QStringLiteral("export"), QStringLiteral("--channel"), QStringLiteral("other")}).exitCode, 1); // nothing of it
+    QCOMPARE(run({QStringLiteral("export"), QStringLiteral("--channel"), QStringLiteral("other")})
+                 .exitCode,
+             1); // nothing of it
 
     ended = run({QStringLiteral("import"), QStringLiteral("--replace"), other, changed});
     QVERIFY2(ended.exitCode == 0, qPrintable(ended.complained));
     QVERIFY(run(exportIt).said.contains(QStringLiteral("toLowerCase()")));
-    QCOMPARE(run({QStringLiteral("export"), QStringLiteral("--channel"), QStringLiteral("other")}).exitCode, 0);
+    QCOMPARE(run({QStringLiteral("export"), QStringLiteral("--channel"), QStringLiteral("other")})
+                 .exitCode,
+             0);
     if (isServed) {
         server.terminate();
         QVERIFY(server.waitForFinished(60000));

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The base room's primitives: the fair semaphore, the worker pool, thread names.
-#include "tests/support/test_main.h"
 #include "engine/base/fair_semaphore.h"
 #include "engine/base/folder_lock.h"
+#include "engine/base/literals.h"
 #include "engine/base/ordered_tasks.h"
 #include "engine/base/thread_name.h"
 #include "engine/base/worker_pool.h"
+#include "tests/support/test_main.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -38,14 +39,15 @@ private Q_SLOTS:
 
 namespace {
 
-// Starts a thread that waits for a permit, and returns when it stands in line: the semaphore has no view of its line, so the
-// next is only started once the one before is known to block (its state in the kernel).
+// Starts a thread that waits for a permit, and returns when it stands in line: the semaphore has no
+// view of its line, so the next is only started once the one before is known to block (its state in
+// the kernel).
 void waitUntilBlocked(const std::atomic<pid_t> &tid)
 {
     for (;;) {
         while (tid == 0)
             std::this_thread::yield();
-        QFile stat(QStringLiteral("/proc/self/task/%1/stat").arg(tid.load()));
+        QFile stat(u"/proc/self/task/%1/stat"_s.arg(tid.load()));
         if (stat.open(QIODevice::ReadOnly) && stat.readAll().contains(") S "))
             return;
         std::this_thread::yield();
@@ -83,7 +85,10 @@ void TestConcurrency::stoppedWaiterLeavesItsPlaceToTheNext()
     std::stop_source stop;
     auto tid = std::make_shared<std::atomic<pid_t>>(0);
     std::optional<FairSemaphore::Permit> stopped, served;
-    std::thread a([&] { tid->store(pid_t(gettid())); stopped = semaphore.acquire(stop.get_token()); });
+    std::thread a([&] {
+        tid->store(pid_t(gettid()));
+        stopped = semaphore.acquire(stop.get_token());
+    });
     waitUntilBlocked(*tid);
     std::thread b([&] { served = semaphore.acquire(); });
     stop.request_stop();
@@ -97,7 +102,7 @@ void TestConcurrency::stoppedWaiterLeavesItsPlaceToTheNext()
 void TestConcurrency::tryAcquireDoesNotOvertake()
 {
     FairSemaphore semaphore(1);
-    QVERIFY(semaphore.tryAcquire());          // given back at once
+    QVERIFY(semaphore.tryAcquire()); // given back at once
     auto held = semaphore.tryAcquire();
     QVERIFY(held);
     QVERIFY(!semaphore.tryAcquire());
@@ -138,16 +143,16 @@ void TestConcurrency::tasksOfOneThingRunInOrder()
     int refused = 0;
     const auto refuse = [&refused] { ++refused; };
     // The first one waits for that of another thing: those run side by side.
-    tasks.run(QStringLiteral("one"), [&] { other.wait(); }, refuse);
+    tasks.run(u"one"_s, [&] { other.wait(); }, refuse);
     for (int number = 0; number < 1000; ++number)
-        tasks.run(QStringLiteral("one"), [&order, number] { order.push_back(number); }, refuse);
-    tasks.run(QStringLiteral("another"), [&] { other.count_down(); }, refuse);
+        tasks.run(u"one"_s, [&order, number] { order.push_back(number); }, refuse);
+    tasks.run(u"another"_s, [&] { other.count_down(); }, refuse);
     pool.shutDown();
     QCOMPARE(order.size(), size_t(1000));
     QVERIFY(std::is_sorted(order.begin(), order.end()));
     QCOMPARE(refused, 0);
-    tasks.run(QStringLiteral("one"), [&order] { order.clear(); }, refuse);
-    tasks.run(QStringLiteral("one"), [&order] { order.clear(); }, refuse);
+    tasks.run(u"one"_s, [&order] { order.clear(); }, refuse);
+    tasks.run(u"one"_s, [&order] { order.clear(); }, refuse);
     QCOMPARE(refused, 2);
     QCOMPARE(order.size(), size_t(1000));
 }
@@ -155,42 +160,42 @@ void TestConcurrency::tasksOfOneThingRunInOrder()
 void TestConcurrency::threadNamesNestAndAreListed()
 {
     std::thread([] {
-        const ThreadName outer(QStringLiteral("Outer Thread on A (1)"));
+        const ThreadName outer(u"Outer Thread on A (1)"_s);
         {
-            const ThreadName inner(QStringLiteral("Inner < ") + ThreadName::current());
-            QCOMPARE(ThreadName::current(), QStringLiteral("Inner < Outer Thread on A (1)"));
+            const ThreadName inner(u"Inner < "_s + ThreadName::current());
+            QCOMPARE(ThreadName::current(), u"Inner < Outer Thread on A (1)"_s);
         }
-        QCOMPARE(ThreadName::current(), QStringLiteral("Outer Thread on A (1)"));
+        QCOMPARE(ThreadName::current(), u"Outer Thread on A (1)"_s);
         const auto all = ThreadName::all();
-        QVERIFY(std::find(all.begin(), all.end(), QStringLiteral("Outer Thread on A (1)")) != all.end());
+        QVERIFY(std::find(all.begin(), all.end(), u"Outer Thread on A (1)"_s) != all.end());
     }).join();
     const auto all = ThreadName::all();
-    QVERIFY(std::find(all.begin(), all.end(), QStringLiteral("Outer Thread on A (1)")) == all.end());
+    QVERIFY(std::find(all.begin(), all.end(), u"Outer Thread on A (1)"_s) == all.end());
 }
 
 void TestConcurrency::folderLockIsExclusive()
 {
     QTemporaryDir dir;
     {
-        const auto first = FolderLock::take(dir.filePath(QStringLiteral("data")));
+        const auto first = FolderLock::take(dir.filePath(u"data"_s));
         QVERIFY(first);
-        const auto second = FolderLock::take(dir.filePath(QStringLiteral("data")));
+        const auto second = FolderLock::take(dir.filePath(u"data"_s));
         QVERIFY(!second);
         QCOMPARE(second.error().code, ErrorCode::Busy);
         QVERIFY(second.error().message.contains(QString::number(getpid())));
     }
-    QVERIFY(FolderLock::take(dir.filePath(QStringLiteral("data"))));
+    QVERIFY(FolderLock::take(dir.filePath(u"data"_s)));
 }
 
 void TestConcurrency::folderLockNamesWhatIsWrong()
 {
     QTemporaryDir dir;
-    QFile file(dir.filePath(QStringLiteral("file")));
+    QFile file(dir.filePath(u"file"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
-    const auto lock = FolderLock::take(dir.filePath(QStringLiteral("file/data")));
+    const auto lock = FolderLock::take(dir.filePath(u"file/data"_s));
     QVERIFY(!lock);
     QCOMPARE(lock.error().code, ErrorCode::Io);
-    QVERIFY(lock.error().message.contains(dir.filePath(QStringLiteral("file/data"))));
+    QVERIFY(lock.error().message.contains(dir.filePath(u"file/data"_s)));
 }
 
 MILLRACE_TEST(TestConcurrency)

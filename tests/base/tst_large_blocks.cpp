@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A large block is the system's own, whatever was freed before.
-#include "tests/support/test_main.h"
 #include "engine/base/large_blocks.h"
+#include "tests/support/test_main.h"
 
 #include <QTest>
 
@@ -29,7 +29,8 @@ void tst_LargeBlocks::stayApart()
     QVERIFY(freed);
     const size_t before = mallinfo2().hblks;
     for (int times = 0; times < 3; ++times) {
-        std::free(std::malloc(24 << 20)); // had the size risen with these, the next would be of the heap
+        std::free(
+            std::malloc(24 << 20)); // had the size risen with these, the next would be of the heap
         const std::unique_ptr<void, decltype(&std::free)> large(std::malloc(8 << 20), &std::free);
         QVERIFY(large);
         QCOMPARE(mallinfo2().hblks, before + 1);

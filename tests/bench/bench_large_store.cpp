@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A store with millions of messages: how long a person waits for the first page, the next ones, a filter by status or by date; how
-// long pruning a day and removing all take, and how long another channel's commit waits meanwhile at most.
+// A store with millions of messages: how long a person waits for the first page, the next ones, a
+// filter by status or by date; how long pruning a day and removing all take, and how long another
+// channel's commit waits meanwhile at most.
 //
 //   bench_large_store [--dir FOLDER] [--metadata 5000000] [--development 500000] [--keep]
 //
 // Compare lines of one run with each other, never figures of two machines.
 
-#include "engine/store/data_pruner.h"
+#include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
+#include "engine/store/data_pruner.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/support/store_filler.h"
 
@@ -28,8 +30,8 @@ using namespace millrace;
 
 namespace {
 
-const ChannelId large = QStringLiteral("5b7f0a52-0000-4000-8000-000000000001");
-const ChannelId other = QStringLiteral("5b7f0a52-0000-4000-8000-000000000002");
+const ChannelId large = u"5b7f0a52-0000-4000-8000-000000000001"_s;
+const ChannelId other = u"5b7f0a52-0000-4000-8000-000000000002"_s;
 constexpr Timestamp day = 86'400'000;
 constexpr int days = 30;
 constexpr Timestamp newest = 1'780'000'000'000;
@@ -75,8 +77,14 @@ auto timed(const char *what, Call call)
 class OtherChannel
 {
 public:
-    explicit OtherChannel(SqlMessageStore &store) : m_thread([this, &store](const std::stop_token &stop) { work(store, stop); }) {}
-    QString figures() const { return QStringLiteral("another channel: %1 commits, the slowest %2 ms").arg(m_commits).arg(double(m_slowest) / 1e6, 0, 'f', 1); }
+    explicit OtherChannel(SqlMessageStore &store)
+        : m_thread([this, &store](const std::stop_token &stop) { work(store, stop); })
+    {}
+    QString figures() const
+    {
+        return u"another channel: %1 commits, the slowest %2 ms"_s.arg(m_commits).arg(
+            double(m_slowest) / 1e6, 0, 'f', 1);
+    }
 
 private:
     void work(SqlMessageStore &store, const std::stop_token &stop)
@@ -101,7 +109,7 @@ private:
 bool isFreeing(const QString &path)
 {
     const auto connection = need(SqlConnection::open(path, DatabaseAccess::ReadOnly));
-    QSqlQuery rows = need(connection->query(QStringLiteral("SELECT count(*) FROM removed_channels")));
+    QSqlQuery rows = need(connection->query(u"SELECT count(*) FROM removed_channels"_s));
     return rows.next() && rows.value(0).toInt() > 0;
 }
 
@@ -158,7 +166,8 @@ void prune(SqlMessageStore &store)
     timer.start();
     const OtherChannel atWork(store);
     need(DataPruner(store).prune(rules, {}, {}, figures));
-    line("prune the oldest day", timer.nsecsElapsed(), QStringLiteral("%1 messages; %2").arg(figures.messages).arg(atWork.figures()));
+    line("prune the oldest day", timer.nsecsElapsed(),
+         u"%1 messages; %2"_s.arg(figures.messages).arg(atWork.figures()));
     figures = {};
     timer.start();
     need(DataPruner(store).prune(rules, {}, {}, figures));
@@ -181,9 +190,9 @@ void removeAll(SqlMessageStore &store, const QString &path)
 
 void measure(const QString &parent, StorageMode mode, qint64 count, bool keep)
 {
-    QTemporaryDir folder(parent + QStringLiteral("/bench_large_store-XXXXXX"));
+    QTemporaryDir folder(parent + u"/bench_large_store-XXXXXX"_s);
     folder.setAutoRemove(!keep);
-    const QString path = folder.filePath(QStringLiteral("millrace.db"));
+    const QString path = folder.filePath(u"millrace.db"_s);
     const auto store = need(SqlMessageStore::open({path, DatabaseAccess::ReadWrite}));
     need(store->openChannel(large, {}));
     need(store->openChannel(other, {}));
@@ -193,11 +202,15 @@ void measure(const QString &parent, StorageMode mode, qint64 count, bool keep)
     plan.count = count;
     plan.from = oldest;
     plan.to = newest;
-    std::printf("%s, %lld messages\n", qPrintable(storageModeName(mode)), static_cast<long long>(count));
+    std::printf("%s, %lld messages\n", qPrintable(storageModeName(mode)),
+                static_cast<long long>(count));
     QElapsedTimer timer;
     timer.start();
     need(fillStore(*store, plan));
-    line("written in", timer.nsecsElapsed(), QStringLiteral("%1 messages/s, database %2 MB").arg(qint64(double(count) * 1e9 / double(timer.nsecsElapsed()))).arg(QFileInfo(path).size() / 1'000'000));
+    line("written in", timer.nsecsElapsed(),
+         u"%1 messages/s, database %2 MB"_s
+             .arg(qint64(double(count) * 1e9 / double(timer.nsecsElapsed())))
+             .arg(QFileInfo(path).size() / 1'000'000));
     browse(*store);
     prune(*store);
     removeAll(*store, path);
@@ -210,16 +223,17 @@ int main(int argc, char *argv[])
     const QCoreApplication app(argc, argv);
     QCommandLineParser parser;
     parser.addHelpOption();
-    parser.addOptions({{QStringLiteral("dir"), QStringLiteral("where the databases are made"), QStringLiteral("folder"), QStringLiteral(".")},
-                       {QStringLiteral("metadata"), QStringLiteral("messages in Metadata mode"), QStringLiteral("n"), QStringLiteral("5000000")},
-                       {QStringLiteral("development"), QStringLiteral("messages in Development mode"), QStringLiteral("n"), QStringLiteral("500000")},
-                       {QStringLiteral("keep"), QStringLiteral("leave the databases there")}});
+    parser.addOptions({{u"dir"_s, u"where the databases are made"_s, u"folder"_s, u"."_s},
+                       {u"metadata"_s, u"messages in Metadata mode"_s, u"n"_s, u"5000000"_s},
+                       {u"development"_s, u"messages in Development mode"_s, u"n"_s, u"500000"_s},
+                       {u"keep"_s, u"leave the databases there"_s}});
     parser.process(app);
-    const std::pair<StorageMode, qint64> runs[] = {{StorageMode::Metadata, parser.value(QStringLiteral("metadata")).toLongLong()},
-                                                   {StorageMode::Development, parser.value(QStringLiteral("development")).toLongLong()}};
+    const std::pair<StorageMode, qint64> runs[] = {
+        {StorageMode::Metadata, parser.value(u"metadata"_s).toLongLong()},
+        {StorageMode::Development, parser.value(u"development"_s).toLongLong()}};
     for (const auto &[mode, count] : runs) {
         if (count > 0)
-            measure(parser.value(QStringLiteral("dir")), mode, count, parser.isSet(QStringLiteral("keep")));
+            measure(parser.value(u"dir"_s), mode, count, parser.isSet(u"keep"_s));
     }
     return 0;
 }

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How fast the store takes what a channel with a transformer and two destinations in one chain writes: the six
-// transactions T1 to T5 of spec/engine.md section 3 for each message, about 20 rows, each awaited before the next.
+// How fast the store takes what a channel with a transformer and two destinations in one chain
+// writes: the six transactions T1 to T5 of spec/engine.md section 3 for each message, about 20
+// rows, each awaited before the next.
 //
 //   bench_store [--dir FOLDER] [--threads 1,2,8] [--modes development,…] [--seconds 3]
 //   valgrind --tool=callgrind … bench_store --modes development --messages 100
 //
-// Compare lines of one run with each other, never figures of two machines. With --messages each sender writes that many, to
-// count instructions.
+// Compare lines of one run with each other, never figures of two machines. With --messages each
+// sender writes that many, to count instructions.
 
+#include "engine/base/literals.h"
 #include "engine/model/content_type.h"
 #include "engine/store/sql_message_store.h"
 
@@ -28,7 +30,7 @@ using namespace millrace;
 
 namespace {
 
-const ChannelId channel = QStringLiteral("5b7f0a52-0000-4000-8000-000000000001");
+const ChannelId channel = u"5b7f0a52-0000-4000-8000-000000000001"_s;
 
 // Contents of about the size and the redundancy of an ADT^A01 with an HL7 v2 transformer.
 struct Samples
@@ -37,10 +39,14 @@ struct Samples
 
     explicit Samples(int seed)
     {
-        raw = "MSH|^~\\&|ADT1|GOOD HEALTH HOSPITAL|GHH LAB|GHH|20260101120000||ADT^A01^ADT_A01|MSG" + QByteArray::number(seed)
-            + "|P|2.5.1\rEVN|A01|20260101120000\rPID|1||" + QByteArray::number(100000 + seed) + "^^^ADT1^MR||EVERYMAN^ADAM^A^III||19610615|M||C|"
-              "2222 HOME STREET^^GREENSBORO^NC^27401-1020|GL|(555) 555-2004|(555)555-2004||S||PATID12345001^2^M10^ADT1^AN^A|444333333|987654^NC\r"
-              "NK1|1|NUCLEAR^NELDA^W|SPO^SPOUSE||||NK^NEXT OF KIN\rPV1|1|I|2000^2012^01||||004777^ATTEND^AARON^A|||SUR||||ADM|A0|\r";
+        raw = "MSH|^~\\&|ADT1|GOOD HEALTH HOSPITAL|GHH LAB|GHH|20260101120000||ADT^A01^ADT_A01|MSG"
+            + QByteArray::number(seed) + "|P|2.5.1\rEVN|A01|20260101120000\rPID|1||"
+            + QByteArray::number(100000 + seed)
+            + "^^^ADT1^MR||EVERYMAN^ADAM^A^III||19610615|M||C|"
+              "2222 HOME STREET^^GREENSBORO^NC^27401-1020|GL|(555) "
+              "555-2004|(555)555-2004||S||PATID12345001^2^M10^ADT1^AN^A|444333333|987654^NC\r"
+              "NK1|1|NUCLEAR^NELDA^W|SPO^SPOUSE||||NK^NEXT OF "
+              "KIN\rPV1|1|I|2000^2012^01||||004777^ATTEND^AARON^A|||SUR||||ADM|A0|\r";
         transformed = "<HL7Message>";
         const QList<QByteArray> segments = raw.split('\r');
         for (const QByteArray &segment : segments) {
@@ -48,23 +54,40 @@ struct Samples
             transformed += "<" + fields[0] + ">";
             for (qsizetype i = 1; i < fields.size(); ++i) {
                 const QByteArray tag = fields[0] + "." + QByteArray::number(i);
-                transformed += "<" + tag + "><" + tag + ".1>" + fields[i] + "</" + tag + ".1></" + tag + ">";
+                transformed += "<" + tag + "><" + tag + ".1>" + fields[i] + "</" + tag + ".1></"
+                    + tag + ">";
             }
             transformed += "</" + fields[0] + ">";
         }
         transformed += "</HL7Message>";
         encoded = raw;
-        sent = "<com.mirth.connect.connectors.file.FileDispatcherProperties version=\"4.5.2\">\n  <pluginProperties/>\n"
-               "  <destinationConnectorProperties version=\"4.5.2\">\n    <queueEnabled>false</queueEnabled>\n"
-               "    <sendFirst>false</sendFirst>\n    <retryIntervalMillis>10000</retryIntervalMillis>\n    <regenerateTemplate>false</regenerateTemplate>\n"
-               "    <retryCount>0</retryCount>\n    <rotate>false</rotate>\n    <includeFilterTransformer>false</includeFilterTransformer>\n"
-               "    <threadCount>1</threadCount>\n    <threadAssignmentVariable/>\n    <validateResponse>false</validateResponse>\n"
-               "    <resourceIds class=\"linked-hash-map\">\n      <entry>\n        <string>Default Resource</string>\n        <string>[Default Resource]</string>\n"
-               "      </entry>\n    </resourceIds>\n    <queueBufferSize>1000</queueBufferSize>\n    <reattachAttachments>true</reattachAttachments>\n"
-               "  </destinationConnectorProperties>\n  <scheme>FILE</scheme>\n  <host>/tmp/out</host>\n  <outputPattern>out.txt</outputPattern>\n"
-               "  <anonymous>true</anonymous>\n  <username>anonymous</username>\n  <password>anonymous</password>\n  <timeout>10000</timeout>\n"
-               "  <secure>true</secure>\n  <passive>true</passive>\n  <validateConnection>true</validateConnection>\n  <outputAppend>true</outputAppend>\n"
-               "  <template>" + raw + "</template>\n  <charsetEncoding>DEFAULT_ENCODING</charsetEncoding>\n</com.mirth.connect.connectors.file.FileDispatcherProperties>";
+        sent =
+            "<com.mirth.connect.connectors.file.FileDispatcherProperties version=\"4.5.2\">\n  "
+            "<pluginProperties/>\n"
+            "  <destinationConnectorProperties version=\"4.5.2\">\n    "
+            "<queueEnabled>false</queueEnabled>\n"
+            "    <sendFirst>false</sendFirst>\n    "
+            "<retryIntervalMillis>10000</retryIntervalMillis>\n    "
+            "<regenerateTemplate>false</regenerateTemplate>\n"
+            "    <retryCount>0</retryCount>\n    <rotate>false</rotate>\n    "
+            "<includeFilterTransformer>false</includeFilterTransformer>\n"
+            "    <threadCount>1</threadCount>\n    <threadAssignmentVariable/>\n    "
+            "<validateResponse>false</validateResponse>\n"
+            "    <resourceIds class=\"linked-hash-map\">\n      <entry>\n        <string>Default "
+            "Resource</string>\n        <string>[Default Resource]</string>\n"
+            "      </entry>\n    </resourceIds>\n    <queueBufferSize>1000</queueBufferSize>\n    "
+            "<reattachAttachments>true</reattachAttachments>\n"
+            "  </destinationConnectorProperties>\n  <scheme>FILE</scheme>\n  "
+            "<host>/tmp/out</host>\n  <outputPattern>out.txt</outputPattern>\n"
+            "  <anonymous>true</anonymous>\n  <username>anonymous</username>\n  "
+            "<password>anonymous</password>\n  <timeout>10000</timeout>\n"
+            "  <secure>true</secure>\n  <passive>true</passive>\n  "
+            "<validateConnection>true</validateConnection>\n  <outputAppend>true</outputAppend>\n"
+            "  <template>"
+            + raw
+            + "</template>\n  "
+              "<charsetEncoding>DEFAULT_ENCODING</charsetEncoding>\n</"
+              "com.mirth.connect.connectors.file.FileDispatcherProperties>";
     }
 };
 
@@ -74,14 +97,15 @@ ConnectorMessage connectorMessage(MessageId id, MetaDataId connector)
     message.messageId = id;
     message.metaDataId = connector;
     message.channelId = channel;
-    message.connectorName = connector == 0 ? QStringLiteral("Source") : QStringLiteral("destination %1").arg(connector);
+    message.connectorName = connector == 0 ? u"Source"_s : u"destination %1"_s.arg(connector);
     message.chainId = connector == 0 ? 0 : 1;
     message.orderId = connector;
     message.receivedDate = 1'767'225'600'000 + id;
     return message;
 }
 
-bool sendOne(SqlMessageStore &store, const StorageSettings &settings, const Samples &samples, qint64 *commits)
+bool sendOne(SqlMessageStore &store, const StorageSettings &settings, const Samples &samples,
+             qint64 *commits)
 {
     const auto series = std::make_shared<BatchSeries>();
     const Result<MessageId> id = store.nextMessageId(channel);
@@ -90,7 +114,8 @@ bool sendOne(SqlMessageStore &store, const StorageSettings &settings, const Samp
     const auto commit = [&](WriteBatch batch, bool durable) {
         ++*commits;
         batch.setSeries(series);
-        const Result<void> done = store.commit(std::move(batch), durable ? Durability::Durable : Durability::Relaxed);
+        const Result<void> done = store.commit(std::move(batch),
+                                               durable ? Durability::Durable : Durability::Relaxed);
         if (!done)
             std::fprintf(stderr, "%s\n", qPrintable(done.error().message));
         return done.ok();
@@ -101,27 +126,30 @@ bool sendOne(SqlMessageStore &store, const StorageSettings &settings, const Samp
     };
 
     ConnectorMessage source = connectorMessage(*id, 0);
-    source.sourceMap = {{QStringLiteral("localAddress"), QStringLiteral("127.0.0.1")}, {QStringLiteral("localPort"), 6661},
-                        {QStringLiteral("remoteAddress"), QStringLiteral("127.0.0.1")}, {QStringLiteral("remotePort"), 51234}};
+    source.sourceMap = {{u"localAddress"_s, u"127.0.0.1"_s},
+                        {u"localPort"_s, 6661},
+                        {u"remoteAddress"_s, u"127.0.0.1"_s},
+                        {u"remotePort"_s, 51234}};
     WriteBatch receive(channel, settings); // T1
     receive.insertMessage(*id, source.receivedDate);
     receive.insertConnectorMessage(source);
     receive.storeSourceMap(source);
-    receive.storeContent(source, ContentType::Raw, samples.raw, QStringLiteral("HL7V2"));
+    receive.storeContent(source, ContentType::Raw, samples.raw, u"HL7V2"_s);
     if (!commit(std::move(receive), settings.rawDurable))
         return false;
 
-    source.connectorMap = {{QStringLiteral("mirth_source"), QStringLiteral("GOOD HEALTH HOSPITAL")},
-                           {QStringLiteral("mirth_type"), QStringLiteral("ADT-A01")}, {QStringLiteral("mirth_version"), QStringLiteral("2.5.1")}};
-    source.channelMap = {{QStringLiteral("mrn"), QStringLiteral("100001")}};
-    source.metaData = {{QStringLiteral("SOURCE"), QStringLiteral("GOOD HEALTH HOSPITAL")}, {QStringLiteral("TYPE"), QStringLiteral("ADT-A01")}};
+    source.connectorMap = {{u"mirth_source"_s, u"GOOD HEALTH HOSPITAL"_s},
+                           {u"mirth_type"_s, u"ADT-A01"_s},
+                           {u"mirth_version"_s, u"2.5.1"_s}};
+    source.channelMap = {{u"mrn"_s, u"100001"_s}};
+    source.metaData = {{u"SOURCE"_s, u"GOOD HEALTH HOSPITAL"_s}, {u"TYPE"_s, u"ADT-A01"_s}};
     WriteBatch processed(channel, settings); // T2
     become(processed, source, MessageStatus::Transformed);
     processed.storeMetaData(source);
     processed.storeMaps(source);
     processed.storeSourceMap(source);
-    processed.storeContent(source, ContentType::Transformed, samples.transformed, QStringLiteral("XML"));
-    processed.storeContent(source, ContentType::Encoded, samples.encoded, QStringLiteral("HL7V2"));
+    processed.storeContent(source, ContentType::Transformed, samples.transformed, u"XML"_s);
+    processed.storeContent(source, ContentType::Encoded, samples.encoded, u"HL7V2"_s);
     processed.storeErrors(source, ErrorKind::Processing);
     ConnectorMessage destination = connectorMessage(*id, 1);
     destination.channelMap = source.channelMap;
@@ -131,25 +159,27 @@ bool sendOne(SqlMessageStore &store, const StorageSettings &settings, const Samp
         return false;
 
     for (MetaDataId connector = 1; connector <= 2; ++connector) { // T3 of each destination
-        const Response response{MessageStatus::Sent, {}, QStringLiteral("File successfully written: out.txt"), {}};
+        const Response response{
+            MessageStatus::Sent, {}, u"File successfully written: out.txt"_s, {}};
         destination.connectorMap = source.connectorMap;
         destination.sendAttempts = 1;
         destination.sendDate = destination.receivedDate;
         destination.responseDate = destination.receivedDate + 1;
         destination.metaData = source.metaData;
-        destination.responseMap.insert(QStringLiteral("d%1").arg(connector), Value(response));
+        destination.responseMap.insert(u"d%1"_s.arg(connector), Value(response));
         WriteBatch sent(channel, settings);
         sent.storeMetaData(destination);
-        sent.storeContent(destination, ContentType::Encoded, samples.encoded, QStringLiteral("HL7V2"));
+        sent.storeContent(destination, ContentType::Encoded, samples.encoded, u"HL7V2"_s);
         sent.storeContent(destination, ContentType::Sent, samples.sent);
         sent.updateSend(destination);
-        sent.storeContent(destination, ContentType::Response, response.toStored(), QStringLiteral("HL7V2"));
+        sent.storeContent(destination, ContentType::Response, response.toStored(), u"HL7V2"_s);
         sent.storeMetaData(destination);
         sent.storeMaps(destination);
         sent.storeErrors(destination);
         become(sent, destination, MessageStatus::Sent);
         if (connector == 1) {
-            const ValueMap channelMap = destination.channelMap, responseMap = destination.responseMap;
+            const ValueMap channelMap = destination.channelMap,
+                           responseMap = destination.responseMap;
             destination = connectorMessage(*id, 2);
             destination.channelMap = channelMap;
             destination.responseMap = responseMap;
@@ -169,7 +199,11 @@ bool sendOne(SqlMessageStore &store, const StorageSettings &settings, const Samp
 
     source.sendAttempts = 1;
     source.responseDate = source.receivedDate + 2;
-    const Response reply{MessageStatus::Transformed, "MSH|^~\\&|GHH LAB|GHH|ADT1|GOOD HEALTH HOSPITAL|20260101120000||ACK^A01^ACK|1|P|2.5.1\rMSA|AA|1\r", {}, {}};
+    const Response reply{MessageStatus::Transformed,
+                         "MSH|^~\\&|GHH LAB|GHH|ADT1|GOOD HEALTH "
+                         "HOSPITAL|20260101120000||ACK^A01^ACK|1|P|2.5.1\rMSA|AA|1\r",
+                         {},
+                         {}};
     WriteBatch delivered(channel, settings); // T5
     delivered.updateSend(source);
     delivered.storeContent(source, ContentType::Response, reply.toStored());
@@ -186,16 +220,17 @@ qint64 cpuMicroseconds()
 
 void measure(const QString &parent, StorageMode mode, int threads, int seconds, qint64 messagesEach)
 {
-    const QTemporaryDir folder(parent + QStringLiteral("/bench_store-XXXXXX"));
-    const QString path = folder.filePath(QStringLiteral("millrace.db"));
+    const QTemporaryDir folder(parent + u"/bench_store-XXXXXX"_s);
+    const QString path = folder.filePath(u"millrace.db"_s);
     auto opened = SqlMessageStore::open({path, DatabaseAccess::ReadWrite});
     if (!opened) {
         std::fprintf(stderr, "%s\n", qPrintable(opened.error().message));
         return;
     }
     const std::unique_ptr<SqlMessageStore> store = std::move(opened).value();
-    const Result<void> ready = store->openChannel(channel, {{QStringLiteral("SOURCE"), MetaDataColumnType::String, {}},
-                                                            {QStringLiteral("TYPE"), MetaDataColumnType::String, {}}});
+    const Result<void> ready = store->openChannel(channel,
+                                                  {{u"SOURCE"_s, MetaDataColumnType::String, {}},
+                                                   {u"TYPE"_s, MetaDataColumnType::String, {}}});
     if (!ready) {
         std::fprintf(stderr, "%s\n", qPrintable(ready.error().message));
         return;
@@ -226,9 +261,9 @@ void measure(const QString &parent, StorageMode mode, int threads, int seconds, 
     const double elapsed = double(timer.nsecsElapsed()) / 1e9;
     const double count = double(std::max<qint64>(1, messages));
     const double cpu = double(cpuMicroseconds() - cpuBefore) / count;
-    std::printf("%-12s %7d %9.0f %11.0f %11.0f", qPrintable(storageModeName(mode).toLower()), threads, count / elapsed,
-                double(commits) / elapsed, cpu);
-    const qint64 logBytes = QFileInfo(path + QStringLiteral("-wal")).size();
+    std::printf("%-12s %7d %9.0f %11.0f %11.0f", qPrintable(storageModeName(mode).toLower()),
+                threads, count / elapsed, double(commits) / elapsed, cpu);
+    const qint64 logBytes = QFileInfo(path + u"-wal"_s).size();
     std::printf(" %9.0f %8.1f\n", double(QFileInfo(path).size()) / count, double(logBytes) / 1e6);
     std::fflush(stdout);
 }
@@ -240,22 +275,25 @@ int main(int argc, char *argv[])
     const QCoreApplication app(argc, argv);
     QCommandLineParser parser;
     parser.addHelpOption();
-    parser.addOptions({{QStringLiteral("dir"), QStringLiteral("where the databases are made"), QStringLiteral("folder"), QDir::currentPath()},
-                       {QStringLiteral("threads"), QStringLiteral("numbers of senders"), QStringLiteral("list"), QStringLiteral("1,2,8")},
-                       {QStringLiteral("modes"), QStringLiteral("storage modes"), QStringLiteral("list"), QStringLiteral("development,production,raw,metadata,disabled")},
-                       {QStringLiteral("seconds"), QStringLiteral("each measurement's"), QStringLiteral("n"), QStringLiteral("3")},
-                       {QStringLiteral("messages"), QStringLiteral("of each sender, instead of seconds"), QStringLiteral("n"), QStringLiteral("-1")}});
+    parser.addOptions(
+        {{u"dir"_s, u"where the databases are made"_s, u"folder"_s, QDir::currentPath()},
+         {u"threads"_s, u"numbers of senders"_s, u"list"_s, u"1,2,8"_s},
+         {u"modes"_s, u"storage modes"_s, u"list"_s,
+          u"development,production,raw,metadata,disabled"_s},
+         {u"seconds"_s, u"each measurement's"_s, u"n"_s, u"3"_s},
+         {u"messages"_s, u"of each sender, instead of seconds"_s, u"n"_s, u"-1"_s}});
     parser.process(app);
-    std::printf("%-12s %7s %9s %11s %11s %9s %8s\n", "mode", "threads", "msg/s", "commits/s", "cpu us/msg", "B/msg", "WAL MB");
-    const QStringList modes = parser.value(QStringLiteral("modes")).split(u',');
+    std::printf("%-12s %7s %9s %11s %11s %9s %8s\n", "mode", "threads", "msg/s", "commits/s",
+                "cpu us/msg", "B/msg", "WAL MB");
+    const QStringList modes = parser.value(u"modes"_s).split(u',');
     for (const QString &name : modes) {
         const std::optional<StorageMode> mode = storageModeFromName(name.toUpper());
         if (!mode)
             parser.showHelp(2);
-        const QStringList threads = parser.value(QStringLiteral("threads")).split(u',');
+        const QStringList threads = parser.value(u"threads"_s).split(u',');
         for (const QString &count : threads)
-            measure(parser.value(QStringLiteral("dir")), *mode, count.toInt(), parser.value(QStringLiteral("seconds")).toInt(),
-                    parser.value(QStringLiteral("messages")).toLongLong());
+            measure(parser.value(u"dir"_s), *mode, count.toInt(),
+                    parser.value(u"seconds"_s).toInt(), parser.value(u"messages"_s).toLongLong());
     }
     return 0;
 }

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How many transformer runs a second one thread makes: the script alone, and with HL7 v2 parsed before it and written after it.
-// Then what the loop costs as the message grows, so that a step over linear shows.
+// How many transformer runs a second one thread makes: the script alone, and with HL7 v2 parsed
+// before it and written after it. Then what the loop costs as the message grows, so that a step
+// over linear shows.
 //
 //   bench_transformers [--seconds 2]
 //   valgrind --tool=callgrind build/release/tests/bench/bench_transformers --runs 1000
 //
-// Compare lines of one run with each other, never figures of two machines. With --runs it makes that many of the first script
-// alone and nothing else: the difference between two counts of instructions does not depend on what else the machine does.
+// Compare lines of one run with each other, never figures of two machines. With --runs it makes
+// that many of the first script alone and nothing else: the difference between two counts of
+// instructions does not depend on what else the machine does.
 
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "tests/script/script_fixture.h"
 
@@ -25,24 +28,29 @@ QByteArray admission()
 {
     return "MSH|^~\\&|ADTAPP|HOSPITAL|LAB|LABFAC|20260102030405||ADT^A01^ADT_A01|MSG00001|P|2.5.1\r"
            "EVN|A01|20260102030405|||12345^CLERK^SAMPLE\r"
-           "PID|1||0000100001^^^HOSP^MR~900000001^^^NAT^NI||FAMILY^GIVEN^MIDDLE^^MS||19700101|F|||1 SAMPLE STREET^^SAMPLEVILLE^ST^00000"
+           "PID|1||0000100001^^^HOSP^MR~900000001^^^NAT^NI||FAMILY^GIVEN^MIDDLE^^MS||19700101|F|||"
+           "1 SAMPLE STREET^^SAMPLEVILLE^ST^00000"
            "||(555)0100000|(555)0100001||S||ACC0001\r"
            "PD1||||1234^FAMILYDOCTOR^SAMPLE\r"
            "NK1|1|FAMILY^OTHER|SPO|1 SAMPLE STREET^^SAMPLEVILLE^ST^00000|(555)0100000\r"
-           "PV1|1|I|WARD1^101^1^HOSP||||1111^ATTENDING^SAMPLE|2222^REFERRING^SAMPLE||MED|||||||1111^ATTENDING^SAMPLE|IN|VISIT0001"
+           "PV1|1|I|WARD1^101^1^HOSP||||1111^ATTENDING^SAMPLE|2222^REFERRING^SAMPLE||MED|||||||"
+           "1111^ATTENDING^SAMPLE|IN|VISIT0001"
            "|||||||||||||||||||||||||20260102030405\r"
            "DG1|1||I10^Essential hypertension^ICD10||20260102|A\r"
-           "IN1|1|PLAN1|INS001|SAMPLE INSURANCE|PO BOX 1^^SAMPLEVILLE^ST^00000||||GROUP1|||20260101|20261231\r";
+           "IN1|1|PLAN1|INS001|SAMPLE INSURANCE|PO BOX "
+           "1^^SAMPLEVILLE^ST^00000||||GROUP1|||20260101|20261231\r";
 }
 
 QByteArray results(int count)
 {
-    QByteArray message = "MSH|^~\\&|LAB|LABFAC|EHR|HOSPITAL|20260102030405||ORU^R01|MSG00002|P|2.5.1\r"
-                         "PID|1||0000100001^^^HOSP^MR||FAMILY^GIVEN\rOBR|1|ORD1|FIL1|PANEL^Sample panel^L|||20260102030000\r";
+    QByteArray message =
+        "MSH|^~\\&|LAB|LABFAC|EHR|HOSPITAL|20260102030405||ORU^R01|MSG00002|P|2.5.1\r"
+        "PID|1||0000100001^^^HOSP^MR||FAMILY^GIVEN\rOBR|1|ORD1|FIL1|PANEL^Sample "
+        "panel^L|||20260102030000\r";
     for (int i = 1; i <= count; ++i) {
         const QByteArray number = QByteArray::number(i);
-        message += "OBX|" + number + "|NM|TEST" + number + "^Sample test " + number + "^L||" + QByteArray::number(i * 7 % 300)
-                   + "|mg/dL|10-200|N|||F|||20260102030000\r";
+        message += "OBX|" + number + "|NM|TEST" + number + "^Sample test " + number + "^L||"
+            + QByteArray::number(i * 7 % 300) + "|mg/dL|10-200|N|||F|||20260102030000\r";
     }
     return message;
 }
@@ -86,9 +94,12 @@ QByteArray assignments()
 {
     QByteArray script;
     for (int i = 0; i < 1000; ++i) {
-        const QByteArray field = QByteArray::number(1 + i % 30), component = QByteArray::number(1 + i / 30 % 10);
-        script += "msg['ZM" + QByteArray::number(1 + i / 300) + "']['ZM" + QByteArray::number(1 + i / 300) + "." + field + "']['ZM"
-                  + QByteArray::number(1 + i / 300) + "." + field + "." + component + "'] = 'value " + QByteArray::number(i) + "';\n";
+        const QByteArray field = QByteArray::number(1 + i % 30),
+                         component = QByteArray::number(1 + i / 30 % 10);
+        script += "msg['ZM" + QByteArray::number(1 + i / 300) + "']['ZM"
+            + QByteArray::number(1 + i / 300) + "." + field + "']['ZM"
+            + QByteArray::number(1 + i / 300) + "." + field + "." + component + "'] = 'value "
+            + QByteArray::number(i) + "';\n";
     }
     return script;
 }
@@ -96,7 +107,7 @@ QByteArray assignments()
 std::unique_ptr<DataType> hl7()
 {
     PropertyTree properties{"properties", {}, {}, {}};
-    auto type = DataTypeRegistry().create(QStringLiteral("HL7V2"), properties);
+    auto type = DataTypeRegistry().create(u"HL7V2"_s, properties);
     if (!type)
         qFatal("%s", qPrintable(type.error().message));
     return std::move(type).value();
@@ -107,7 +118,8 @@ class Run
 public:
     Run(const QByteArray &script, const QByteArray &message) : m_type(hl7()), m_message(message)
     {
-        auto id = m_fixture.pool->compileFilterTransformer({QStringLiteral("Source"), {}, {ScriptFixture::step(script)}});
+        auto id = m_fixture.pool->compileFilterTransformer(
+            {u"Source"_s, {}, {ScriptFixture::step(script)}});
         if (!id)
             qFatal("%s", qPrintable(id.error().message));
         m_id = *id;
@@ -121,7 +133,7 @@ public:
     {
         auto outcome = m_fixture.pool->runFilterTransformer(m_id, m_fixture.context, m_input);
         if (outcome.failure)
-            qFatal("%s", qPrintable(outcome.failure->text(QStringLiteral("Transformer"))));
+            qFatal("%s", qPrintable(outcome.failure->text(u"Transformer"_s)));
         return std::move(outcome.value->message);
     }
     QByteArray whole()
@@ -169,18 +181,22 @@ int main(int argc, char *argv[])
     const QCoreApplication app(argc, argv);
     QCommandLineParser parser;
     parser.addHelpOption();
-    parser.addOption({QStringLiteral("seconds"), QStringLiteral("for each line"), QStringLiteral("n"), QStringLiteral("2")});
-    parser.addOption({QStringLiteral("runs"), QStringLiteral("of the first script alone, to count instructions"), QStringLiteral("n")});
+    parser.addOption({u"seconds"_s, u"for each line"_s, u"n"_s, u"2"_s});
+    parser.addOption({u"runs"_s, u"of the first script alone, to count instructions"_s, u"n"_s});
     parser.process(app);
-    if (parser.isSet(QStringLiteral("runs"))) {
+    if (parser.isSet(u"runs"_s)) {
         Run run(mapping(), admission());
-        for (int left = parser.value(QStringLiteral("runs")).toInt(); left > 0; --left)
+        for (int left = parser.value(u"runs"_s).toInt(); left > 0; --left)
             run.alone();
         return 0;
     }
-    const double seconds = parser.value(QStringLiteral("seconds")).toDouble();
+    const double seconds = parser.value(u"seconds"_s).toDouble();
 
-    struct Case { const char *name; QByteArray script, message; };
+    struct Case
+    {
+        const char *name;
+        QByteArray script, message;
+    };
     const Case cases[] = {{"field mapping, ADT", mapping(), admission()},
                           {"loop over 50 OBX", loop(), results(50)},
                           {"1,000 assignments, ADT", assignments(), admission()}};
@@ -189,7 +205,8 @@ int main(int argc, char *argv[])
         Run run(which.script, which.message);
         const double alone = perSecond(seconds, [&run] { run.alone(); });
         const double whole = perSecond(seconds, [&run] { run.whole(); });
-        std::printf("%-26s %8lld %14.0f %22.0f\n", which.name, static_cast<long long>(which.message.size()), alone, whole);
+        std::printf("%-26s %8lld %14.0f %22.0f\n", which.name,
+                    static_cast<long long>(which.message.size()), alone, whole);
         std::fflush(stdout);
     }
 

@@ -1,29 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window by the clock: from the start to a window one can use, and its memory; opening channels with millions of messages;
-// searching contents, and giving up; a field chosen in a message of 1 MB until it is marked in all panes; opening the editor of a
-// large channel; and for how long the window's thread is away at most while one works and a channel receives messages.
+// The window by the clock: from the start to a window one can use, and its memory; opening channels
+// with millions of messages; searching contents, and giving up; a field chosen in a message of 1 MB
+// until it is marked in all panes; opening the editor of a large channel; and for how long the
+// window's thread is away at most while one works and a channel receives messages.
 //
-//   bench_window [--store FOLDER] [--seconds 120] [--load PROGRAM] [start | open | search | select | editor | stalls]…
+//   bench_window [--store FOLDER] [--seconds 120] [--load PROGRAM] [start | open | search | select
+//   | editor | stalls]…
 //
-// FOLDER holds the messages, filled by fill_store once (see the ids below), so that millions need not be made each time. PROGRAM is
-// tests/tools/mllp_load, built. Compare lines of one run with each other, never figures of two machines.
+// FOLDER holds the messages, filled by fill_store once (see the ids below), so that millions need
+// not be made each time. PROGRAM is tests/tools/mllp_load, built. Compare lines of one run with
+// each other, never figures of two machines.
 
 #include "engine/base/large_blocks.h"
+#include "engine/base/literals.h"
 #include "tests/bench/stall_meter.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/script_editor.h"
+#include "ui/commands/channel_template.h"
+#include "ui/core/channel_list.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/step_edits.h"
-#include "ui/shell/main_window.h"
 #include "ui/messages/browser/message_browser.h"
-#include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/core/channel_list.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/message_panes.h"
+#include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
-#include "ui/commands/channel_template.h"
 
 #include <QAbstractButton>
 #include <QCommandLineParser>
@@ -47,11 +51,13 @@ struct Filled
     ChannelId id;
     const char *name;
 };
-const Filled oneMillion{QStringLiteral("5b7f0a52-0000-4000-8000-000000000001"), "1 million"};
-const Filled tenMillions{QStringLiteral("5b7f0a52-0000-4000-8000-000000000002"), "10 millions"};
-const Filled withContents{QStringLiteral("5b7f0a52-0000-4000-8000-000000000003"), "500,000 with contents of 1 KB"}; // --mode raw
+const Filled oneMillion{u"5b7f0a52-0000-4000-8000-000000000001"_s, "1 million"};
+const Filled tenMillions{u"5b7f0a52-0000-4000-8000-000000000002"_s, "10 millions"};
+const Filled withContents{u"5b7f0a52-0000-4000-8000-000000000003"_s,
+                          "500,000 with contents of 1 KB"}; // --mode raw
 
-// By the clock, and of that what this thread ran: on a busy machine only the second tells whose fault it was.
+// By the clock, and of that what this thread ran: on a busy machine only the second tells whose
+// fault it was.
 class Stopwatch
 {
 public:
@@ -79,14 +85,15 @@ private:
 
 void line(const QString &what, const Stopwatch &timer, const QString &remark = {})
 {
-    std::printf("  %-66s %9.1f ms, own %7.1f ms  %s\n", qPrintable(what), timer.wallMillis(), timer.ownMillis(), qPrintable(remark));
+    std::printf("  %-66s %9.1f ms, own %7.1f ms  %s\n", qPrintable(what), timer.wallMillis(),
+                timer.ownMillis(), qPrintable(remark));
     std::fflush(stdout);
 }
 
 // In KB, of the process.
 QByteArray memory(qint64 pid, const char *name)
 {
-    QFile file(QStringLiteral("/proc/%1/status").arg(pid));
+    QFile file(u"/proc/%1/status"_s.arg(pid));
     if (!file.open(QIODevice::ReadOnly))
         return {};
     for (const QByteArray &row : file.readAll().split('\n')) {
@@ -98,7 +105,8 @@ QByteArray memory(qint64 pid, const char *name)
 
 QString memoryText(qint64 pid)
 {
-    return QStringLiteral("VmHWM %1, VmRSS %2").arg(QString::fromLatin1(memory(pid, "VmHWM:")), QString::fromLatin1(memory(pid, "VmRSS:")));
+    return u"VmHWM %1, VmRSS %2"_s.arg(QString::fromLatin1(memory(pid, "VmHWM:")),
+                                       QString::fromLatin1(memory(pid, "VmRSS:")));
 }
 
 template<typename T>
@@ -135,8 +143,9 @@ T awaited(QFuture<Result<T>> future)
 
 std::unique_ptr<Engine> openEngine(const QString &folder)
 {
-    QCoreApplication::setOrganizationName(QStringLiteral("millrace-test"));
-    QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, QDir(folder).filePath(QStringLiteral("settings")));
+    QCoreApplication::setOrganizationName(u"millrace-test"_s);
+    QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope,
+                       QDir(folder).filePath(u"settings"_s));
     QSettings().clear();
     EngineOptions options;
     options.dataDir = folder;
@@ -152,7 +161,8 @@ std::unique_ptr<MainWindow> openWindow(Engine &engine)
     return window;
 }
 
-// --- start -------------------------------------------------------------------------------------------------------------
+// --- start
+// -------------------------------------------------------------------------------------------------------------
 
 qint64 threadMillis()
 {
@@ -171,7 +181,8 @@ public:
         if (event->type() == QEvent::Paint && !std::exchange(m_isPainted, true)) {
             QTimer::singleShot(0, this, [widget = static_cast<QWidget *>(watched)] {
                 // Since the process began it has only worked for this.
-                std::printf("%s, own %lld ms\n", widget->isEnabled() ? "usable" : "not usable", qlonglong(threadMillis()));
+                std::printf("%s, own %lld ms\n", widget->isEnabled() ? "usable" : "not usable",
+                            qlonglong(threadMillis()));
                 std::fflush(stdout);
             });
         }
@@ -200,13 +211,16 @@ void benchStart(const QString &what, const QString &folder)
     for (int round = 0; round < 3; ++round) {
         QProcess program;
         const Stopwatch timer;
-        program.start(QCoreApplication::applicationFilePath(), {QStringLiteral("--store"), folder, QStringLiteral("as-program")});
+        program.start(QCoreApplication::applicationFilePath(),
+                      {u"--store"_s, folder, u"as-program"_s});
         while (program.state() != QProcess::NotRunning && !program.canReadLine())
             program.waitForReadyRead(1000);
-        line(QStringLiteral("start to a window that can be used, %1").arg(what), timer,
-             QStringLiteral("%1; %2").arg(QString::fromLatin1(program.readLine().trimmed()), memoryText(program.processId())));
+        line(u"start to a window that can be used, %1"_s.arg(what), timer,
+             u"%1; %2"_s.arg(QString::fromLatin1(program.readLine().trimmed()),
+                             memoryText(program.processId())));
         settle(2000);
-        std::printf("  %-66s %12s  %s\n", "", "2 s later", qPrintable(memoryText(program.processId())));
+        std::printf("  %-66s %12s  %s\n", "", "2 s later",
+                    qPrintable(memoryText(program.processId())));
         program.kill();
         program.waitForFinished();
     }
@@ -217,13 +231,15 @@ void fillWithChannels(const QString &folder, int count)
     const auto engine = openEngine(folder);
     for (int number = 0; number < count; ++number) {
         QByteArray xml = exampleChannel(20000 + number);
-        xml.replace(exampleChannelId().toUtf8(), QStringLiteral("5b1a7f0e-0000-4000-8000-%1").arg(number, 12, 10, QLatin1Char('0')).toUtf8());
+        xml.replace(exampleChannelId().toUtf8(),
+                    u"5b1a7f0e-0000-4000-8000-%1"_s.arg(number, 12, 10, QLatin1Char('0')).toUtf8());
         xml.replace("ADT example", QByteArray("ADT example ") + QByteArray::number(number));
         awaited(engine->importXml(xml));
     }
 }
 
-// --- messages ----------------------------------------------------------------------------------------------------------
+// --- messages
+// ----------------------------------------------------------------------------------------------------------
 
 void importFilled(Engine &engine, const Filled &filled)
 {
@@ -239,7 +255,10 @@ MessageBrowser *openMessages(MainWindow &window, const ChannelId &id)
     auto *page = qobject_cast<MessagesPage *>(window.pages()->current());
     if (!page)
         qFatal("no such channel");
-    wait("the first page", [&] { return page->browser()->table()->messages()->rowCount() > 0 && !page->browser()->table()->messages()->isLoading(); });
+    wait("the first page", [&] {
+        return page->browser()->table()->messages()->rowCount() > 0
+            && !page->browser()->table()->messages()->isLoading();
+    });
     page->browser()->table()->viewport()->repaint();
     return page->browser();
 }
@@ -264,13 +283,14 @@ void benchOpen(const QString &folder)
         for (const char *time : {"first time", "again"}) {
             Stopwatch timer;
             MessageBrowser *browser = openMessages(*window, filled.id);
-            line(QStringLiteral("messages of %1, %2: to the first rows painted").arg(QLatin1String(filled.name), QLatin1String(time)), timer,
-                 memoryText(QCoreApplication::applicationPid()));
+            line(u"messages of %1, %2: to the first rows painted"_s.arg(QLatin1String(filled.name),
+                                                                        QLatin1String(time)),
+                 timer, memoryText(QCoreApplication::applicationPid()));
             timer.restart();
             wait("the message", [&] { return browser->shownMessage() > 0; });
-            line(QStringLiteral("  and then the newest in the panes"), timer);
-            filterBy(*browser, QStringLiteral("id:500000"), QStringLiteral("  filter id:500000"));
-            filterBy(*browser, QStringLiteral("status:E"), QStringLiteral("  filter status:E"));
+            line(u"  and then the newest in the panes"_s, timer);
+            filterBy(*browser, u"id:500000"_s, u"  filter id:500000"_s);
+            filterBy(*browser, u"status:E"_s, u"  filter status:E"_s);
             browser->setFilterText({});
             window->pages()->close({window->pages()->current()});
             settle(100);
@@ -285,35 +305,39 @@ void benchSearch(const QString &folder)
     const auto window = openWindow(*engine);
     MessageBrowser *browser = openMessages(*window, withContents.id);
     MessageTableModel *model = browser->table()->messages();
-    filterBy(*browser, QStringLiteral("raw:MSG499000|"), QStringLiteral("content search in 500,000: hit among the newest 1,000"));
-    filterBy(*browser, QStringLiteral("raw:MSG450000|"), QStringLiteral("content search in 500,000: hit 50,000 back"));
+    filterBy(*browser, u"raw:MSG499000|"_s,
+             u"content search in 500,000: hit among the newest 1,000"_s);
+    filterBy(*browser, u"raw:MSG450000|"_s, u"content search in 500,000: hit 50,000 back"_s);
     for (int round = 0; round < 3; ++round) {
-        browser->setFilterText(QStringLiteral("raw:isnowhere"));
+        browser->setFilterText(u"raw:isnowhere"_s);
         wait("the search", [&] { return model->isLoading(); });
-        auto *cancel = browser->findChild<QAbstractButton *>(QStringLiteral("cancelSearch"));
+        auto *cancel = browser->findChild<QAbstractButton *>(u"cancelSearch"_s);
         wait("the cancel link", [&] { return cancel->isVisible(); });
         settle(1000);
         const int percent = model->searchedPercent();
         const Stopwatch timer;
         QTest::mouseClick(cancel, Qt::LeftButton);
         wait("the end", [&] { return !model->isLoading() && !cancel->isVisible(); });
-        line(QStringLiteral("content search: cancel until it says so"), timer, QStringLiteral("at %1 %").arg(percent));
+        line(u"content search: cancel until it says so"_s, timer, u"at %1 %"_s.arg(percent));
         // The engine's reader is free again when another page comes.
         const Stopwatch next;
         browser->setFilterText({});
         wait("rows", [&] { return model->rowCount() > 0; });
-        line(QStringLiteral("  and then all messages again"), next);
+        line(u"  and then all messages again"_s, next);
     }
 }
 
-// --- large messages ----------------------------------------------------------------------------------------------------
+// --- large messages
+// ----------------------------------------------------------------------------------------------------
 
 QByteArray largeMessage(qsizetype size)
 {
-    QByteArray text = "MSH|^~\\&|SEND|FAC|RECV|FAC|20260102||ADT^A01^ADT_A01|LARGE|P|2.5.1\rPID|1||0000100001^^^HOSP^MR||TESTFAMILY^GIVEN^MIDDLE||19700101|F\r"
+    QByteArray text = "MSH|^~\\&|SEND|FAC|RECV|FAC|20260102||ADT^A01^ADT_A01|LARGE|P|2.5.1\rPID|1||"
+                      "0000100001^^^HOSP^MR||TESTFAMILY^GIVEN^MIDDLE||19700101|F\r"
                       "PV1|1|I|WARD1^101^1^HOSP\r";
     for (int number = 1; text.size() < size; ++number)
-        text += "OBX|" + QByteArray::number(number) + "|NM|3141-9^WEIGHT^LN||70.4|kg|||||F|||20260302101458\r";
+        text += "OBX|" + QByteArray::number(number)
+            + "|NM|3141-9^WEIGHT^LN||70.4|kg|||||F|||20260302101458\r";
     return text;
 }
 
@@ -344,7 +368,10 @@ void benchSelect()
     awaited(engine->send(id, message));
     MessageBrowser *browser = openMessages(*window, id);
     Stopwatch timer;
-    browser->panes()->setStages({{0, ContentType::Raw}, {0, ContentType::Transformed}, {0, ContentType::Encoded}, {1, ContentType::Encoded}});
+    browser->panes()->setStages({{0, ContentType::Raw},
+                                 {0, ContentType::Transformed},
+                                 {0, ContentType::Encoded},
+                                 {1, ContentType::Encoded}});
     wait("the message", [&] { return browser->shownMessage() > 0; });
     const auto isComplete = [&] {
         for (int number = 1; number <= 4; ++number) {
@@ -355,9 +382,10 @@ void benchSelect()
         return true;
     };
     wait("the contents", isComplete);
-    line(QStringLiteral("1 MB message: until all four panes have their text"), timer, memoryText(QCoreApplication::applicationPid()));
+    line(u"1 MB message: until all four panes have their text"_s, timer,
+         memoryText(QCoreApplication::applicationPid()));
     ContentText *text = browser->panes()->pane(1)->text();
-    const QStringList fields{QStringLiteral("TESTFAMILY"), QStringLiteral("WARD1"), QStringLiteral("HOSP"), QStringLiteral("19700101")};
+    const QStringList fields{u"TESTFAMILY"_s, u"WARD1"_s, u"HOSP"_s, u"19700101"_s};
     for (const QString &field : fields) {
         const int position = int(text->toPlainText().indexOf(field)) + 2;
         timer.restart();
@@ -373,21 +401,25 @@ void benchSelect()
             std::printf("  not marked in all panes at once\n");
         for (int number = 1; number <= 4; ++number)
             browser->panes()->pane(number)->text()->viewport()->repaint();
-        line(QStringLiteral("1 MB message: click on %1 until all four panes show the mark").arg(field), timer);
+        line(u"1 MB message: click on %1 until all four panes show the mark"_s.arg(field), timer);
         settle(300);
     }
 }
 
-// --- stalls ------------------------------------------------------------------------------------------------------------
+// --- stalls
+// ------------------------------------------------------------------------------------------------------------
 
 // 60 steps of 200 lines at the source, and 50 destinations with steps of their own.
 ChannelId importLargeChannel(Engine &engine)
 {
-    ChannelConfig channel = need(Engine::readChannelFile(fillTemplate(channelTemplates()[2], {QStringLiteral("Large"), 0, QDir::tempPath()})));
+    ChannelConfig channel = need(Engine::readChannelFile(
+        fillTemplate(channelTemplates()[2], {u"Large"_s, 0, QDir::tempPath()})));
     PropertyTree document = channel.document;
     QByteArray script;
     for (int number = 0; number < 200; ++number)
-        script += "channelMap.put('value" + QByteArray::number(number) + "', msg['PID']['PID.5']['PID.5." + QByteArray::number(number % 9 + 1) + "'].toString());\n";
+        script += "channelMap.put('value" + QByteArray::number(number)
+            + "', msg['PID']['PID.5']['PID.5." + QByteArray::number(number % 9 + 1)
+            + "'].toString());\n";
     std::vector<PropertyTree> steps;
     for (int number = 0; number < 60; ++number) {
         PropertyTree step = newStep(StepKind::JavaScript, StepPart::Transformer);
@@ -399,27 +431,30 @@ ChannelId importLargeChannel(Engine &engine)
     PropertyTree mapper = newStep(StepKind::Mapper, StepPart::Transformer);
     mapper.set("variable", "mrn");
     mapper.set("mapping", "msg['PID']['PID.3']['PID.3.1'].toString()");
-    insertSteps(document, {1, StepPart::Transformer}, {0}, {mapper, mapper, mapper, mapper, mapper});
+    insertSteps(document, {1, StepPart::Transformer}, {0},
+                {mapper, mapper, mapper, mapper, mapper});
     for (int number = 2; number <= 50; ++number)
-        cloneDestination(document, 1, QStringLiteral("Destination %1").arg(number));
+        cloneDestination(document, 1, u"Destination %1"_s.arg(number));
     const ChannelConfig large = need(Engine::readChannel(std::move(document)));
     auto saved = engine.saveChannel(large);
     wait("saved", [&] { return saved.isFinished(); });
     if (!saved.result())
         qFatal("%s", qPrintable(saved.result().error().message));
-    std::printf("  the large channel: %.1f MB, %zu destinations\n", double(writeProperties(large.document).size()) / 1e6, large.destinations.size());
+    std::printf("  the large channel: %.1f MB, %zu destinations\n",
+                double(writeProperties(large.document).size()) / 1e6, large.destinations.size());
     return large.id;
 }
 
 ChannelId importTemplates(Engine &engine)
 {
     CodeTemplateLibrary library;
-    library.id = QStringLiteral("l1");
-    library.name = QStringLiteral("Library");
+    library.id = u"l1"_s;
+    library.name = u"Library"_s;
     QByteArray code;
     for (int number = 0; number < 500; ++number)
-        code += "function convert" + QByteArray::number(number) + "(a, b) {\n    return a + b;\n}\n";
-    library.templates = {{QStringLiteral("Large"), code, allCodeContexts(), QStringLiteral("t1")}};
+        code += "function convert" + QByteArray::number(number)
+            + "(a, b) {\n    return a + b;\n}\n";
+    library.templates = {{u"Large"_s, code, allCodeContexts(), u"t1"_s}};
     auto saved = engine.saveCodeTemplateLibraries({library});
     wait("saved", [&] { return saved.isFinished(); });
     return library.templates.front().id;
@@ -435,8 +470,8 @@ void benchEditor()
     for (const char *part : {"summary", "destinations", "scripts"}) {
         for (int round = 0; round < 5; ++round) {
             const Stopwatch timer;
-            window->navigateTo({QStringLiteral("channel"), id, {QString::fromLatin1(part)}});
-            line(QStringLiteral("open a large channel's editor at %1").arg(QLatin1String(part)), timer);
+            window->navigateTo({u"channel"_s, id, {QString::fromLatin1(part)}});
+            line(u"open a large channel's editor at %1"_s.arg(QLatin1String(part)), timer);
             settle(500);
             window->pages()->close({window->pages()->current()});
             settle(300);
@@ -448,7 +483,9 @@ void benchEditor()
 class Session
 {
 public:
-    Session(StallMeter &meter, Engine &engine, MainWindow &window) : m_meter(meter), m_engine(engine), m_window(window) {}
+    Session(StallMeter &meter, Engine &engine, MainWindow &window)
+        : m_meter(meter), m_engine(engine), m_window(window)
+    {}
 
     void run(int seconds)
     {
@@ -456,8 +493,8 @@ public:
         const Stopwatch timer;
         for (int round = 0; timer.elapsed() < seconds * 1000; ++round) {
             dashboard();
-            messages(m_example, QStringLiteral("messages that come in"));
-            messages(tenMillionsOr(m_example), QStringLiteral("messages, many"));
+            messages(m_example, u"messages that come in"_s);
+            messages(tenMillionsOr(m_example), u"messages, many"_s);
             largeMessage();
             mediumMessage();
             editor(round);
@@ -479,18 +516,26 @@ public:
         RawMessage message;
         message.content = ::largeMessage(20 << 20);
         // Kept, and not processed: that takes its time and is not the window's.
-        const ChannelId nowhere = awaited(m_engine.importXml(fillTemplate(channelTemplates()[2], {QStringLiteral("20 MB"), 0, QDir::tempPath()}))).channels.front();
+        const ChannelId nowhere =
+            awaited(m_engine.importXml(
+                        fillTemplate(channelTemplates()[2], {u"20 MB"_s, 0, QDir::tempPath()})))
+                .channels.front();
         auto deployed = m_engine.deploy(nowhere);
         wait("deployed", [&] { return deployed.isFinished(); });
         m_largeMessage = {nowhere, awaited(m_engine.send(nowhere, message)).messageId};
-        message.content = ::largeMessage(60 << 10); // its contents are just not worked out beside the window's thread
+        message.content = ::largeMessage(
+            60 << 10); // its contents are just not worked out beside the window's thread
         m_mediumMessage = awaited(m_engine.send(m_example, message)).messageId;
-        message.content = "{\"values\":[" + QByteArray("12.5,true,\"text\",").repeated(60'000) + "0]}"; // one line of 1 MB
+        message.content = "{\"values\":[" + QByteArray("12.5,true,\"text\",").repeated(60'000)
+            + "0]}"; // one line of 1 MB
         m_longLine = awaited(m_engine.send(nowhere, message)).messageId;
     }
 
 private:
-    ChannelId tenMillionsOr(const ChannelId &other) const { return m_engine.channelConfig(tenMillions.id) ? tenMillions.id : other; }
+    ChannelId tenMillionsOr(const ChannelId &other) const
+    {
+        return m_engine.channelConfig(tenMillions.id) ? tenMillions.id : other;
+    }
 
     void go(const QString &phase, const NavigationTarget &place)
     {
@@ -499,7 +544,8 @@ private:
         settle(700);
     }
     // As from the keyboard: an event for itself.
-    void key(QWidget *widget, Qt::Key key, const QString &text = {}, Qt::KeyboardModifiers modifiers = {})
+    void key(QWidget *widget, Qt::Key key, const QString &text = {},
+             Qt::KeyboardModifiers modifiers = {})
     {
         QTimer::singleShot(0, widget, [=] {
             QKeyEvent press(QEvent::KeyPress, key, modifiers, text);
@@ -512,7 +558,9 @@ private:
     void type(QWidget *widget, const QString &text)
     {
         for (const QChar letter : text)
-            key(widget, letter == QLatin1Char('\n') ? Qt::Key_Return : Qt::Key(letter.toUpper().unicode()), QString(letter));
+            key(widget,
+                letter == QLatin1Char('\n') ? Qt::Key_Return : Qt::Key(letter.toUpper().unicode()),
+                QString(letter));
     }
     void click(QWidget *widget, const QPoint &at)
     {
@@ -531,7 +579,7 @@ private:
 
     void dashboard()
     {
-        go(QStringLiteral("dashboard"), {QStringLiteral("dashboard"), {}, {}});
+        go(u"dashboard"_s, {u"dashboard"_s, {}, {}});
         for (int times = 0; times < 15; ++times)
             key(see<QTreeView>("dashboardTree"), times % 4 < 3 ? Qt::Key_Down : Qt::Key_Up);
     }
@@ -553,7 +601,7 @@ private:
 
     void largeMessage()
     {
-        go(QStringLiteral("a message of 20 MB"), messagePlace(m_largeMessage.first, m_largeMessage.second));
+        go(u"a message of 20 MB"_s, messagePlace(m_largeMessage.first, m_largeMessage.second));
         auto *page = qobject_cast<MessagesPage *>(m_window.pages()->current());
         wait("20 MB", [&] { return page->browser()->shownMessage() == m_largeMessage.second; });
         settle(1500);
@@ -565,26 +613,29 @@ private:
             key(text, Qt::Key_PageUp);
         key(text, Qt::Key_A, {}, Qt::ControlModifier);
         key(text, Qt::Key_C, {}, Qt::ControlModifier);
-        m_meter.setPhase(QStringLiteral("its tree"));
+        m_meter.setPhase(u"its tree"_s);
         page->browser()->panes()->details()->setPage(MessageDetails::Page::Tree);
         settle(500);
-        type(see<QLineEdit>("treeFilter"), QStringLiteral("weight"));
+        type(see<QLineEdit>("treeFilter"), u"weight"_s);
         settle(1500);
         see<QLineEdit>("treeFilter")->clear();
         settle(500);
-        m_meter.setPhase(QStringLiteral("all of 20 MB"));
-        for (QAbstractButton *link : page->browser()->panes()->pane(1)->findChildren<QAbstractButton *>()) {
+        m_meter.setPhase(u"all of 20 MB"_s);
+        for (QAbstractButton *link :
+             page->browser()->panes()->pane(1)->findChildren<QAbstractButton *>()) {
             if (link->isVisible() && link->text() == QLatin1String("Show all"))
                 click(link, link->rect().center());
         }
-        wait("all of it", [&] { return text->content().text.size() > (20 << 20) - 1000 && text->isComplete(); });
+        wait("all of it",
+             [&] { return text->content().text.size() > (20 << 20) - 1000 && text->isComplete(); });
         for (int row = 0; row < 8; ++row)
             click(text->viewport(), QPoint(80 + 30 * row, 10 + 18 * row));
         key(text, Qt::Key_End, {}, Qt::ControlModifier);
         for (int times = 0; times < 5; ++times)
             key(text, Qt::Key_PageUp);
-        m_meter.setPhase(QStringLiteral("a message of one line of 1 MB"));
-        QTimer::singleShot(0, page->browser(), [this, page] { page->browser()->showMessage(m_longLine); });
+        m_meter.setPhase(u"a message of one line of 1 MB"_s);
+        QTimer::singleShot(0, page->browser(),
+                           [this, page] { page->browser()->showMessage(m_longLine); });
         wait("the line", [&] { return page->browser()->shownMessage() == m_longLine; });
         settle(1500);
         for (int times = 0; times < 5; ++times)
@@ -593,7 +644,7 @@ private:
 
     void mediumMessage()
     {
-        go(QStringLiteral("a message of 60 KB"), messagePlace(m_example, m_mediumMessage));
+        go(u"a message of 60 KB"_s, messagePlace(m_example, m_mediumMessage));
         auto *page = qobject_cast<MessagesPage *>(m_window.pages()->current());
         wait("60 KB", [&] { return page->browser()->shownMessage() == m_mediumMessage; });
         settle(700);
@@ -606,53 +657,56 @@ private:
 
     void editor(int round)
     {
-        go(QStringLiteral("editor: open a large channel"), {QStringLiteral("channel"), m_large, {QStringLiteral("summary")}});
-        go(QStringLiteral("editor: destinations"), {QStringLiteral("channel"), m_large, {QStringLiteral("destinations"), QString::number(round % 50 + 1)}});
-        m_meter.setPhase(QStringLiteral("editor: type into a field"));
+        go(u"editor: open a large channel"_s, {u"channel"_s, m_large, {u"summary"_s}});
+        go(u"editor: destinations"_s,
+           {u"channel"_s, m_large, {u"destinations"_s, QString::number(round % 50 + 1)}});
+        m_meter.setPhase(u"editor: type into a field"_s);
         QWidget *field = nullptr;
         for (QLineEdit *each : m_window.pages()->current()->findChildren<QLineEdit *>()) {
-            if (each->isVisible() && each->isEnabled() && !each->isReadOnly() && each->width() > 150)
+            if (each->isVisible() && each->isEnabled() && !each->isReadOnly()
+                && each->width() > 150)
                 field = each;
         }
         if (!field)
             qFatal("no field");
         field->setFocus();
-        type(field, QStringLiteral("abcdefghijklmnopqrst"));
-        go(QStringLiteral("editor: source"), {QStringLiteral("channel"), m_large, {QStringLiteral("source")}});
-        m_meter.setPhase(QStringLiteral("editor: undo"));
+        type(field, u"abcdefghijklmnopqrst"_s);
+        go(u"editor: source"_s, {u"channel"_s, m_large, {u"source"_s}});
+        m_meter.setPhase(u"editor: undo"_s);
         for (int times = 0; times < 3; ++times)
             key(&m_window, Qt::Key_Z, {}, Qt::ControlModifier);
     }
 
     void steps(int round)
     {
-        go(QStringLiteral("steps: open"), {QStringLiteral("steps"), m_large, {QStringLiteral("0"), QStringLiteral("transformer"), QString::number(round % 60)}});
-        m_meter.setPhase(QStringLiteral("steps: from one to the next"));
+        go(u"steps: open"_s,
+           {u"steps"_s, m_large, {u"0"_s, u"transformer"_s, QString::number(round % 60)}});
+        m_meter.setPhase(u"steps: from one to the next"_s);
         auto *tree = see<QTreeView>("stepTree");
         for (int times = 0; times < 10; ++times)
             key(tree, Qt::Key_Down);
-        m_meter.setPhase(QStringLiteral("steps: type into a script"));
+        m_meter.setPhase(u"steps: type into a script"_s);
         auto *script = see<ScriptEditor>("stepScript");
         script->goTo(100);
         QWidget *area = script->focusProxy();
         area->setFocus();
-        type(area, QStringLiteral("var a = msg['PID'];\nchannelMap.put('x', a);\n"));
+        type(area, u"var a = msg['PID'];\nchannelMap.put('x', a);\n"_s);
         settle(1000);
     }
 
     void scripts()
     {
-        go(QStringLiteral("editor: scripts"), {QStringLiteral("channel"), m_large, {QStringLiteral("scripts")}});
+        go(u"editor: scripts"_s, {u"channel"_s, m_large, {u"scripts"_s}});
         settle(300);
     }
 
     void codeTemplate()
     {
-        go(QStringLiteral("code template: open"), {QStringLiteral("codeTemplates"), {}, {m_template}});
-        m_meter.setPhase(QStringLiteral("code template: type"));
+        go(u"code template: open"_s, {u"codeTemplates"_s, {}, {m_template}});
+        m_meter.setPhase(u"code template: type"_s);
         QWidget *area = see<ScriptEditor>("templateCode")->focusProxy();
         area->setFocus();
-        type(area, QStringLiteral("function f(a) { return a; }\n"));
+        type(area, u"function f(a) { return a; }\n"_s);
         settle(500);
     }
 
@@ -664,12 +718,14 @@ private:
     QString m_template;
     std::pair<ChannelId, MessageId> m_largeMessage;
     MessageId m_mediumMessage = 0; // of the example
-    MessageId m_longLine = 0;      // where the large one is
+    MessageId m_longLine = 0; // where the large one is
 };
 
 int portOf(Engine &engine, const ChannelId &id)
 {
-    return need(engine.channelConfig(id)).source.properties.trimmed("listenerConnectorProperties/port").toInt();
+    return need(engine.channelConfig(id))
+        .source.properties.trimmed("listenerConnectorProperties/port")
+        .toInt();
 }
 
 void benchStalls(StallMeter &meter, const QString &store, const QString &load, int seconds)
@@ -683,13 +739,17 @@ void benchStalls(StallMeter &meter, const QString &store, const QString &load, i
     session.importAll();
     QProcess sender;
     if (!load.isEmpty())
-        sender.start(load, {QStringLiteral("127.0.0.1"), QString::number(portOf(*engine, session.example())), QStringLiteral("10000000"), QStringLiteral("4")});
+        sender.start(load,
+                     {u"127.0.0.1"_s, QString::number(portOf(*engine, session.example())),
+                      u"10000000"_s, u"4"_s});
     session.run(seconds);
     sender.kill();
     sender.waitForFinished();
-    std::printf("  %-34s %8s %6s %14s %14s\n", "phase", "events", ">50 ms", "longest own", "longest wall");
+    std::printf("  %-34s %8s %6s %14s %14s\n", "phase", "events", ">50 ms", "longest own",
+                "longest wall");
     for (const auto &[phase, figures] : meter.figures()) {
-        std::printf("  %-34s %8lld %6lld %11.1f ms %11.1f ms  %s\n", qPrintable(phase), figures.events, figures.over50, figures.longestOwn.ownMillis,
+        std::printf("  %-34s %8lld %6lld %11.1f ms %11.1f ms  %s\n", qPrintable(phase),
+                    figures.events, figures.over50, figures.longestOwn.ownMillis,
                     figures.longestWall.wallMillis, qPrintable(figures.longestOwn.what));
     }
     std::printf("  received meanwhile: %lld messages\n", [&] {
@@ -711,34 +771,34 @@ int main(int argc, char **argv)
     StallMeter app(argc, argv);
     QCommandLineParser parser;
     parser.addHelpOption();
-    parser.addOptions({{QStringLiteral("store"), QStringLiteral("the filled workspace"), QStringLiteral("folder")},
-                       {QStringLiteral("seconds"), QStringLiteral("of the session"), QStringLiteral("n"), QStringLiteral("120")},
-                       {QStringLiteral("load"), QStringLiteral("mllp_load"), QStringLiteral("program")}});
+    parser.addOptions({{u"store"_s, u"the filled workspace"_s, u"folder"_s},
+                       {u"seconds"_s, u"of the session"_s, u"n"_s, u"120"_s},
+                       {u"load"_s, u"mllp_load"_s, u"program"_s}});
     parser.process(app);
-    const QString store = parser.value(QStringLiteral("store"));
+    const QString store = parser.value(u"store"_s);
     QStringList parts = parser.positionalArguments();
-    if (parts.contains(QStringLiteral("as-program")))
+    if (parts.contains(u"as-program"_s))
         return runAsProgram(store);
     if (parts.isEmpty())
-        parts = QStringList{QStringLiteral("start"), QStringLiteral("open"), QStringLiteral("search"), QStringLiteral("select"), QStringLiteral("editor"),
-                            QStringLiteral("stalls")};
-    if (parts.contains(QStringLiteral("start"))) {
+        parts = QStringList{u"start"_s,  u"open"_s,   u"search"_s,
+                            u"select"_s, u"editor"_s, u"stalls"_s};
+    if (parts.contains(u"start"_s)) {
         QTemporaryDir empty, hundred;
         fillWithChannels(hundred.path(), 100);
-        benchStart(QStringLiteral("empty workspace"), empty.path());
-        benchStart(QStringLiteral("100 channels"), hundred.path());
+        benchStart(u"empty workspace"_s, empty.path());
+        benchStart(u"100 channels"_s, hundred.path());
         if (!store.isEmpty())
-            benchStart(QStringLiteral("11.5 million messages"), store);
+            benchStart(u"11.5 million messages"_s, store);
     }
-    if (parts.contains(QStringLiteral("open")) && !store.isEmpty())
+    if (parts.contains(u"open"_s) && !store.isEmpty())
         benchOpen(store);
-    if (parts.contains(QStringLiteral("search")) && !store.isEmpty())
+    if (parts.contains(u"search"_s) && !store.isEmpty())
         benchSearch(store);
-    if (parts.contains(QStringLiteral("select")))
+    if (parts.contains(u"select"_s))
         benchSelect();
-    if (parts.contains(QStringLiteral("editor")))
+    if (parts.contains(u"editor"_s))
         benchEditor();
-    if (parts.contains(QStringLiteral("stalls")))
-        benchStalls(app, store, parser.value(QStringLiteral("load")), parser.value(QStringLiteral("seconds")).toInt());
+    if (parts.contains(u"stalls"_s))
+        benchStalls(app, store, parser.value(u"load"_s), parser.value(u"seconds"_s).toInt());
     return 0;
 }

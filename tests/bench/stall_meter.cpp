@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/stall_meter.h"
 
+#include "engine/base/literals.h"
+
 #include <QMetaEnum>
 
 #include <execinfo.h>
@@ -36,7 +38,9 @@ void printStack(int)
 QString describe(const QObject *receiver, const QEvent *event)
 {
     const char *type = QMetaEnum::fromType<QEvent::Type>().valueToKey(event->type());
-    return QStringLiteral("%1 to %2#%3").arg(QLatin1String(type ? type : "?"), QLatin1String(receiver->metaObject()->className()), receiver->objectName());
+    return u"%1 to %2#%3"_s.arg(QLatin1String(type ? type : "?"),
+                                QLatin1String(receiver->metaObject()->className()),
+                                receiver->objectName());
 }
 
 } // namespace
@@ -83,7 +87,8 @@ bool StallMeter::notify(QObject *receiver, QEvent *event)
     const bool result = QApplication::notify(receiver, event);
     m_busySince = 0;
     --m_depth;
-    const Stall stall{double(clockNow(CLOCK_MONOTONIC) - wall) / 1e6, double(clockNow(CLOCK_THREAD_CPUTIME_ID) - own) / 1e6, what};
+    const Stall stall{double(clockNow(CLOCK_MONOTONIC) - wall) / 1e6,
+                      double(clockNow(CLOCK_THREAD_CPUTIME_ID) - own) / 1e6, what};
     Figures &figures = m_figures[m_phase];
     ++figures.events;
     figures.over50 += stall.ownMillis > 50;

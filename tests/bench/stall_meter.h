@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// How long the window's thread is away from its events. Each event it is given is measured, by the clock and by the time the
-// thread itself ran: on a busy machine only the second tells whose fault it was. What itself runs too long is looked into: the stack
-// at that moment goes to stderr, for addr2line. Used by bench_window. Window thread only.
+// How long the window's thread is away from its events. Each event it is given is measured, by the
+// clock and by the time the thread itself ran: on a busy machine only the second tells whose fault
+// it was. What itself runs too long is looked into: the stack at that moment goes to stderr, for
+// addr2line. Used by bench_window. Window thread only.
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -21,7 +22,7 @@ public:
     {
         double wallMillis = 0;
         double ownMillis = 0; // the thread ran
-        QString what;         // event, receiver
+        QString what; // event, receiver
     };
     struct Figures
     {

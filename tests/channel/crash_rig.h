@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the crash rig is made of. A channel works through a few messages, and at each commit of each transaction and at each
-// effect outside the process the rig keeps what the disk would hold if the process were killed there, or the power lost, and
-// what the world outside knew at that moment. Each of these moments is then started from again, so one run covers them all,
-// without luck. (Kills of the whole program at random moments: tests/tools/kill_under_load.py.)
+// What the crash rig is made of. A channel works through a few messages, and at each commit of each
+// transaction and at each effect outside the process the rig keeps what the disk would hold if the
+// process were killed there, or the power lost, and what the world outside knew at that moment.
+// Each of these moments is then started from again, so one run covers them all, without luck.
+// (Kills of the whole program at random moments: tests/tools/kill_under_load.py.)
 
 #include "engine/store/message_store.h"
 #include "tests/support/pipeline_harness.h"
@@ -54,7 +55,9 @@ class World
 {
 public:
     // Without a disk to look at it only remembers.
-    World(Happened before, const PowerLossVfs *disk, QString folder) : m_happened(std::move(before)), m_disk(disk), m_folder(std::move(folder)) {}
+    World(Happened before, const PowerLossVfs *disk, QString folder)
+        : m_happened(std::move(before)), m_disk(disk), m_folder(std::move(folder))
+    {}
 
     // A peer that refuses every third message once, and takes in all the rest.
     Response send(MetaDataId destination, const QByteArray &content);
@@ -71,7 +74,7 @@ private:
     void keep(const QString &point, int occurrence, Crash crash);
 
     mutable std::mutex m_mutex;
-    Happened m_happened;              // guarded by m_mutex, as are the next two
+    Happened m_happened; // guarded by m_mutex, as are the next two
     std::map<QString, int> m_occurred;
     std::vector<Moment> m_moments;
     const PowerLossVfs *m_disk;
@@ -85,14 +88,30 @@ public:
     WatchedStore(MessageStore &real, World &world) : m_real(real), m_world(world) {}
     CommitTicket submit(WriteBatch batch, Durability durability) override;
 
-    Result<void> openChannel(const ChannelId &id, const std::vector<MetaDataColumn> &columns) override { return m_real.openChannel(id, columns); }
+    Result<void> openChannel(const ChannelId &id,
+                             const std::vector<MetaDataColumn> &columns) override
+    {
+        return m_real.openChannel(id, columns);
+    }
     Result<void> removeChannel(const ChannelId &id) override { return m_real.removeChannel(id); }
-    Result<MessageId> nextMessageId(const ChannelId &id) override { return m_real.nextMessageId(id); }
+    Result<MessageId> nextMessageId(const ChannelId &id) override
+    {
+        return m_real.nextMessageId(id);
+    }
     Result<void> wait(const CommitTicket &ticket) override { return m_real.wait(ticket); }
     ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
-    Result<void> removeAllMessages(const ChannelId &id) override { return m_real.removeAllMessages(id); }
-    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override { return m_real.removeMessages(removal); }
-    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override { return m_real.clearStatistics(clearing); }
+    Result<void> removeAllMessages(const ChannelId &id) override
+    {
+        return m_real.removeAllMessages(id);
+    }
+    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override
+    {
+        return m_real.removeMessages(removal);
+    }
+    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override
+    {
+        return m_real.clearStatistics(clearing);
+    }
     std::unique_ptr<MessageReader> openReader() override { return m_real.openReader(); }
 
 private:

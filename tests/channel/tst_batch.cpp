@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "tests/support/batch_sources.h"
 #include "tests/support/pipeline_harness.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -18,15 +19,16 @@ namespace {
 // A channel of HL7 v2 with Process Batch on and one destination; records what arrived there.
 struct BatchChannel
 {
-    explicit BatchChannel(const QByteArray &splitType = "MSH_Segment", const QByteArray &script = {})
+    explicit BatchChannel(const QByteArray &splitType = "MSH_Segment",
+                          const QByteArray &script = {})
     {
         DataTypeConfig &inbound = h.config.source.transformer.inbound;
-        inbound.name = h.config.source.transformer.outbound.name = QStringLiteral("HL7V2");
+        inbound.name = h.config.source.transformer.outbound.name = u"HL7V2"_s;
         inbound.properties.set("batchProperties/splitType", splitType);
         inbound.properties.set("batchProperties/batchScript", script);
         set("processBatch", "true");
         set("responseVariable", "d1");
-        h.addDestination(QStringLiteral("lab"), [this](const OutgoingMessage &message, std::stop_token) {
+        h.addDestination(u"lab"_s, [this](const OutgoingMessage &message, std::stop_token) {
             const QByteArray content = message.message->encoded->data;
             QByteArrayList now;
             {
@@ -38,10 +40,14 @@ struct BatchChannel
                 onSend(content);
             return PipelineHarness::sent("reply " + QByteArray::number(now.size()));
         });
-        h.config.destinations[0].transformer.inbound.name = h.config.destinations[0].transformer.outbound.name = QStringLiteral("HL7V2");
+        h.config.destinations[0].transformer.inbound.name =
+            h.config.destinations[0].transformer.outbound.name = u"HL7V2"_s;
     }
 
-    void set(const char *key, const char *value) { h.config.source.properties.set(QByteArray("sourceConnectorProperties/") + key, value); }
+    void set(const char *key, const char *value)
+    {
+        h.config.source.properties.set(QByteArray("sourceConnectorProperties/") + key, value);
+    }
     Result<DispatchResult> dispatch(const QByteArray &payload, StreamOptions options = {})
     {
         MemorySource source(payload);
@@ -64,8 +70,9 @@ constexpr char three[] = "FHS|^~\\&\rMSH|^~\\&|1\rMSH|^~\\&|2\rMSH|^~\\&|3\rFTS|
 QString place(const Message &message)
 {
     const ValueMap &map = message.connectorMessages.front().sourceMap;
-    return map.value(MapKey::batchId).toText() + QLatin1Char(' ') + map.value(MapKey::batchSequenceId).toText() + QLatin1Char(' ')
-           + map.value(MapKey::batchComplete).toText();
+    return map.value(MapKey::batchId).toText() + QLatin1Char(' ')
+        + map.value(MapKey::batchSequenceId).toText() + QLatin1Char(' ')
+        + map.value(MapKey::batchComplete).toText();
 }
 
 } // namespace
@@ -83,7 +90,9 @@ private Q_SLOTS:
 
         auto result = b.dispatch(three);
         QVERIFY(result);
-        QCOMPARE(b.got(), QByteArrayList({"MSH|^~\\&|0\r", "MSH|^~\\&|1\r", "MSH|^~\\&|2\r", "MSH|^~\\&|3\r"}));
+        QCOMPARE(
+            b.got(),
+            QByteArrayList({"MSH|^~\\&|0\r", "MSH|^~\\&|1\r", "MSH|^~\\&|2\r", "MSH|^~\\&|3\r"}));
         QCOMPARE(result->messageId, 4);
         QCOMPARE(result->response->message, QByteArray("reply 4"));
         QVERIFY(!result->permit.held());
@@ -91,7 +100,8 @@ private Q_SLOTS:
         for (MessageId id = 2; id <= 4; ++id) {
             const Message message = b.h.load(id);
             QVERIFY(message.processed);
-            QCOMPARE(place(message), QStringLiteral("2 %1 %2").arg(id - 1).arg(id == 4 ? QStringLiteral("true") : QStringLiteral("false")));
+            QCOMPARE(place(message),
+                     u"2 %1 %2"_s.arg(id - 1).arg(id == 4 ? u"true"_s : u"false"_s));
             // A reply at the end leaves no trace, but each message keeps its response.
             const ConnectorMessage &source = message.connectorMessages.front();
             QCOMPARE(source.sendAttempts, 0);
@@ -178,11 +188,15 @@ private Q_SLOTS:
         QVERIFY(b.h.deploy());
         RawMessage raw;
         raw.content = three;
-        raw.sourceMap.insert(QStringLiteral("originalFilename"), QStringLiteral("a.hl7"));
+        raw.sourceMap.insert(u"originalFilename"_s, u"a.hl7"_s);
         QVERIFY(b.h.channel().dispatchPayload(std::move(raw), Channel::Admission::Forced));
         QCOMPARE(b.got().size(), 3);
         for (MessageId id = 1; id <= 3; ++id)
-            QCOMPARE(b.h.load(id).connectorMessages.front().sourceMap.value(QStringLiteral("originalFilename")).toText(), QStringLiteral("a.hl7"));
+            QCOMPARE(b.h.load(id)
+                         .connectorMessages.front()
+                         .sourceMap.value(u"originalFilename"_s)
+                         .toText(),
+                     u"a.hl7"_s);
     }
 
     void withoutProcessBatchAStreamIsOneMessage()
@@ -193,31 +207,32 @@ private Q_SLOTS:
         QVERIFY(b.dispatch("MSH|^~\\&|1\rMSH|^~\\&|2\r"));
         QCOMPARE(b.got(), QByteArrayList{"MSH|^~\\&|1\rMSH|^~\\&|2\r"});
         QVERIFY(!b.h.load(1).connectorMessages.front().sourceMap.contains(MapKey::batchId));
-        FailingSource broken("MSH|", QStringLiteral("gone"));
-        QCOMPARE(b.h.channel().dispatchStream({}, broken, {}).error().message, QStringLiteral("gone"));
+        FailingSource broken("MSH|", u"gone"_s);
+        QCOMPARE(b.h.channel().dispatchStream({}, broken, {}).error().message, u"gone"_s);
         QCOMPARE(b.got().size(), 1);
     }
 
     void errorsOfMessagesDoNotStopABatch()
     {
         BatchChannel b;
-        b.h.config.source.transformer.steps = {PipelineHarness::script("if (msg['MSH']['MSH.3']['MSH.3.1'] == '2') throw 'no';")};
+        b.h.config.source.transformer.steps = {
+            PipelineHarness::script("if (msg['MSH']['MSH.3']['MSH.3.1'] == '2') throw 'no';")};
         QVERIFY(b.h.deploy());
         QVERIFY(b.dispatch(three));
         QCOMPARE(b.got(), QByteArrayList({"MSH|^~\\&|1\r", "MSH|^~\\&|3\r"}));
         QCOMPARE(b.h.load(2).connectorMessages.front().status, MessageStatus::Error);
-        QCOMPARE(place(b.h.load(3)), QStringLiteral("1 3 true"));
+        QCOMPARE(place(b.h.load(3)), u"1 3 true"_s);
     }
 
     void aPayloadThatBreaksOffFailsTheBatch()
     {
         BatchChannel b;
         QVERIFY(b.h.deploy());
-        FailingSource broken("MSH|^~\\&|1\rMSH|^~\\&|2\rPID|cut", QStringLiteral("gone"));
+        FailingSource broken("MSH|^~\\&|1\rMSH|^~\\&|2\rPID|cut", u"gone"_s);
         const auto result = b.h.channel().dispatchStream({}, broken, {});
-        QCOMPARE(result.error().message, QStringLiteral("gone"));
+        QCOMPARE(result.error().message, u"gone"_s);
         QCOMPARE(b.got(), QByteArrayList{"MSH|^~\\&|1\r"}); // what is cut is no message
-        QCOMPARE(place(b.h.load(1)), QStringLiteral("1 1 false"));
+        QCOMPARE(place(b.h.load(1)), u"1 1 false"_s);
     }
 
     void aBatchThatRunsGoesOnWhileTheChannelStops()
@@ -240,7 +255,7 @@ private Q_SLOTS:
         batch.join();
         stopping.join();
         QCOMPARE(b.got().size(), 3);
-        QCOMPARE(place(b.h.load(3)), QStringLiteral("1 3 true"));
+        QCOMPARE(place(b.h.load(3)), u"1 3 true"_s);
         QCOMPARE(b.dispatch(three).error().code, ErrorCode::Stopped);
         QCOMPARE(b.got().size(), 3);
     }
@@ -291,44 +306,52 @@ private Q_SLOTS:
         RawMessage raw;
         raw.form = ContentForm::Binary;
         raw.content = three;
-        QCOMPARE(b.h.channel().dispatchPayload(std::move(raw), Channel::Admission::Normal).error().code, ErrorCode::Invalid);
+        QCOMPARE(
+            b.h.channel().dispatchPayload(std::move(raw), Channel::Admission::Normal).error().code,
+            ErrorCode::Invalid);
         QVERIFY(b.got().isEmpty());
     }
 
     void aScriptSplits()
     {
-        BatchChannel b("JavaScript", "var line = reader.readLine();\n"
-                                     "while (line != null && line.trim().length() == 0) line = reader.readLine();\n"
-                                     "if (line == null) return null;\n"
-                                     "return 'MSH|^~\\\\&|' + sourceMap.get('from') + line;");
+        BatchChannel b(
+            "JavaScript",
+            "var line = reader.readLine();\n"
+            "while (line != null && line.trim().length() == 0) line = reader.readLine();\n"
+            "if (line == null) return null;\n"
+            "return 'MSH|^~\\\\&|' + sourceMap.get('from') + line;");
         QVERIFY(b.h.deploy());
         RawMessage raw;
         raw.content = "one\r\n\r\ntwo\nthree";
-        raw.sourceMap.insert(QStringLiteral("from"), QStringLiteral("x "));
+        raw.sourceMap.insert(u"from"_s, u"x "_s);
         QVERIFY(b.h.channel().dispatchPayload(std::move(raw), Channel::Admission::Normal));
-        QCOMPARE(b.got(), QByteArrayList({"MSH|^~\\&|x one", "MSH|^~\\&|x two", "MSH|^~\\&|x three"}));
-        QCOMPARE(place(b.h.load(3)), QStringLiteral("1 3 true"));
+        QCOMPARE(b.got(),
+                 QByteArrayList({"MSH|^~\\&|x one", "MSH|^~\\&|x two", "MSH|^~\\&|x three"}));
+        QCOMPARE(place(b.h.load(3)), u"1 3 true"_s);
     }
 
     // Decision O21.
     void aScriptThatThrowsFailsTheBatch()
     {
-        BatchChannel b("JavaScript", "var line = reader.readLine(); if (line == 'BOOM') throw 'splitter failed'; return line;");
+        BatchChannel b("JavaScript",
+                       "var line = reader.readLine(); if (line == 'BOOM') throw 'splitter failed'; "
+                       "return line;");
         QVERIFY(b.h.deploy());
         const auto result = b.dispatch("MSH|^~\\&|1\nBOOM\nMSH|^~\\&|3");
         QVERIFY(!result);
         QCOMPARE(result.error().code, ErrorCode::Script);
-        QVERIFY(result.error().message.contains(QStringLiteral("splitter failed")));
+        QVERIFY(result.error().message.contains(u"splitter failed"_s));
         QCOMPARE(b.got(), QByteArrayList{"MSH|^~\\&|1"});
-        QCOMPARE(place(b.h.load(1)), QStringLiteral("1 1 false"));
+        QCOMPARE(place(b.h.load(1)), u"1 1 false"_s);
     }
 
     void aReadErrorFailsTheBatchEvenIfTheScriptCatchesIt()
     {
-        BatchChannel b("JavaScript", "try { return reader.readLine(); } catch (e) { return null; }");
+        BatchChannel b("JavaScript",
+                       "try { return reader.readLine(); } catch (e) { return null; }");
         QVERIFY(b.h.deploy());
-        FailingSource broken("MSH|^~\\&|1\ncut", QStringLiteral("gone"));
-        QCOMPARE(b.h.channel().dispatchStream({}, broken, {}).error().message, QStringLiteral("gone"));
+        FailingSource broken("MSH|^~\\&|1\ncut", u"gone"_s);
+        QCOMPARE(b.h.channel().dispatchStream({}, broken, {}).error().message, u"gone"_s);
         QCOMPARE(b.got(), QByteArrayList{"MSH|^~\\&|1"});
     }
 
@@ -337,12 +360,13 @@ private Q_SLOTS:
         BatchChannel b("JavaScript", "// nothing");
         const auto deployed = b.h.deploy();
         QVERIFY(!deployed);
-        QCOMPARE(deployed.error().message, QStringLiteral("Source, Process Batch: no batch script was set."));
+        QCOMPARE(deployed.error().message, u"Source, Process Batch: no batch script was set."_s);
         BatchChannel syntax("JavaScript", "return (");
-        QVERIFY(syntax.h.deploy().error().message.startsWith(QStringLiteral("Batch script, line 1")));
+        QVERIFY(syntax.h.deploy().error().message.startsWith(u"Batch script, line 1"_s));
         BatchChannel junk("Junk");
         QCOMPARE(junk.h.deploy().error().message,
-                 QStringLiteral("Source, Process Batch: HL7 v2 property batchProperties/splitType: \"Junk\" is not known"));
+                 u"Source, Process Batch: HL7 v2 property batchProperties/splitType: "
+                 "\"Junk\" is not known"_s);
     }
 };
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Destination queues: what is queued when, who sends it in which order, and what stays when a channel stops. spec/engine.md
-// section 8; the numbers of cases/bugs.md stand at the tests.
-#include "tests/support/test_main.h"
+// Destination queues: what is queued when, who sends it in which order, and what stays when a
+// channel stops. spec/engine.md section 8; the numbers of cases/bugs.md stand at the tests.
+#include "engine/base/literals.h"
 #include "tests/support/forwarding_store.h"
 #include "tests/support/pipeline_harness.h"
+#include "tests/support/test_main.h"
 
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
@@ -22,7 +23,7 @@ using namespace millrace::test;
 
 namespace {
 
-const QString queuedText = QStringLiteral("Message queued successfully");
+const QString queuedText = u"Message queued successfully"_s;
 
 // A peer that notes what it gets, and answers as the test says.
 class Peer
@@ -36,7 +37,9 @@ public:
                 m_attempts.push_back(message.message->messageId);
                 threads.insert(ThreadName::current());
             }
-            Response response = answer ? answer(message, stop) : isUp ? PipelineHarness::sent() : down();
+            Response response = answer ? answer(message, stop)
+                : isUp                 ? PipelineHarness::sent()
+                                       : down();
             if (response.status == MessageStatus::Sent) {
                 const std::lock_guard lock(m_mutex);
                 m_got.push_back(message.value("template"));
@@ -44,7 +47,10 @@ public:
             return response;
         };
     }
-    static Response down() { return PipelineHarness::failed(MessageStatus::Queued, QStringLiteral("unreachable")); }
+    static Response down()
+    {
+        return PipelineHarness::failed(MessageStatus::Queued, u"unreachable"_s);
+    }
 
     std::vector<QByteArray> got() const
     {
@@ -84,7 +90,8 @@ public:
     }
     Result<void> wait(const CommitTicket &ticket) override
     {
-        return ticket.state() ? ForwardingStore::wait(ticket) : Result<void>(Error{ErrorCode::Io, QStringLiteral("database or disk is full")});
+        return ticket.state() ? ForwardingStore::wait(ticket)
+                              : Result<void>(Error{ErrorCode::Io, u"database or disk is full"_s});
     }
     qsizetype count(Transaction transaction) const
     {
@@ -104,10 +111,11 @@ struct QueueHarness : PipelineHarness
 {
     using Settings = std::vector<std::pair<QByteArray, QByteArray>>;
 
-    // A destination whose queue is on: "always", unless the settings say otherwise; tried again at once.
+    // A destination whose queue is on: "always", unless the settings say otherwise; tried again at
+    // once.
     ConnectorConfig &addQueue(Peer &peer, const Settings &settings = {})
     {
-        addDestination(QStringLiteral("queue%1").arg(config.destinations.size() + 1), peer.send());
+        addDestination(u"queue%1"_s.arg(config.destinations.size() + 1), peer.send());
         set(config.destinations.back(), {{"queueEnabled", "true"}, {"retryIntervalMillis", "0"}});
         set(config.destinations.back(), settings);
         return config.destinations.back();
@@ -124,7 +132,10 @@ struct QueueHarness : PipelineHarness
         return found ? *found : ConnectorMessage{};
     }
     MessageStatus status(MessageId id, MetaDataId md = 1) { return row(id, md).status; }
-    qint64 queued(MetaDataId md = 1) { return store().statistics(config.id).connectors[md].lifetime.queued; }
+    qint64 queued(MetaDataId md = 1)
+    {
+        return store().statistics(config.id).connectors[md].lifetime.queued;
+    }
     bool isEmpty() { return channel().parts().destinations[0]->queue()->isEmpty(); }
     WatchedStore &watch()
     {
@@ -200,7 +211,8 @@ void TestDestinationQueue::alwaysQueuesAndSendsFromItsThread()
     };
     h.addQueue(peer);
     QVERIFY(h.deploy());
-    const QString thread = QStringLiteral("Destination Queue Thread 1 on Test channel (%1), queue1 (1)").arg(h.config.id);
+    const QString thread = u"Destination Queue Thread 1 on Test channel (%1), queue1 (1)"_s.arg(
+        h.config.id);
     QTRY_COMPARE(std::ranges::count(ThreadName::all(), thread), 1);
 
     const Message message = h.process("hello"); // does not wait for the peer
@@ -210,13 +222,14 @@ void TestDestinationQueue::alwaysQueuesAndSendsFromItsThread()
     QVERIFY(h.connectorMessage(message, 1)->sent->data.contains("<template>hello</template>"));
     QCOMPARE(h.connectorMessage(message, 1)->encoded->data, QByteArray("hello"));
     QVERIFY(!h.connectorMessage(message, 1)->response);
-    const auto *response = h.connectorMessage(message, 0)->responseMap.value(QStringLiteral("d1")).response();
+    const auto *response = h.connectorMessage(message, 0)->responseMap.value(u"d1"_s).response();
     QVERIFY(response);
     QCOMPARE(response->status, MessageStatus::Queued);
     QCOMPARE(response->statusMessage, queuedText);
     QCOMPARE(h.queued(), 1);
     QTRY_COMPARE(peer.attempts().size(), size_t(1));
-    QVERIFY(peer.threads.contains(QStringLiteral("Test Destination Process Thread on Test channel (%1), queue1 (1)").arg(h.config.id)));
+    QVERIFY(peer.threads.contains(
+        u"Test Destination Process Thread on Test channel (%1), queue1 (1)"_s.arg(h.config.id)));
 
     goOn = true;
     QTRY_COMPARE(h.status(1), MessageStatus::Sent);
@@ -224,8 +237,9 @@ void TestDestinationQueue::alwaysQueuesAndSendsFromItsThread()
     QCOMPARE(sent.sendAttempts, 1);
     QCOMPARE(sent.response->message, QByteArray("thanks"));
     QVERIFY(sent.sendDate > 0 && sent.responseDate >= sent.sendDate);
-    QCOMPARE(sent.responseMap.value(QStringLiteral("d1")).response()->status, MessageStatus::Sent);
-    QCOMPARE(h.row(1, 0).responseMap.value(QStringLiteral("d1")).response()->status, MessageStatus::Queued); // is not revised
+    QCOMPARE(sent.responseMap.value(u"d1"_s).response()->status, MessageStatus::Sent);
+    QCOMPARE(h.row(1, 0).responseMap.value(u"d1"_s).response()->status,
+             MessageStatus::Queued); // is not revised
     QCOMPARE(h.queued(), 0);
     QCOMPARE(peer.got(), std::vector<QByteArray>{"hello"});
 }
@@ -257,11 +271,14 @@ void TestDestinationQueue::afterADirectAttemptTheQueueWaits()
 {
     QueueHarness h;
     Peer peer;
-    peer.answer = [&peer](const OutgoingMessage &, std::stop_token) { return peer.attempts().size() == 2 ? PipelineHarness::sent() : Peer::down(); };
+    peer.answer = [&peer](const OutgoingMessage &, std::stop_token) {
+        return peer.attempts().size() == 2 ? PipelineHarness::sent() : Peer::down();
+    };
     h.addQueue(peer, {{"sendFirst", "true"}, {"retryIntervalMillis", "3600000"}});
     QVERIFY(h.deploy());
     h.process("1");
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent); // but not at the first message after a start (case resp_d2)
+    QTRY_COMPARE(h.status(1),
+                 MessageStatus::Sent); // but not at the first message after a start (case resp_d2)
     QTRY_VERIFY(h.isEmpty());
     QCOMPARE(h.connectorMessage(h.process("2"), 1)->sendAttempts, 1);
     h.channel().stop();
@@ -275,7 +292,9 @@ void TestDestinationQueue::allDirectAttemptsAreStoredAtOnce()
     QueueHarness h;
     WatchedStore &store = h.watch();
     Peer peer;
-    peer.answer = [&peer](const OutgoingMessage &, std::stop_token) { return peer.attempts().size() == 4 ? PipelineHarness::sent() : Peer::down(); };
+    peer.answer = [&peer](const OutgoingMessage &, std::stop_token) {
+        return peer.attempts().size() == 4 ? PipelineHarness::sent() : Peer::down();
+    };
     h.addQueue(peer, {{"sendFirst", "true"}, {"retryCount", "2"}});
     QVERIFY(h.deploy());
     h.process("x");
@@ -289,7 +308,9 @@ void TestDestinationQueue::aQueueThatTriesAgainWarnsOnce()
 {
     QueueHarness h;
     Peer peer;
-    peer.answer = [&peer](const OutgoingMessage &, std::stop_token) { return peer.attempts().size() == 4 ? PipelineHarness::sent() : Peer::down(); };
+    peer.answer = [&peer](const OutgoingMessage &, std::stop_token) {
+        return peer.attempts().size() == 4 ? PipelineHarness::sent() : Peer::down();
+    };
     h.addQueue(peer);
     QVERIFY(h.deploy());
     const std::vector<LogEntry> before = Log::after(0);
@@ -299,21 +320,23 @@ void TestDestinationQueue::aQueueThatTriesAgainWarnsOnce()
     std::erase_if(lines, [](const LogEntry &line) { return line.level < LogLevel::Warning; });
     QCOMPARE(lines.size(), size_t(1));
     QCOMPARE(lines[0].level, LogLevel::Warning);
-    QCOMPARE(lines[0].text, QStringLiteral("A message could not be sent and remains queued"));
-    QCOMPARE(lines[0].field(u"connector"), QStringLiteral("queue1"));
+    QCOMPARE(lines[0].text, u"A message could not be sent and remains queued"_s);
+    QCOMPARE(lines[0].field(u"connector"), u"queue1"_s);
 }
 
 void TestDestinationQueue::anErrorIsNotQueued()
 {
     QueueHarness h;
     Peer peer;
-    peer.answer = [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::failed(MessageStatus::Error, QStringLiteral("no")); };
+    peer.answer = [](const OutgoingMessage &, std::stop_token) {
+        return PipelineHarness::failed(MessageStatus::Error, u"no"_s);
+    };
     h.addQueue(peer, {{"sendFirst", "true"}});
     h.addQueue(peer);
     QVERIFY(h.deploy());
     QCOMPARE(h.connectorMessage(h.process("x"), 1)->status, MessageStatus::Error);
     QTRY_COMPARE(h.status(1, 2), MessageStatus::Error);
-    QCOMPARE(h.row(1, 2).processingError, QStringLiteral("no"));
+    QCOMPARE(h.row(1, 2).processingError, u"no"_s);
 }
 
 void TestDestinationQueue::aQueuedMessageDoesNotStopTheChain()
@@ -323,13 +346,16 @@ void TestDestinationQueue::aQueuedMessageDoesNotStopTheChain()
         Peer peer;
         peer.isUp = false;
         h.addQueue(peer, {{"sendFirst", sendFirst}, {"retryIntervalMillis", "3600000"}});
-        h.addDestination(QStringLiteral("next"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
-        h.config.destinations[1].transformer.steps = {PipelineHarness::script("channelMap.put('seen', String(responseMap.get('d1').getStatus()));")};
+        h.addDestination(u"next"_s, [](const OutgoingMessage &, std::stop_token) {
+            return PipelineHarness::sent();
+        });
+        h.config.destinations[1].transformer.steps = {PipelineHarness::script(
+            "channelMap.put('seen', String(responseMap.get('d1').getStatus()));")};
         QVERIFY(h.deploy());
         const Message message = h.process("x");
         QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Queued);
         QCOMPARE(h.connectorMessage(message, 2)->status, MessageStatus::Sent);
-        QCOMPARE(h.connectorMessage(message, 2)->channelMap.value(QStringLiteral("seen")).toText(), QStringLiteral("QUEUED"));
+        QCOMPARE(h.connectorMessage(message, 2)->channelMap.value(u"seen"_s).toText(), u"QUEUED"_s);
     }
 }
 
@@ -380,8 +406,9 @@ void TestDestinationQueue::anotherTypeOfConnectorCannotSendIt()
     QVERIFY(h.deploy());
     QTRY_COMPARE(h.status(1), MessageStatus::Error);
     const ConnectorMessage row = h.row(1);
-    QVERIFY(row.processingError.startsWith(QStringLiteral("Mismatched connector properties")));
-    QVERIFY(row.processingError.contains(QStringLiteral("test.Destination")) && row.processingError.contains(QStringLiteral("test.Other")));
+    QVERIFY(row.processingError.startsWith(u"Mismatched connector properties"_s));
+    QVERIFY(row.processingError.contains(u"test.Destination"_s)
+            && row.processingError.contains(u"test.Other"_s));
     QVERIFY(peer.got().empty());
     QCOMPARE(h.queued(), 0);
 }
@@ -403,24 +430,27 @@ void TestDestinationQueue::whatWasNeverTransformedCannotBeSent()
     QueueHarness::set(h.config.destinations[0], {{"includeFilterTransformer", "false"}});
     QVERIFY(h.deploy());
     QTRY_COMPARE(h.status(1), MessageStatus::Error);
-    QVERIFY(h.row(1).processingError.startsWith(QStringLiteral("Queued message has not yet been transformed")));
+    QVERIFY(h.row(1).processingError.startsWith(u"Queued message has not yet been transformed"_s));
 }
 
 void TestDestinationQueue::filterAndTransformerRunAtEachAttempt()
 {
     QueueHarness h;
     Peer peer;
-    peer.answer = [&peer](const OutgoingMessage &, std::stop_token) { return peer.attempts().size() < 3 ? Peer::down() : PipelineHarness::sent(); };
+    peer.answer = [&peer](const OutgoingMessage &, std::stop_token) {
+        return peer.attempts().size() < 3 ? Peer::down() : PipelineHarness::sent();
+    };
     h.addQueue(peer, {{"regenerateTemplate", "true"}, {"includeFilterTransformer", "true"}});
     h.config.destinations[0].transformer.steps = {PipelineHarness::script(
-        "var n = (globalChannelMap.get('n') || 0) + 1; globalChannelMap.put('n', n); channelMap.put('n', n); msg = msg + n;")};
+        "var n = (globalChannelMap.get('n') || 0) + 1; globalChannelMap.put('n', n); "
+        "channelMap.put('n', n); msg = msg + n;")};
     QVERIFY(h.deploy());
     h.process("x");
     QTRY_COMPARE(h.status(1), MessageStatus::Sent);
     const ConnectorMessage row = h.row(1);
     QCOMPARE(peer.got(), std::vector<QByteArray>{"x3"}); // from raw each time
     QCOMPARE(row.encoded->data, QByteArray("x3"));
-    QCOMPARE(row.channelMap.value(QStringLiteral("n")).toText(), QStringLiteral("3.0"));
+    QCOMPARE(row.channelMap.value(u"n"_s).toText(), u"3.0"_s);
     QCOMPARE(row.sendAttempts, 3);
 }
 
@@ -430,8 +460,11 @@ void TestDestinationQueue::aFilterMayRejectOnARetry()
     Peer peer;
     peer.isUp = false;
     h.addQueue(peer, {{"regenerateTemplate", "true"}, {"includeFilterTransformer", "true"}});
-    h.config.destinations[0].filter.rules = {PipelineHarness::script("var n = (globalChannelMap.get('n') || 0) + 1; globalChannelMap.put('n', n); return n < 2;")};
-    h.config.destinations[0].filter.rules[0].className = "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
+    h.config.destinations[0].filter.rules = {
+        PipelineHarness::script("var n = (globalChannelMap.get('n') || 0) + 1; "
+                                "globalChannelMap.put('n', n); return n < 2;")};
+    h.config.destinations[0].filter.rules[0].className =
+        "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
     h.addQueue(peer, {{"regenerateTemplate", "true"}, {"includeFilterTransformer", "true"}});
     h.config.destinations[1].transformer.steps = {PipelineHarness::script("throw 'broken';")};
     QVERIFY(h.deploy());
@@ -442,7 +475,7 @@ void TestDestinationQueue::aFilterMayRejectOnARetry()
     QVERIFY(row.sent && row.response); // of the first attempt
     QVERIFY(row.processingError.isEmpty());
     QTRY_COMPARE(h.status(1, 2), MessageStatus::Error);
-    QVERIFY(h.row(1, 2).processingError.contains(QStringLiteral("broken")));
+    QVERIFY(h.row(1, 2).processingError.contains(u"broken"_s));
     QCOMPARE(h.row(1, 2).sendAttempts, 0);
 }
 
@@ -454,7 +487,7 @@ void TestDestinationQueue::theErrorOfAnEarlierAttemptGoes()
     h.addQueue(peer);
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_COMPARE(h.row(1).processingError, QStringLiteral("unreachable"));
+    QTRY_COMPARE(h.row(1).processingError, u"unreachable"_s);
     QCOMPARE(h.row(1).errorCode(), 1);
     peer.isUp = true;
     QTRY_COMPARE(h.status(1), MessageStatus::Sent);
@@ -472,11 +505,12 @@ void TestDestinationQueue::pendingIsCommittedBeforeTheResponseTransformer()
     WatchedStore &store = h.watch();
     Peer peer;
     h.addQueue(peer);
-    h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script("channelMap.put('done', 'yes');")};
+    h.config.destinations[0].responseTransformer->steps = {
+        PipelineHarness::script("channelMap.put('done', 'yes');")};
     QVERIFY(h.deploy());
     h.process("x");
     QTRY_COMPARE(h.status(1), MessageStatus::Sent);
-    QCOMPARE(h.row(1).channelMap.value(QStringLiteral("done")).toText(), QStringLiteral("yes"));
+    QCOMPARE(h.row(1).channelMap.value(u"done"_s).toText(), u"yes"_s);
     QCOMPARE(store.count(Transaction::QueuedPending), 1);
     QCOMPARE(store.count(Transaction::Queued), 1);
     QCOMPARE(store.count(Transaction::Removal), 0); // nothing is to be removed
@@ -488,7 +522,8 @@ void TestDestinationQueue::aResponseTransformerMayQueue()
     Peer peer;
     h.addQueue(peer, {{"sendFirst", "true"}});
     h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script(
-        "var n = (globalChannelMap.get('n') || 0) + 1; globalChannelMap.put('n', n); if (n < 4) responseStatus = QUEUED;")};
+        "var n = (globalChannelMap.get('n') || 0) + 1; globalChannelMap.put('n', n); if (n < 4) "
+        "responseStatus = QUEUED;")};
     QVERIFY(h.deploy());
     h.process("x");
     QTRY_COMPARE(h.status(1), MessageStatus::Sent);
@@ -512,7 +547,8 @@ void TestDestinationQueue::whatCouldNotBeStoredIsTriedAgain()
     QCOMPARE(h.row(1).sendAttempts, 1); // what was not stored does not count
 }
 
-// The answer is stored, what the response transformer made of it is not: that goes on when the disk is back, without a restart.
+// The answer is stored, what the response transformer made of it is not: that goes on when the disk
+// is back, without a restart.
 void TestDestinationQueue::whatIsPendingIsNotSentAgainAfterAFailure()
 {
     for (const char *rotate : {"false", "true"}) {
@@ -522,14 +558,15 @@ void TestDestinationQueue::whatIsPendingIsNotSentAgainAfterAFailure()
         store.left = 2;
         Peer peer;
         h.addQueue(peer, {{"rotate", rotate}});
-        h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script("channelMap.put('done', 'yes');")};
+        h.config.destinations[0].responseTransformer->steps = {
+            PipelineHarness::script("channelMap.put('done', 'yes');")};
         QVERIFY(h.deploy());
         h.process("1");
         h.process("2");
         QTRY_COMPARE(h.status(2), MessageStatus::Sent);
         QTRY_COMPARE(h.status(1), MessageStatus::Sent);
         QCOMPARE(peer.got(), (std::vector<QByteArray>{"1", "2"}));
-        QCOMPARE(h.row(1).channelMap.value(QStringLiteral("done")).toText(), QStringLiteral("yes"));
+        QCOMPARE(h.row(1).channelMap.value(u"done"_s).toText(), u"yes"_s);
         QCOMPARE(h.queued(), 0);
     }
 }
@@ -603,7 +640,9 @@ void TestDestinationQueue::stopWakesAThreadThatWaits()
     QTRY_COMPARE(h.row(1).sendAttempts, 1);
     h.channel().stop();
     QCOMPARE(h.status(1), MessageStatus::Queued);
-    QVERIFY(std::ranges::none_of(ThreadName::all(), [](const QString &name) { return name.startsWith(QLatin1String("Destination Queue")); }));
+    QVERIFY(std::ranges::none_of(ThreadName::all(), [](const QString &name) {
+        return name.startsWith(QLatin1String("Destination Queue"));
+    }));
 }
 
 void TestDestinationQueue::haltCutsASendAndLeavesItQueued()
@@ -682,11 +721,12 @@ void TestDestinationQueue::aDestinationStopsAndStartsAlone()
 void TestDestinationQueue::withoutAQueueADestinationDoesNotStopAlone()
 {
     QueueHarness h;
-    h.addDestination(QStringLiteral("one"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
+    h.addDestination(
+        u"one"_s, [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
     QVERIFY(h.deploy());
     const auto stopped = h.channel().stopConnector(1);
     QVERIFY(!stopped);
-    QVERIFY(stopped.error().message.contains(QStringLiteral("\"one\"")));
+    QVERIFY(stopped.error().message.contains(u"\"one\""_s));
     QCOMPARE(h.connectorMessage(h.process("x"), 1)->status, MessageStatus::Sent);
 }
 
@@ -704,7 +744,8 @@ void TestDestinationQueue::backlogOfASwitchedOffQueueStays()
     QueueHarness::set(h.config.destinations[0], {{"queueEnabled", "false"}});
     QVERIFY(h.deploy());
     const auto isWarned = [&h](const LogEntry &entry) {
-        return entry.level == LogLevel::Warning && entry.field(u"channel") == h.config.name && entry.field(u"messages") == QLatin1String("2");
+        return entry.level == LogLevel::Warning && entry.field(u"channel") == h.config.name
+            && entry.field(u"messages") == QLatin1String("2");
     };
     QVERIFY(std::ranges::any_of(Log::after(0), isWarned));
     QCOMPARE(h.connectorMessage(h.process("3"), 1)->status, MessageStatus::Error);
@@ -730,7 +771,8 @@ void TestDestinationQueue::orderPerKeyWithSeveralThreads_data()
     QTest::newRow("rotating") << QByteArray("true");
 }
 
-// 200 keys of 50 messages each, 8 threads, a peer that fails every fifth time, and an orderly restart in the middle.
+// 200 keys of 50 messages each, 8 threads, a peer that fails every fifth time, and an orderly
+// restart in the middle.
 void TestDestinationQueue::orderPerKeyWithSeveralThreads()
 {
     QFETCH(QByteArray, rotate);
@@ -742,8 +784,13 @@ void TestDestinationQueue::orderPerKeyWithSeveralThreads()
         const unsigned call = ++calls;
         return call * 2654435761u % 5 == 0 ? Peer::down() : PipelineHarness::sent();
     };
-    h.config.source.properties.set("sourceConnectorProperties/processingThreads", QByteArray::number(senders));
-    h.addQueue(peer, {{"threadCount", "8"}, {"threadAssignmentVariable", "MRN"}, {"queueBufferSize", "100"}, {"rotate", rotate}});
+    h.config.source.properties.set("sourceConnectorProperties/processingThreads",
+                                   QByteArray::number(senders));
+    h.addQueue(peer,
+               {{"threadCount", "8"},
+                {"threadAssignmentVariable", "MRN"},
+                {"queueBufferSize", "100"},
+                {"rotate", rotate}});
     QVERIFY(h.deploy());
     const auto sendHalf = [&h](int from, int to) {
         std::vector<std::jthread> threads;
@@ -753,8 +800,9 @@ void TestDestinationQueue::orderPerKeyWithSeveralThreads()
                     for (int key = sender; key < keys; key += senders) {
                         RawMessage raw;
                         raw.content = QByteArray::number(key) + ' ' + QByteArray::number(n);
-                        raw.sourceMap.insert(QStringLiteral("MRN"), QString::number(key));
-                        const auto result = h.channel().dispatch(std::move(raw), Channel::Admission::Normal);
+                        raw.sourceMap.insert(u"MRN"_s, QString::number(key));
+                        const auto result = h.channel().dispatch(std::move(raw),
+                                                                 Channel::Admission::Normal);
                         QVERIFY(result);
                     }
                 }
@@ -785,11 +833,14 @@ void TestDestinationQueue::contentGoesWhenAllIsComplete_data()
 {
     QTest::addColumn<bool>("onlyFiltered");
     QTest::addColumn<bool>("attachments");
-    QTest::addColumn<QByteArray>("outcome"); // of the second destination; the first is queued, then sent
+    QTest::addColumn<QByteArray>(
+        "outcome"); // of the second destination; the first is queued, then sent
     for (const bool onlyFiltered : {false, true}) {
         for (const bool attachments : {false, true}) {
             for (const char *outcome : {"sent", "filtered", "error", "queued"}) {
-                const QByteArray name = QByteArray(outcome) + (onlyFiltered ? ", only filtered" : "") + (attachments ? ", attachments" : "");
+                const QByteArray name = QByteArray(outcome)
+                    + (onlyFiltered ? ", only filtered" : "")
+                    + (attachments ? ", attachments" : "");
                 QTest::newRow(name) << onlyFiltered << attachments << QByteArray(outcome);
             }
         }
@@ -806,8 +857,9 @@ void TestDestinationQueue::contentGoesWhenAllIsComplete()
     Peer first, second;
     first.isUp = false;
     second.answer = [&](const OutgoingMessage &, std::stop_token) {
-        return outcome == "error" ? PipelineHarness::failed(MessageStatus::Error, QStringLiteral("no"))
-                                  : outcome == "queued" && !first.isUp ? Peer::down() : PipelineHarness::sent();
+        return outcome == "error" ? PipelineHarness::failed(MessageStatus::Error, u"no"_s)
+            : outcome == "queued" && !first.isUp ? Peer::down()
+                                                 : PipelineHarness::sent();
     };
     h.config.removeContentOnCompletion = true;
     h.config.removeOnlyFilteredOnCompletion = onlyFiltered;
@@ -815,14 +867,16 @@ void TestDestinationQueue::contentGoesWhenAllIsComplete()
     h.addQueue(first);
     h.addQueue(second, {{"sendFirst", "true"}});
     if (outcome == "filtered") {
-        h.config.destinations[1].filter.rules = {PipelineHarness::script("channelMap.put('k', 'v'); return false;")};
-        h.config.destinations[1].filter.rules[0].className = "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
+        h.config.destinations[1].filter.rules = {
+            PipelineHarness::script("channelMap.put('k', 'v'); return false;")};
+        h.config.destinations[1].filter.rules[0].className =
+            "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
     }
     QVERIFY(h.deploy());
     h.process("x");
     QTRY_VERIFY(h.row(1).sendAttempts > 1);
     QVERIFY(h.row(1, 0).raw); // nothing goes while one is queued
-    QVERIFY(outcome != "filtered" || h.row(1, 2).channelMap.contains(QStringLiteral("k")));
+    QVERIFY(outcome != "filtered" || h.row(1, 2).channelMap.contains(u"k"_s));
     first.isUp = true;
     QTRY_COMPARE(h.queued(), 0);
     QTRY_COMPARE(h.queued(2), 0);
@@ -831,7 +885,8 @@ void TestDestinationQueue::contentGoesWhenAllIsComplete()
     const bool isComplete = outcome != "error";
     QCOMPARE(h.row(1, 0).raw.has_value(), !isComplete || onlyFiltered);
     QCOMPARE(h.row(1, 1).sent.has_value(), !isComplete || onlyFiltered);
-    QCOMPARE(h.row(1, 2).channelMap.contains(QStringLiteral("k")), false); // a filtered one goes either way
+    QCOMPARE(h.row(1, 2).channelMap.contains(u"k"_s),
+             false); // a filtered one goes either way
     QVERIFY(store.count(Transaction::Removal) > 0);
 }
 
@@ -840,7 +895,8 @@ void TestDestinationQueue::aStorageModeThatKeepsTooLittleIsRefused_data()
     QTest::addColumn<int>("mode");
     QTest::addColumn<bool>("allowed");
     for (const StorageMode mode : allStorageModes)
-        QTest::newRow(qPrintable(storageModeName(mode))) << int(mode) << (mode == StorageMode::Development || mode == StorageMode::Production);
+        QTest::newRow(qPrintable(storageModeName(mode)))
+            << int(mode) << (mode == StorageMode::Development || mode == StorageMode::Production);
 }
 
 void TestDestinationQueue::aStorageModeThatKeepsTooLittleIsRefused()
@@ -854,7 +910,7 @@ void TestDestinationQueue::aStorageModeThatKeepsTooLittleIsRefused()
     const auto deployed = h.deploy();
     QCOMPARE(deployed.ok(), allowed);
     if (!allowed) {
-        QVERIFY(deployed.error().message.contains(QStringLiteral("\"queue1\"")));
+        QVERIFY(deployed.error().message.contains(u"\"queue1\""_s));
         QVERIFY(deployed.error().message.contains(storageModeName(StorageMode(mode))));
         return;
     }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The path of one message through a channel: statuses, what each storage mode keeps, chains, responses, failures.
-#include "tests/support/test_main.h"
+// The path of one message through a channel: statuses, what each storage mode keeps, chains,
+// responses, failures.
+#include "engine/base/literals.h"
 #include "tests/support/pipeline_harness.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -33,21 +35,38 @@ class FullDiskStore : public MessageStore
 {
 public:
     explicit FullDiskStore(MessageStore &real) : m_real(real) {}
-    Result<void> openChannel(const ChannelId &id, const std::vector<MetaDataColumn> &columns) override { return m_real.openChannel(id, columns); }
+    Result<void> openChannel(const ChannelId &id,
+                             const std::vector<MetaDataColumn> &columns) override
+    {
+        return m_real.openChannel(id, columns);
+    }
     Result<void> removeChannel(const ChannelId &id) override { return m_real.removeChannel(id); }
-    Result<MessageId> nextMessageId(const ChannelId &id) override { return m_real.nextMessageId(id); }
+    Result<MessageId> nextMessageId(const ChannelId &id) override
+    {
+        return m_real.nextMessageId(id);
+    }
     CommitTicket submit(WriteBatch batch, Durability durability) override
     {
         return full ? CommitTicket() : m_real.submit(std::move(batch), durability);
     }
     Result<void> wait(const CommitTicket &ticket) override
     {
-        return ticket.state() ? m_real.wait(ticket) : Result<void>(Error{ErrorCode::Io, QStringLiteral("database or disk is full")});
+        return ticket.state() ? m_real.wait(ticket)
+                              : Result<void>(Error{ErrorCode::Io, u"database or disk is full"_s});
     }
     ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
-    Result<void> removeAllMessages(const ChannelId &id) override { return m_real.removeAllMessages(id); }
-    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override { return m_real.removeMessages(removal); }
-    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override { return m_real.clearStatistics(clearing); }
+    Result<void> removeAllMessages(const ChannelId &id) override
+    {
+        return m_real.removeAllMessages(id);
+    }
+    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override
+    {
+        return m_real.removeMessages(removal);
+    }
+    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override
+    {
+        return m_real.clearStatistics(clearing);
+    }
     std::unique_ptr<MessageReader> openReader() override { return m_real.openReader(); }
 
     std::atomic<bool> full = false;
@@ -94,9 +113,13 @@ private Q_SLOTS:
 void TestMessagePath::sourceAndTwoChainsEndSent()
 {
     PipelineHarness h;
-    h.config.source.transformer.steps = {PipelineHarness::script("channelMap.put('k', 7); msg = msg + '!';")};
-    h.addDestination(QStringLiteral("one"), [](const OutgoingMessage &m, std::stop_token) { return PipelineHarness::sent("got " + m.value("template")); });
-    h.addDestination(QStringLiteral("two"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
+    h.config.source.transformer.steps = {
+        PipelineHarness::script("channelMap.put('k', 7); msg = msg + '!';")};
+    h.addDestination(u"one"_s, [](const OutgoingMessage &m, std::stop_token) {
+        return PipelineHarness::sent("got " + m.value("template"));
+    });
+    h.addDestination(
+        u"two"_s, [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
     h.config.destinations[1].waitForPrevious = false;
     QVERIFY(h.deploy());
 
@@ -108,7 +131,7 @@ void TestMessagePath::sourceAndTwoChainsEndSent()
     QCOMPARE(textOf(source.raw), QByteArray("hello"));
     QCOMPARE(textOf(source.transformed), QByteArray("hello!"));
     QCOMPARE(textOf(source.encoded), QByteArray("hello!"));
-    QCOMPARE(source.channelMap.value(QStringLiteral("k")).toText(), QStringLiteral("7.0"));
+    QCOMPARE(source.channelMap.value(u"k"_s).toText(), u"7.0"_s);
     QCOMPARE(source.responseMap.size(), qsizetype(2));
     const ConnectorMessage &one = *h.connectorMessage(message, 1);
     QCOMPARE(one.status, MessageStatus::Sent);
@@ -119,14 +142,16 @@ void TestMessagePath::sourceAndTwoChainsEndSent()
     QCOMPARE(h.connectorMessage(message, 2)->chainId, 2);
 }
 
-void TestMessagePath::tablesOfSettingsAreTemplates() // the headers of an HTTP Sender: names and values
+void TestMessagePath::tablesOfSettingsAreTemplates() // the headers of an HTTP Sender: names and
+                                                     // values
 {
     PipelineHarness h;
     PropertyTree sent;
-    ConnectorConfig &one = h.addDestination(QStringLiteral("one"), [&sent](const OutgoingMessage &m, std::stop_token) {
-        sent = *m.properties;
-        return PipelineHarness::sent();
-    });
+    ConnectorConfig &one = h.addDestination(u"one"_s,
+                                            [&sent](const OutgoingMessage &m, std::stop_token) {
+                                                sent = *m.properties;
+                                                return PipelineHarness::sent();
+                                            });
     const auto leaf = [](const char *name, const char *text) {
         PropertyTree element;
         element.name = name;
@@ -153,8 +178,9 @@ void TestMessagePath::filteredAtTheSource()
     std::atomic<int> calls = 0;
     PipelineHarness h;
     h.config.source.filter.rules = {PipelineHarness::script("return msg != 'no';")};
-    h.config.source.filter.rules[0].className = "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
-    h.addDestination(QStringLiteral("one"), counted(calls, PipelineHarness::sent()));
+    h.config.source.filter.rules[0].className =
+        "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
+    h.addDestination(u"one"_s, counted(calls, PipelineHarness::sent()));
     QVERIFY(h.deploy());
     const Message message = h.process("no");
     QVERIFY(message.processed);
@@ -168,16 +194,18 @@ void TestMessagePath::filteredAtTheSource()
 void TestMessagePath::failingTransformerStoresTheError()
 {
     PipelineHarness h;
-    h.config.source.transformer.steps = {PipelineHarness::script("connectorMap.put('before', 1);\nnope.x = 1;")};
-    h.addDestination(QStringLiteral("one"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
+    h.config.source.transformer.steps = {
+        PipelineHarness::script("connectorMap.put('before', 1);\nnope.x = 1;")};
+    h.addDestination(
+        u"one"_s, [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
     QVERIFY(h.deploy());
     const Message message = h.process("x");
     const ConnectorMessage &source = message.connectorMessages[0];
     QCOMPARE(source.status, MessageStatus::Error);
     QCOMPARE(source.errorCode(), 1);
-    QVERIFY2(source.processingError.contains(QStringLiteral("line 2")), qPrintable(source.processingError));
-    QVERIFY(source.processingError.contains(QStringLiteral("step")));
-    QVERIFY(source.connectorMap.contains(QStringLiteral("before")));
+    QVERIFY2(source.processingError.contains(u"line 2"_s), qPrintable(source.processingError));
+    QVERIFY(source.processingError.contains(u"step"_s));
+    QVERIFY(source.connectorMap.contains(u"before"_s));
     QCOMPARE(message.connectorMessages.size(), size_t(1));
 }
 
@@ -193,11 +221,15 @@ void TestMessagePath::eachStorageModeKeepsWhatItsTableSays()
     QFETCH(int, mode);
     PipelineHarness h;
     h.config.storageMode = StorageMode(mode);
-    h.config.scripts.preprocessing = QStringLiteral("return message + '.';");
-    h.config.source.transformer.steps = {PipelineHarness::script("channelMap.put('col', 'v'); connectorMap.put('c', 1);")};
-    h.config.metaDataColumns = {{QStringLiteral("COL"), MetaDataColumnType::String, QStringLiteral("col")}};
-    h.addDestination(QStringLiteral("one"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent("reply"); });
-    h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script("msg = msg + '?';")};
+    h.config.scripts.preprocessing = u"return message + '.';"_s;
+    h.config.source.transformer.steps = {
+        PipelineHarness::script("channelMap.put('col', 'v'); connectorMap.put('c', 1);")};
+    h.config.metaDataColumns = {{u"COL"_s, MetaDataColumnType::String, u"col"_s}};
+    h.addDestination(u"one"_s, [](const OutgoingMessage &, std::stop_token) {
+        return PipelineHarness::sent("reply");
+    });
+    h.config.destinations[0].responseTransformer->steps = {
+        PipelineHarness::script("msg = msg + '?';")};
     h.config.destinations[0].transformer.steps = {PipelineHarness::script("msg = msg + '-';")};
     QVERIFY(h.deploy());
     const StorageSettings s = StorageSettings::forMode(StorageMode(mode));
@@ -222,7 +254,7 @@ void TestMessagePath::eachStorageModeKeepsWhatItsTableSays()
     QCOMPARE(source.sourceMap.isEmpty(), !s.storeSourceMap);
     QCOMPARE(source.channelMap.isEmpty(), !s.storeMaps);
     QCOMPARE(source.connectorMap.isEmpty(), !s.storeMaps);
-    QCOMPARE(source.metaData.value(QStringLiteral("COL")).isNull(), !s.storeCustomMetaData);
+    QCOMPARE(source.metaData.value(u"COL"_s).isNull(), !s.storeCustomMetaData);
     QCOMPARE(one.transformed.has_value(), s.storeTransformed);
     QCOMPARE(one.encoded.has_value(), s.storeDestinationEncoded);
     QCOMPARE(one.sent.has_value(), s.storeSent);
@@ -234,20 +266,31 @@ void TestMessagePath::eachStorageModeKeepsWhatItsTableSays()
 
 void TestMessagePath::whatStopsAChain()
 {
-    struct Case { const char *step; Response response; size_t messages; };
+    struct Case
+    {
+        const char *step;
+        Response response;
+        size_t messages;
+    };
     const Case cases[] = {
-        {"throw 'broken';", PipelineHarness::sent(), 3},                                                      // (a): source, D1, D4
-        {nullptr, PipelineHarness::failed(MessageStatus::Error, QStringLiteral("no")), 5},                    // (c)
-        {nullptr, PipelineHarness::failed(MessageStatus::Queued, QStringLiteral("unreachable")), 5},          // queueing off: an error
+        {"throw 'broken';", PipelineHarness::sent(), 3}, // (a): source, D1, D4
+        {nullptr, PipelineHarness::failed(MessageStatus::Error, u"no"_s), 5}, // (c)
+        {nullptr, PipelineHarness::failed(MessageStatus::Queued, u"unreachable"_s),
+         5}, // queueing off: an error
         {nullptr, PipelineHarness::sent(), 5},
     };
     for (const Case &c : cases) {
         std::atomic<int> fourth = 0;
         PipelineHarness h;
-        h.addDestination(QStringLiteral("D1"), [&c](const OutgoingMessage &, std::stop_token) { return c.response; });
-        h.addDestination(QStringLiteral("D2"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
-        h.addDestination(QStringLiteral("D3"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
-        h.addDestination(QStringLiteral("D4"), counted(fourth, PipelineHarness::sent()));
+        h.addDestination(u"D1"_s,
+                         [&c](const OutgoingMessage &, std::stop_token) { return c.response; });
+        h.addDestination(u"D2"_s, [](const OutgoingMessage &, std::stop_token) {
+            return PipelineHarness::sent();
+        });
+        h.addDestination(u"D3"_s, [](const OutgoingMessage &, std::stop_token) {
+            return PipelineHarness::sent();
+        });
+        h.addDestination(u"D4"_s, counted(fourth, PipelineHarness::sent()));
         h.config.destinations[3].waitForPrevious = false;
         if (c.step)
             h.config.destinations[0].transformer.steps = {PipelineHarness::script(c.step)};
@@ -257,10 +300,13 @@ void TestMessagePath::whatStopsAChain()
     }
     // (b): a filter that rejects does not stop the chain.
     PipelineHarness h;
-    h.addDestination(QStringLiteral("D1"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
-    h.addDestination(QStringLiteral("D2"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
+    h.addDestination(
+        u"D1"_s, [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
+    h.addDestination(
+        u"D2"_s, [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
     h.config.destinations[0].filter.rules = {PipelineHarness::script("return false;")};
-    h.config.destinations[0].filter.rules[0].className = "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
+    h.config.destinations[0].filter.rules[0].className =
+        "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
     QVERIFY(h.deploy());
     const Message message = h.process("x");
     QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Filtered);
@@ -270,22 +316,30 @@ void TestMessagePath::whatStopsAChain()
 void TestMessagePath::nextDestinationSeesMapsOfTheOneBefore()
 {
     PipelineHarness h;
-    h.addDestination(QStringLiteral("D1"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent("first"); });
-    h.addDestination(QStringLiteral("D2"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
-    h.config.destinations[0].transformer.steps = {PipelineHarness::script("channelMap.put('from1', 'x');")};
-    h.config.destinations[1].transformer.steps = {PipelineHarness::script("channelMap.put('seen', channelMap.get('from1') + responseMap.get('d1').getMessage());")};
+    h.addDestination(u"D1"_s, [](const OutgoingMessage &, std::stop_token) {
+        return PipelineHarness::sent("first");
+    });
+    h.addDestination(
+        u"D2"_s, [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
+    h.config.destinations[0].transformer.steps = {
+        PipelineHarness::script("channelMap.put('from1', 'x');")};
+    h.config.destinations[1].transformer.steps = {PipelineHarness::script(
+        "channelMap.put('seen', channelMap.get('from1') + responseMap.get('d1').getMessage());")};
     QVERIFY(h.deploy());
     const Message message = h.process("raw");
-    QCOMPARE(h.connectorMessage(message, 2)->channelMap.value(QStringLiteral("seen")).toText(), QStringLiteral("xfirst"));
-    QVERIFY(!h.connectorMessage(message, 1)->channelMap.contains(QStringLiteral("seen")));
+    QCOMPARE(h.connectorMessage(message, 2)->channelMap.value(u"seen"_s).toText(), u"xfirst"_s);
+    QVERIFY(!h.connectorMessage(message, 1)->channelMap.contains(u"seen"_s));
     QCOMPARE(textOf(h.connectorMessage(message, 2)->raw), QByteArray("raw"));
 }
 
 void TestMessagePath::pendingIsCommittedBeforeTheResponseTransformer()
 {
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent("reply"); });
-    h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script("router.routeMessageByChannelId('look', msg);")};
+    h.addDestination(u"one"_s, [](const OutgoingMessage &, std::stop_token) {
+        return PipelineHarness::sent("reply");
+    });
+    h.config.destinations[0].responseTransformer->steps = {
+        PipelineHarness::script("router.routeMessageByChannelId('look', msg);")};
     QVERIFY(h.deploy());
     std::optional<ConnectorMessage> during;
     h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
@@ -306,17 +360,21 @@ void TestMessagePath::pendingIsCommittedBeforeTheResponseTransformer()
 void TestMessagePath::failingResponseTransformerIsAResponseError()
 {
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent("reply"); });
-    h.addDestination(QStringLiteral("two"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
-    h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script("channelMap.put('k', 1); throw 'bad reply';")};
+    h.addDestination(u"one"_s, [](const OutgoingMessage &, std::stop_token) {
+        return PipelineHarness::sent("reply");
+    });
+    h.addDestination(
+        u"two"_s, [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
+    h.config.destinations[0].responseTransformer->steps = {
+        PipelineHarness::script("channelMap.put('k', 1); throw 'bad reply';")};
     QVERIFY(h.deploy());
     const Message message = h.process("x");
     const ConnectorMessage &one = *h.connectorMessage(message, 1);
     QCOMPARE(one.status, MessageStatus::Error);
-    QVERIFY(one.responseError.contains(QStringLiteral("bad reply")));
+    QVERIFY(one.responseError.contains(u"bad reply"_s));
     QVERIFY(one.processingError.isEmpty());
-    QVERIFY(!one.channelMap.contains(QStringLiteral("k")));
-    QVERIFY(!one.responseMap.contains(QStringLiteral("d1")));
+    QVERIFY(!one.channelMap.contains(u"k"_s));
+    QVERIFY(!one.responseMap.contains(u"d1"_s));
     QCOMPARE(h.connectorMessage(message, 2)->status, MessageStatus::Sent); // the chain goes on
 }
 
@@ -334,7 +392,7 @@ void TestMessagePath::statusesThatAreNotFinalBecomeErrors()
 {
     QFETCH(char, status);
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), [status](const OutgoingMessage &, std::stop_token) {
+    h.addDestination(u"one"_s, [status](const OutgoingMessage &, std::stop_token) {
         Response response = PipelineHarness::sent();
         response.status = MessageStatus(status);
         return response;
@@ -349,11 +407,13 @@ void TestMessagePath::retriesCountAttempts()
 {
     std::atomic<int> calls = 0;
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), [&calls](const OutgoingMessage &, std::stop_token) {
-        return ++calls < 3 ? PipelineHarness::failed(MessageStatus::Queued, QStringLiteral("try again")) : PipelineHarness::sent();
+    h.addDestination(u"one"_s, [&calls](const OutgoingMessage &, std::stop_token) {
+        return ++calls < 3 ? PipelineHarness::failed(MessageStatus::Queued, u"try again"_s)
+                           : PipelineHarness::sent();
     });
     h.config.destinations[0].properties.set("destinationConnectorProperties/retryCount", "5");
-    h.config.destinations[0].properties.set("destinationConnectorProperties/retryIntervalMillis", "1");
+    h.config.destinations[0].properties.set("destinationConnectorProperties/retryIntervalMillis",
+                                            "1");
     QVERIFY(h.deploy());
     const Message message = h.process("x");
     const ConnectorMessage &one = *h.connectorMessage(message, 1);
@@ -367,11 +427,12 @@ void TestMessagePath::responseSelection_data()
 {
     QTest::addColumn<QString>("setting");
     QTest::addColumn<QString>("destinationStatus"); // of the one destination; empty: none enabled
-    QTest::addColumn<QString>("expected");          // status; empty: no response
-    const QString completed = QStringLiteral("Auto-generate (Destinations completed)");
+    QTest::addColumn<QString>("expected"); // status; empty: no response
+    const QString completed = u"Auto-generate (Destinations completed)"_s;
     QTest::newRow("none") << "None" << "SENT" << "";
     QTest::newRow("before") << "Auto-generate (Before processing)" << "ERROR" << "RECEIVED";
-    QTest::newRow("after source") << "Auto-generate (After source transformer)" << "ERROR" << "TRANSFORMED";
+    QTest::newRow("after source") << "Auto-generate (After source transformer)" << "ERROR"
+                                  << "TRANSFORMED";
     QTest::newRow("completed, sent") << completed << "SENT" << "SENT";
     QTest::newRow("completed, error") << completed << "ERROR" << "ERROR";
     QTest::newRow("completed, no destination") << completed << "" << "SENT";
@@ -390,7 +451,7 @@ void TestMessagePath::responseSelection()
     h.config.source.properties.set("sourceConnectorProperties/responseVariable", setting.toUtf8());
     h.config.source.transformer.steps = {PipelineHarness::script("responseMap.put('text', 'hi');")};
     if (!destinationStatus.isEmpty()) {
-        h.addDestination(QStringLiteral("one"), [destinationStatus](const OutgoingMessage &, std::stop_token) {
+        h.addDestination(u"one"_s, [destinationStatus](const OutgoingMessage &, std::stop_token) {
             return PipelineHarness::failed(*statusFromName(destinationStatus), QString());
         });
     }
@@ -406,12 +467,16 @@ void TestMessagePath::postprocessorSeesMergedMaps()
 {
     PipelineHarness h;
     h.config.source.properties.set("sourceConnectorProperties/responseVariable", "Postprocessor");
-    h.config.scripts.postprocessing = QStringLiteral("return 'seen ' + $('a') + $('b');");
-    h.addDestination(QStringLiteral("one"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
-    h.addDestination(QStringLiteral("two"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
+    h.config.scripts.postprocessing = u"return 'seen ' + $('a') + $('b');"_s;
+    h.addDestination(
+        u"one"_s, [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
+    h.addDestination(
+        u"two"_s, [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent(); });
     h.config.destinations[1].waitForPrevious = false;
-    h.config.destinations[0].transformer.steps = {PipelineHarness::script("channelMap.put('a', 'A');")};
-    h.config.destinations[1].transformer.steps = {PipelineHarness::script("channelMap.put('b', 'B');")};
+    h.config.destinations[0].transformer.steps = {
+        PipelineHarness::script("channelMap.put('a', 'A');")};
+    h.config.destinations[1].transformer.steps = {
+        PipelineHarness::script("channelMap.put('b', 'B');")};
     QVERIFY(h.deploy());
     auto result = h.dispatch("x");
     QVERIFY(result && result->response);
@@ -428,8 +493,9 @@ void TestMessagePath::contentIsRemovedOnCompletion()
     PipelineHarness h;
     h.config.removeContentOnCompletion = true;
     bool fail = false;
-    h.addDestination(QStringLiteral("one"), [&fail](const OutgoingMessage &, std::stop_token) {
-        return fail ? PipelineHarness::failed(MessageStatus::Error, QStringLiteral("no")) : PipelineHarness::sent();
+    h.addDestination(u"one"_s, [&fail](const OutgoingMessage &, std::stop_token) {
+        return fail ? PipelineHarness::failed(MessageStatus::Error, u"no"_s)
+                    : PipelineHarness::sent();
     });
     QVERIFY(h.deploy());
     const Message done = h.process("x");
@@ -450,8 +516,9 @@ void TestMessagePath::nothingIsSentOrAnsweredWhenTheDiskIsFull()
         disk = wrapped.get();
         return wrapped;
     });
-    h.config.source.properties.set("sourceConnectorProperties/responseVariable", "Auto-generate (Before processing)");
-    h.addDestination(QStringLiteral("one"), counted(calls, PipelineHarness::sent()));
+    h.config.source.properties.set("sourceConnectorProperties/responseVariable",
+                                   "Auto-generate (Before processing)");
+    h.addDestination(u"one"_s, counted(calls, PipelineHarness::sent()));
     QVERIFY(h.deploy());
     disk->full = true;
     const auto refused = h.dispatch("x");
@@ -469,14 +536,18 @@ void TestMessagePath::encryptionIsRefusedNotIgnored()
     h.config.document.set("properties/encryptAttachments", "true");
     const auto deployed = h.deploy();
     QVERIFY(!deployed);
-    QVERIFY2(deployed.error().message.contains(QLatin1String("encryptAttachments")), qPrintable(deployed.error().message));
+    QVERIFY2(deployed.error().message.contains(QLatin1String("encryptAttachments")),
+             qPrintable(deployed.error().message));
 }
 
-// What the chains wrote is lost while the disk is full for a moment; T4 must not then call the message processed.
+// What the chains wrote is lost while the disk is full for a moment; T4 must not then call the
+// message processed.
 void TestMessagePath::aGapIsNeverMarkedProcessed()
 {
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent("reply"); });
+    h.addDestination(u"one"_s, [](const OutgoingMessage &, std::stop_token) {
+        return PipelineHarness::sent("reply");
+    });
     QVERIFY(h.deploy());
     QCOMPARE(h.process("good").processed, true);
 
@@ -505,13 +576,14 @@ void TestMessagePath::aGapIsNeverMarkedProcessed()
 void TestMessagePath::aDeliveryErrorIsStored()
 {
     PipelineHarness h;
-    h.config.source.properties.set("sourceConnectorProperties/responseVariable", "Auto-generate (Before processing)");
+    h.config.source.properties.set("sourceConnectorProperties/responseVariable",
+                                   "Auto-generate (Before processing)");
     QVERIFY(h.deploy());
     auto result = h.dispatch("x");
     QVERIFY(result);
-    result->delivered(QStringLiteral("peer closed the connection"));
+    result->delivered(u"peer closed the connection"_s);
     const Message message = h.load(result->messageId);
-    QCOMPARE(message.connectorMessages[0].responseError, QStringLiteral("peer closed the connection"));
+    QCOMPARE(message.connectorMessages[0].responseError, u"peer closed the connection"_s);
     QCOMPARE(message.connectorMessages[0].errorCode(), 4);
     QVERIFY(message.connectorMessages[0].response); // stored even if delivery failed
     QCOMPARE(message.connectorMessages[0].status, MessageStatus::Transformed);
@@ -520,17 +592,18 @@ void TestMessagePath::aDeliveryErrorIsStored()
 void TestMessagePath::sendingToItselfIsRefusedNotBlocked()
 {
     PipelineHarness h;
-    h.addDestination(QStringLiteral("loop"), [&h](const OutgoingMessage &m, std::stop_token) {
+    h.addDestination(u"loop"_s, [&h](const OutgoingMessage &m, std::stop_token) {
         RawMessage raw;
         raw.content = "again";
         raw.heldChannels = m.heldChannels;
         const auto outcome = h.channel().dispatch(std::move(raw), Channel::Admission::Normal);
-        return outcome ? PipelineHarness::sent() : PipelineHarness::failed(MessageStatus::Error, outcome.error().message);
+        return outcome ? PipelineHarness::sent()
+                       : PipelineHarness::failed(MessageStatus::Error, outcome.error().message);
     });
     QVERIFY(h.deploy());
     const Message message = h.process("x");
     QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Error);
-    QVERIFY(h.connectorMessage(message, 1)->processingError.contains(QStringLiteral("deadlock")));
+    QVERIFY(h.connectorMessage(message, 1)->processingError.contains(u"deadlock"_s));
 }
 
 void TestMessagePath::sendersAreServedInArrivalOrder()
@@ -539,7 +612,7 @@ void TestMessagePath::sendersAreServedInArrivalOrder()
     std::atomic<bool> sending = false, open = false;
     QByteArrayList sent; // by one thread at a time: there is one permit
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), [&](const OutgoingMessage &m, std::stop_token) {
+    h.addDestination(u"one"_s, [&](const OutgoingMessage &m, std::stop_token) {
         sending = true;
         open.wait(false);
         sent += m.value("template");
@@ -547,7 +620,8 @@ void TestMessagePath::sendersAreServedInArrivalOrder()
     });
     QVERIFY(h.deploy());
     std::mutex mutex;
-    QByteArrayList completed; // guarded by mutex; in the order of replies, which leave while the permit is held
+    QByteArrayList completed; // guarded by mutex; in the order of replies, which leave while the
+                              // permit is held
     std::vector<std::thread> senders;
     QByteArrayList expected;
     for (int i = 0; i < senderCount; ++i) {
@@ -558,7 +632,9 @@ void TestMessagePath::sendersAreServedInArrivalOrder()
             if (result)
                 completed += content;
         });
-        QTRY_VERIFY(sending && h.channel().waitingCount() == i); // the first is inside, the others stand in line
+        QTRY_VERIFY(sending
+                    && h.channel().waitingCount()
+                        == i); // the first is inside, the others stand in line
     }
     open = true;
     open.notify_all();
@@ -571,9 +647,13 @@ void TestMessagePath::sendersAreServedInArrivalOrder()
 void TestMessagePath::haltCutsAnEndlessScriptAndAStuckSend()
 {
     PipelineHarness scripted;
-    scripted.config.source.transformer.steps = {PipelineHarness::script("router.routeMessageByChannelId('in', ''); while (true) {}")};
+    scripted.config.source.transformer.steps = {
+        PipelineHarness::script("router.routeMessageByChannelId('in', ''); while (true) {}")};
     std::atomic<bool> inside = false;
-    scripted.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> { inside = true; return std::optional<Response>(); };
+    scripted.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
+        inside = true;
+        return std::optional<Response>();
+    };
     QVERIFY(scripted.deploy());
     std::thread sender([&] { (void)scripted.dispatch("x"); });
     QTRY_VERIFY(inside);
@@ -586,11 +666,11 @@ void TestMessagePath::haltCutsAnEndlessScriptAndAStuckSend()
 
     std::atomic<bool> sending = false;
     PipelineHarness stuck;
-    stuck.addDestination(QStringLiteral("one"), [&](const OutgoingMessage &, std::stop_token stop) {
+    stuck.addDestination(u"one"_s, [&](const OutgoingMessage &, std::stop_token stop) {
         sending = true;
         while (!stop.stop_requested())
             std::this_thread::yield();
-        return PipelineHarness::failed(MessageStatus::Queued, QStringLiteral("halted"));
+        return PipelineHarness::failed(MessageStatus::Queued, u"halted"_s);
     });
     QVERIFY(stuck.deploy());
     std::thread second([&] { (void)stuck.dispatch("x"); });
@@ -602,11 +682,16 @@ void TestMessagePath::haltCutsAnEndlessScriptAndAStuckSend()
     QVERIFY(!stuck.load(1).processed);
 
     PipelineHarness answered;
-    answered.addDestination(QStringLiteral("one"), [](const OutgoingMessage &, std::stop_token) { return PipelineHarness::sent("reply"); });
-    answered.config.destinations[0].responseTransformer->steps
-        = {PipelineHarness::script("router.routeMessageByChannelId('in', ''); while (true) {}")};
+    answered.addDestination(u"one"_s, [](const OutgoingMessage &, std::stop_token) {
+        return PipelineHarness::sent("reply");
+    });
+    answered.config.destinations[0].responseTransformer->steps = {
+        PipelineHarness::script("router.routeMessageByChannelId('in', ''); while (true) {}")};
     std::atomic<bool> transforming = false;
-    answered.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> { transforming = true; return std::optional<Response>(); };
+    answered.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
+        transforming = true;
+        return std::optional<Response>();
+    };
     QVERIFY(answered.deploy());
     std::thread third([&] { (void)answered.dispatch("x"); });
     QTRY_VERIFY(transforming);
@@ -619,7 +704,7 @@ void TestMessagePath::stopLetsTheMessageInsideFinish()
 {
     std::atomic<bool> sending = false, release = false;
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), [&](const OutgoingMessage &, std::stop_token) {
+    h.addDestination(u"one"_s, [&](const OutgoingMessage &, std::stop_token) {
         sending = true;
         while (!release)
             std::this_thread::yield();
@@ -647,8 +732,9 @@ void TestMessagePath::statisticsFollowTheStatuses()
     int turn = 0;
     PipelineHarness h;
     h.config.source.transformer.steps = {PipelineHarness::script("if (msg == 'bad') throw 'no';")};
-    h.addDestination(QStringLiteral("one"), [&turn](const OutgoingMessage &, std::stop_token) {
-        return ++turn % 2 ? PipelineHarness::sent() : PipelineHarness::failed(MessageStatus::Error, QStringLiteral("x"));
+    h.addDestination(u"one"_s, [&turn](const OutgoingMessage &, std::stop_token) {
+        return ++turn % 2 ? PipelineHarness::sent()
+                          : PipelineHarness::failed(MessageStatus::Error, u"x"_s);
     });
     QVERIFY(h.deploy());
     for (const char *text : {"a", "b", "bad", "c"})

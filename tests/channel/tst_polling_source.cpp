@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/spi/polling_source.h"
+#include "tests/support/test_main.h"
 
 #include <QDateTime>
 #include <QtTest>
@@ -81,8 +82,12 @@ private:
 class TestHost : public ConnectorHost
 {
 public:
-    Result<std::optional<Response>> routeMessage(const ChannelId &target, RawMessage) override { return Error{ErrorCode::NotFound, target}; }
-    void connectionChanged(const ChannelId &, MetaDataId, ConnectionState state, const QString &text) override
+    Result<std::optional<Response>> routeMessage(const ChannelId &target, RawMessage) override
+    {
+        return Error{ErrorCode::NotFound, target};
+    }
+    void connectionChanged(const ChannelId &, MetaDataId, ConnectionState state,
+                           const QString &text) override
     {
         const std::lock_guard lock(m_mutex);
         m_events.append(connectionStateName(state) + QLatin1Char(' ') + text);
@@ -103,11 +108,13 @@ using Poll = std::function<Result<void>(const std::stop_token &)>;
 class TestSource : public PollingSource
 {
 public:
-    TestSource(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule, std::unique_ptr<PollClock> clock, Poll poll)
-        : PollingSource(channel, host, std::move(schedule), std::move(clock)), m_poll(std::move(poll))
+    TestSource(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule,
+               std::unique_ptr<PollClock> clock, Poll poll)
+        : PollingSource(channel, host, std::move(schedule), std::move(clock)),
+          m_poll(std::move(poll))
     {}
     ~TestSource() override { stop(); }
-    QString endpoint() const override { return QStringLiteral("here"); }
+    QString endpoint() const override { return u"here"_s; }
 
 protected:
     Result<void> poll(const std::stop_token &stop) override { return m_poll(stop); }
@@ -151,12 +158,15 @@ void addCronJob(PropertyTree &properties, const QByteArray &expression)
 
 Timestamp at(const char *utc)
 {
-    return QDateTime::fromString(QLatin1String(utc) + QLatin1Char('Z'), Qt::ISODateWithMs).toMSecsSinceEpoch();
+    return QDateTime::fromString(QLatin1String(utc) + QLatin1Char('Z'), Qt::ISODateWithMs)
+        .toMSecsSinceEpoch();
 }
 
 QString text(std::optional<Timestamp> time)
 {
-    return time ? QDateTime::fromMSecsSinceEpoch(*time, Qt::UTC).toString(QStringLiteral("ddd yyyy-MM-dd HH:mm:ss.zzz")) : QStringLiteral("never");
+    return time
+        ? QDateTime::fromMSecsSinceEpoch(*time, Qt::UTC).toString(u"ddd yyyy-MM-dd HH:mm:ss.zzz"_s)
+        : u"never"_s;
 }
 
 } // namespace
@@ -178,21 +188,25 @@ private:
             qFatal("%s", qPrintable(read.error().message));
         return std::move(read).value();
     }
-    static QString next(const PropertyTree &properties, const char *last) { return text(schedule(properties).next(at(last))); }
+    static QString next(const PropertyTree &properties, const char *last)
+    {
+        return text(schedule(properties).next(at(last)));
+    }
 
     void make(const PropertyTree &properties, Poll poll)
     {
         auto clock = std::make_unique<TestClock>(0);
         m_clock = clock.get();
-        m_source = std::make_unique<TestSource>(m_channel, m_host, schedule(properties), std::move(clock), std::move(poll));
+        m_source = std::make_unique<TestSource>(m_channel, m_host, schedule(properties),
+                                                std::move(clock), std::move(poll));
     }
 
 private Q_SLOTS:
     void initTestCase()
     {
-        m_channel.id = QStringLiteral("id");
-        m_channel.name = QStringLiteral("Labs");
-        m_channel.source.transportName = QStringLiteral("File Reader");
+        m_channel.id = u"id"_s;
+        m_channel.name = u"Labs"_s;
+        m_channel.source.transportName = u"File Reader"_s;
     }
     void cleanup() { m_source.reset(); }
 
@@ -200,7 +214,7 @@ private Q_SLOTS:
 
     void defaultsAreEveryFiveSeconds()
     {
-        QCOMPARE(next({}, "2026-11-30T08:00:00.250"), QStringLiteral("Mon 2026-11-30 08:00:05.250"));
+        QCOMPARE(next({}, "2026-11-30T08:00:00.250"), u"Mon 2026-11-30 08:00:05.250"_s);
         QVERIFY(!schedule({}).pollsOnStart());
         QVERIFY(schedule(settings({{"pollOnStart", "true"}})).pollsOnStart());
     }
@@ -209,45 +223,53 @@ private Q_SLOTS:
     {
         PropertyTree properties = settings({{"pollingFrequency", "60000"}});
         leaveOut(properties, "-MTWTF-");
-        QCOMPARE(next(properties, "2026-11-27T23:58:30"), QStringLiteral("Fri 2026-11-27 23:59:30.000"));
-        QCOMPARE(next(properties, "2026-11-27T23:59:30"), QStringLiteral("Mon 2026-11-30 00:00:00.000"));
-        QCOMPARE(next(properties, "2026-11-30T00:00:00"), QStringLiteral("Mon 2026-11-30 00:01:00.000"));
+        QCOMPARE(next(properties, "2026-11-27T23:58:30"), u"Fri 2026-11-27 23:59:30.000"_s);
+        QCOMPARE(next(properties, "2026-11-27T23:59:30"), u"Mon 2026-11-30 00:00:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-30T00:00:00"), u"Mon 2026-11-30 00:01:00.000"_s);
     }
 
     void intervalInActiveHours()
     {
-        const PropertyTree properties = settings({{"pollingFrequency", "600000"}, {advanced + "allDay", "false"}, {advanced + "startingMinute", "30"}});
-        QCOMPARE(next(properties, "2026-11-30T03:00:00"), QStringLiteral("Mon 2026-11-30 08:30:00.000"));
-        QCOMPARE(next(properties, "2026-11-30T08:30:00"), QStringLiteral("Mon 2026-11-30 08:40:00.000"));
-        QCOMPARE(next(properties, "2026-11-30T16:50:00"), QStringLiteral("Mon 2026-11-30 17:00:00.000"));
-        QCOMPARE(next(properties, "2026-11-30T16:55:00"), QStringLiteral("Tue 2026-12-01 08:30:00.000"));
+        const PropertyTree properties = settings({{"pollingFrequency", "600000"},
+                                                  {advanced + "allDay", "false"},
+                                                  {advanced + "startingMinute", "30"}});
+        QCOMPARE(next(properties, "2026-11-30T03:00:00"), u"Mon 2026-11-30 08:30:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-30T08:30:00"), u"Mon 2026-11-30 08:40:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-30T16:50:00"), u"Mon 2026-11-30 17:00:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-30T16:55:00"), u"Tue 2026-12-01 08:30:00.000"_s);
     }
 
     void activeHoursOverMidnightBelongToTheFirstDay()
     {
-        PropertyTree properties = settings({{"pollingFrequency", "3600000"}, {advanced + "allDay", "false"}, {advanced + "startingHour", "22"}, {advanced + "endingHour", "2"}});
+        PropertyTree properties = settings({{"pollingFrequency", "3600000"},
+                                            {advanced + "allDay", "false"},
+                                            {advanced + "startingHour", "22"},
+                                            {advanced + "endingHour", "2"}});
         leaveOut(properties, "-----F-");
-        QCOMPARE(next(properties, "2026-11-27T12:00:00"), QStringLiteral("Fri 2026-11-27 22:00:00.000"));
-        QCOMPARE(next(properties, "2026-11-27T23:00:00"), QStringLiteral("Sat 2026-11-28 00:00:00.000"));
-        QCOMPARE(next(properties, "2026-11-28T01:00:00"), QStringLiteral("Sat 2026-11-28 02:00:00.000"));
-        QCOMPARE(next(properties, "2026-11-28T02:00:00"), QStringLiteral("Fri 2026-12-04 22:00:00.000"));
-        QCOMPARE(next(properties, "2026-11-27T00:00:00"), QStringLiteral("Fri 2026-11-27 22:00:00.000"));
+        QCOMPARE(next(properties, "2026-11-27T12:00:00"), u"Fri 2026-11-27 22:00:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-27T23:00:00"), u"Sat 2026-11-28 00:00:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-28T01:00:00"), u"Sat 2026-11-28 02:00:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-28T02:00:00"), u"Fri 2026-12-04 22:00:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-27T00:00:00"), u"Fri 2026-11-27 22:00:00.000"_s);
     }
 
     void intervalOnADayOfTheMonth()
     {
-        const PropertyTree properties = settings({{"pollingFrequency", "3600000"}, {advanced + "weekly", "false"}, {advanced + "dayOfMonth", "31"}});
-        QCOMPARE(next(properties, "2026-12-31T23:30:00"), QStringLiteral("Sun 2027-01-31 00:00:00.000"));
-        QCOMPARE(next(properties, "2027-01-31T23:30:00"), QStringLiteral("Wed 2027-03-31 00:00:00.000"));
+        const PropertyTree properties = settings({{"pollingFrequency", "3600000"},
+                                                  {advanced + "weekly", "false"},
+                                                  {advanced + "dayOfMonth", "31"}});
+        QCOMPARE(next(properties, "2026-12-31T23:30:00"), u"Sun 2027-01-31 00:00:00.000"_s);
+        QCOMPARE(next(properties, "2027-01-31T23:30:00"), u"Wed 2027-03-31 00:00:00.000"_s);
     }
 
     void timeOfDay()
     {
-        PropertyTree properties = settings({{"pollingType", "TIME"}, {"pollingHour", "7"}, {"pollingMinute", "45"}});
-        QCOMPARE(next(properties, "2026-11-30T07:44:59"), QStringLiteral("Mon 2026-11-30 07:45:00.000"));
-        QCOMPARE(next(properties, "2026-11-30T07:45:00"), QStringLiteral("Tue 2026-12-01 07:45:00.000"));
+        PropertyTree properties = settings(
+            {{"pollingType", "TIME"}, {"pollingHour", "7"}, {"pollingMinute", "45"}});
+        QCOMPARE(next(properties, "2026-11-30T07:44:59"), u"Mon 2026-11-30 07:45:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-30T07:45:00"), u"Tue 2026-12-01 07:45:00.000"_s);
         leaveOut(properties, "S------");
-        QCOMPARE(next(properties, "2026-11-30T00:00:00"), QStringLiteral("Sun 2026-12-06 07:45:00.000"));
+        QCOMPARE(next(properties, "2026-11-30T00:00:00"), u"Sun 2026-12-06 07:45:00.000"_s);
     }
 
     void cronJobs()
@@ -255,9 +277,9 @@ private Q_SLOTS:
         PropertyTree properties = settings({{"pollingType", "CRON"}});
         addCronJob(properties, "0 0 12 * * ?");
         addCronJob(properties, "0 30 9 ? * MON");
-        QCOMPARE(next(properties, "2026-11-30T00:00:00"), QStringLiteral("Mon 2026-11-30 09:30:00.000"));
-        QCOMPARE(next(properties, "2026-11-30T09:30:00"), QStringLiteral("Mon 2026-11-30 12:00:00.000"));
-        QCOMPARE(next(properties, "2026-12-01T09:30:00"), QStringLiteral("Tue 2026-12-01 12:00:00.000"));
+        QCOMPARE(next(properties, "2026-11-30T00:00:00"), u"Mon 2026-11-30 09:30:00.000"_s);
+        QCOMPARE(next(properties, "2026-11-30T09:30:00"), u"Mon 2026-11-30 12:00:00.000"_s);
+        QCOMPARE(next(properties, "2026-12-01T09:30:00"), u"Tue 2026-12-01 12:00:00.000"_s);
     }
 
     void wrongSettingsAreNamed_data()
@@ -267,20 +289,29 @@ private Q_SLOTS:
         const auto row = [](const char *name, const PropertyTree &properties, const char *message) {
             QTest::newRow(name) << properties << QString::fromLatin1(message);
         };
-        row("type", settings({{"pollingType", "SOMETIMES"}}), "pollingType is \"SOMETIMES\", but it must be INTERVAL, TIME or CRON");
-        row("interval", settings({{"pollingFrequency", "0"}}), "pollingFrequency is \"0\", but it must be a whole number from 1 to 2147483647");
-        row("hour", settings({{"pollingType", "TIME"}, {"pollingHour", "24"}}), "pollingHour is \"24\", but it must be a whole number from 0 to 23");
-        row("minute", settings({{"pollingType", "TIME"}, {"pollingMinute", "x"}}), "pollingMinute is \"x\", but it must be a whole number from 0 to 59");
-        row("no cron job", settings({{"pollingType", "CRON"}}), "cronJobs is empty, but pollingType is CRON");
-        row("day", settings({{advanced + "dayOfMonth", "32"}}), "dayOfMonth is \"32\", but it must be a whole number from 1 to 31");
+        row("type", settings({{"pollingType", "SOMETIMES"}}),
+            "pollingType is \"SOMETIMES\", but it must be INTERVAL, TIME or CRON");
+        row("interval", settings({{"pollingFrequency", "0"}}),
+            "pollingFrequency is \"0\", but it must be a whole number from 1 to 2147483647");
+        row("hour", settings({{"pollingType", "TIME"}, {"pollingHour", "24"}}),
+            "pollingHour is \"24\", but it must be a whole number from 0 to 23");
+        row("minute", settings({{"pollingType", "TIME"}, {"pollingMinute", "x"}}),
+            "pollingMinute is \"x\", but it must be a whole number from 0 to 59");
+        row("no cron job", settings({{"pollingType", "CRON"}}),
+            "cronJobs is empty, but pollingType is CRON");
+        row("day", settings({{advanced + "dayOfMonth", "32"}}),
+            "dayOfMonth is \"32\", but it must be a whole number from 1 to 31");
         row("no hours", settings({{advanced + "allDay", "false"}, {advanced + "endingHour", "8"}}),
-            "endingHour and endingMinute are the time at which the active hours begin (startingHour, startingMinute)");
+            "endingHour and endingMinute are the time at which the active hours begin "
+            "(startingHour, startingMinute)");
         PropertyTree never;
         leaveOut(never, "-------");
         row("no day", never, "inactiveDays leaves no day of the week to poll on");
         PropertyTree cron = settings({{"pollingType", "CRON"}});
         addCronJob(cron, "0 0 25 * * ?");
-        row("cron", cron, "cronJobs is invalid: the cron expression \"0 0 25 * * ?\": the field hours does not take \"25\" (0 to 23)");
+        row("cron", cron,
+            "cronJobs is invalid: the cron expression \"0 0 25 * * ?\": the field hours does not "
+            "take \"25\" (0 to 23)");
     }
 
     void wrongSettingsAreNamed()
@@ -309,18 +340,19 @@ private Q_SLOTS:
         QCOMPARE(polls, 0);
         m_clock->advanceTo(3500);
         QCOMPARE(polls, 3);
-        QCOMPARE(name, QStringLiteral("File Reader Polling Thread on Labs (id)"));
+        QCOMPARE(name, u"File Reader Polling Thread on Labs (id)"_s);
         m_source->stop();
-        QCOMPARE(m_host.events(), QStringList({QStringLiteral("IDLE here"), QStringLiteral("DISCONNECTED here")}));
+        QCOMPARE(m_host.events(), QStringList({u"IDLE here"_s, u"DISCONNECTED here"_s}));
     }
 
     void pollsOnStart()
     {
         int polls = 0;
-        make(settings({{"pollOnStart", "true"}, {"pollingFrequency", "1000"}}), [&](const std::stop_token &) {
-            ++polls;
-            return Result<void>();
-        });
+        make(settings({{"pollOnStart", "true"}, {"pollingFrequency", "1000"}}),
+             [&](const std::stop_token &) {
+                 ++polls;
+                 return Result<void>();
+             });
         QVERIFY(m_source->start().ok());
         m_clock->advanceTo(500);
         QCOMPARE(polls, 1);
@@ -373,7 +405,8 @@ private Q_SLOTS:
 
     void stopDoesNotWaitForTheNextPoll()
     {
-        make(settings({{"pollingFrequency", "2147483647"}}), [](const std::stop_token &) { return Result<void>(); });
+        make(settings({{"pollingFrequency", "2147483647"}}),
+             [](const std::stop_token &) { return Result<void>(); });
         QVERIFY(m_source->start().ok());
         m_source->stop();
         m_source->stop();
@@ -414,15 +447,17 @@ private Q_SLOTS:
     void failuresAreSaidOnce()
     {
         int polls = 0;
-        make(settings({{"pollingFrequency", "1000"}}), [&](const std::stop_token &) -> Result<void> {
-            if (++polls < 4)
-                return Error{ErrorCode::Io, QStringLiteral("no such folder")};
-            return {};
-        });
+        make(settings({{"pollingFrequency", "1000"}}),
+             [&](const std::stop_token &) -> Result<void> {
+                 if (++polls < 4)
+                     return Error{ErrorCode::Io, u"no such folder"_s};
+                 return {};
+             });
         const qsizetype before = m_host.events().size();
         QVERIFY(m_source->start().ok());
         m_clock->advanceTo(5500);
-        QCOMPARE(m_host.events().mid(before), QStringList({QStringLiteral("IDLE here"), QStringLiteral("FAILURE no such folder"), QStringLiteral("IDLE here")}));
+        QCOMPARE(m_host.events().mid(before),
+                 QStringList({u"IDLE here"_s, u"FAILURE no such folder"_s, u"IDLE here"_s}));
     }
 };
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of a queue that is in memory, over rows that the test holds in place of a database.
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/channel/queue/queue_buffer.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -55,16 +56,20 @@ public:
         std::vector<ConnectorMessage> rows;
         {
             const std::lock_guard lock(m_mutex);
-            for (auto row = m_rows.upper_bound(query.after); row != m_rows.end() && rows.size() < size_t(query.limit); ++row)
+            for (auto row = m_rows.upper_bound(query.after);
+                 row != m_rows.end() && rows.size() < size_t(query.limit); ++row)
                 rows.push_back(row->second);
         }
         if (const auto hook = std::exchange(afterSnapshot, nullptr))
             hook();
         if (std::exchange(failNext, false))
-            return Error{ErrorCode::Io, QStringLiteral("disk gone")};
+            return Error{ErrorCode::Io, u"disk gone"_s};
         return rows;
     }
-    QueueBuffer::ReadPage reader() { return [this](const ConnectorMessageQuery &query) { return page(query); }; }
+    QueueBuffer::ReadPage reader()
+    {
+        return [this](const ConnectorMessageQuery &query) { return page(query); };
+    }
     QueueExtent extent()
     {
         const std::lock_guard lock(m_mutex);
@@ -360,7 +365,7 @@ void TestQueueBuffer::aFailedReadIsToldAndTriedAgain()
     q.rows.failNext = true;
     const auto failed = q.buffer.acquire(0, q.rows.reader(), {}, 0ms);
     QVERIFY(!failed);
-    QCOMPARE(failed.error().message, QStringLiteral("disk gone"));
+    QCOMPARE(failed.error().message, u"disk gone"_s);
     QCOMPARE(q.drain(), range(1, 2));
 }
 
@@ -501,7 +506,9 @@ void TestQueueBuffer::aStandingBucketDoesNotHoldUpTheOthers()
 {
     auto two = options(4);
     two.buckets = 2;
-    two.bucketOf = [](const ConnectorMessage &message) { return message.messageId % 10 == 0 ? 1 : 0; };
+    two.bucketOf = [](const ConnectorMessage &message) {
+        return message.messageId % 10 == 0 ? 1 : 0;
+    };
     Queue q(two);
     q.rows.insertRange(1, 30);
     q.start();
@@ -560,7 +567,8 @@ void TestQueueBuffer::manyThreadsLoseAndDoubleNothing_data()
     QTest::newRow("rotating, a bucket a thread") << 4 << 4 << true;
 }
 
-// A small buffer, threads that now and then fail, invalidations, and ids that are committed a little out of order.
+// A small buffer, threads that now and then fail, invalidations, and ids that are committed a
+// little out of order.
 void TestQueueBuffer::manyThreadsLoseAndDoubleNothing()
 {
     QFETCH(int, threads);
@@ -569,7 +577,9 @@ void TestQueueBuffer::manyThreadsLoseAndDoubleNothing()
     constexpr MessageId last = 4000;
     auto small = options(16, rotates ? QueueBuffer::Order::Rotating : QueueBuffer::Order::Strict);
     small.buckets = buckets;
-    small.bucketOf = [buckets](const ConnectorMessage &message) { return int(message.messageId % buckets); };
+    small.bucketOf = [buckets](const ConnectorMessage &message) {
+        return int(message.messageId % buckets);
+    };
     Queue q(small);
     q.rows.insertRange(1, 100);
     q.start();
@@ -589,7 +599,8 @@ void TestQueueBuffer::manyThreadsLoseAndDoubleNothing()
                 if (!taken || !*taken)
                     continue;
                 const MessageId id = (*taken)->message.messageId;
-                doubled = doubled || holders[size_t(id)].fetch_add(1) != 0 || finished[size_t(id)] != 0;
+                doubled = doubled || holders[size_t(id)].fetch_add(1) != 0
+                    || finished[size_t(id)] != 0;
                 if (random() % 8 == 0) {
                     --holders[size_t(id)];
                     q.requeue(id);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Recovery on start (spec/engine.md section 10): what was inside a channel when it crashed comes to its end, in order, once.
-#include "tests/support/test_main.h"
+// Recovery on start (spec/engine.md section 10): what was inside a channel when it crashed comes to
+// its end, in order, once.
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "tests/support/pipeline_harness.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -34,35 +36,43 @@ public:
     }
 
     // T1 is the last that was committed.
-    MessageId received(const QByteArray &content) { return store(content, MessageStatus::Received, {}, Processed::No); }
+    MessageId received(const QByteArray &content)
+    {
+        return store(content, MessageStatus::Received, {}, Processed::No);
+    }
     // T2, and of the destinations what is given.
-    MessageId unfinished(const QByteArray &content, const std::vector<StoredDestination> &destinations)
+    MessageId unfinished(const QByteArray &content,
+                         const std::vector<StoredDestination> &destinations)
     {
         return store(content, MessageStatus::Transformed, destinations, Processed::No);
     }
     // T4, with a queue's destination still to end.
-    MessageId processed(const QByteArray &content, const std::vector<StoredDestination> &destinations)
+    MessageId processed(const QByteArray &content,
+                        const std::vector<StoredDestination> &destinations)
     {
         return store(content, MessageStatus::Transformed, destinations, Processed::Yes);
     }
     std::vector<MetaDataId> destinationSet; // empty: all of the channel
-    std::optional<Response> reply;          // a source Response that was stored
+    std::optional<Response> reply; // a source Response that was stored
 
 private:
     enum class Processed { No, Yes };
 
-    MessageId store(const QByteArray &content, MessageStatus status, const std::vector<StoredDestination> &destinations, Processed processed)
+    MessageId store(const QByteArray &content, MessageStatus status,
+                    const std::vector<StoredDestination> &destinations, Processed processed)
     {
         const ChannelConfig &config = m_harness.config;
         const StorageSettings settings = StorageSettings::forMode(config.storageMode);
         ConnectorMessage source;
         source.messageId = *m_harness.store().nextMessageId(config.id);
         source.channelId = config.id;
-        source.connectorName = QStringLiteral("Source");
+        source.connectorName = u"Source"_s;
         source.receivedDate = 1;
         ValueList set;
         for (const ConnectorConfig &destination : config.destinations) {
-            if (destinationSet.empty() || std::find(destinationSet.begin(), destinationSet.end(), destination.metaDataId) != destinationSet.end())
+            if (destinationSet.empty()
+                || std::find(destinationSet.begin(), destinationSet.end(), destination.metaDataId)
+                    != destinationSet.end())
                 set.emplace_back(qint32(destination.metaDataId));
         }
         source.sourceMap.insert(MapKey::destinationSet, set);
@@ -71,11 +81,11 @@ private:
         batch.insertMessage(source.messageId, source.receivedDate);
         batch.insertConnectorMessage(source);
         batch.storeSourceMap(source);
-        batch.storeContent(source, ContentType::Raw, content, QStringLiteral("RAW"));
+        batch.storeContent(source, ContentType::Raw, content, u"RAW"_s);
         if (status != MessageStatus::Received) {
             source.status = status;
             batch.updateStatus(source, MessageStatus::Received);
-            batch.storeContent(source, ContentType::Encoded, content, QStringLiteral("RAW"));
+            batch.storeContent(source, ContentType::Encoded, content, u"RAW"_s);
         }
         if (reply)
             batch.storeContent(source, ContentType::Response, reply->toStored());
@@ -91,12 +101,15 @@ private:
             batch.insertConnectorMessage(message);
             message.status = stored.status;
             if (stored.status == MessageStatus::Queued || stored.status == MessageStatus::Pending) {
-                batch.storeContent(message, ContentType::Encoded, content, QStringLiteral("RAW"));
-                batch.storeContent(message, ContentType::Sent, "<test.Destination><template>" + content + "</template></test.Destination>");
+                batch.storeContent(message, ContentType::Encoded, content, u"RAW"_s);
+                batch.storeContent(message, ContentType::Sent,
+                                   "<test.Destination><template>" + content
+                                       + "</template></test.Destination>");
             }
             if (stored.response) {
-                batch.storeContent(message, ContentType::Response, stored.response->toStored(), QStringLiteral("RAW"));
-                responses.insert(QStringLiteral("d%1").arg(stored.metaDataId), *stored.response);
+                batch.storeContent(message, ContentType::Response, stored.response->toStored(),
+                                   u"RAW"_s);
+                responses.insert(u"d%1"_s.arg(stored.metaDataId), *stored.response);
             }
             message.responseMap = responses;
             batch.storeMaps(message);
@@ -157,9 +170,16 @@ class RefusingStore : public MessageStore
 {
 public:
     RefusingStore(MessageStore &real, MessageId refused) : m_real(real), m_refused(refused) {}
-    Result<void> openChannel(const ChannelId &id, const std::vector<MetaDataColumn> &columns) override { return m_real.openChannel(id, columns); }
+    Result<void> openChannel(const ChannelId &id,
+                             const std::vector<MetaDataColumn> &columns) override
+    {
+        return m_real.openChannel(id, columns);
+    }
     Result<void> removeChannel(const ChannelId &id) override { return m_real.removeChannel(id); }
-    Result<MessageId> nextMessageId(const ChannelId &id) override { return m_real.nextMessageId(id); }
+    Result<MessageId> nextMessageId(const ChannelId &id) override
+    {
+        return m_real.nextMessageId(id);
+    }
     CommitTicket submit(WriteBatch batch, Durability durability) override
     {
         for (const WriteBatch::Operation &operation : batch.operations()) {
@@ -171,12 +191,22 @@ public:
     }
     Result<void> wait(const CommitTicket &ticket) override
     {
-        return ticket.state() ? m_real.wait(ticket) : Result<void>(Error{ErrorCode::Io, QStringLiteral("database or disk is full")});
+        return ticket.state() ? m_real.wait(ticket)
+                              : Result<void>(Error{ErrorCode::Io, u"database or disk is full"_s});
     }
     ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
-    Result<void> removeAllMessages(const ChannelId &id) override { return m_real.removeAllMessages(id); }
-    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override { return m_real.removeMessages(removal); }
-    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override { return m_real.clearStatistics(clearing); }
+    Result<void> removeAllMessages(const ChannelId &id) override
+    {
+        return m_real.removeAllMessages(id);
+    }
+    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override
+    {
+        return m_real.removeMessages(removal);
+    }
+    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override
+    {
+        return m_real.clearStatistics(clearing);
+    }
     std::unique_ptr<MessageReader> openReader() override { return m_real.openReader(); }
 
 private:
@@ -218,8 +248,9 @@ void TestRecovery::olderMessagesComeFirst()
 {
     Arrivals arrivals;
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), arrivals.send());
-    h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script("channelMap.put('reply', msg);")};
+    h.addDestination(u"one"_s, arrivals.send());
+    h.config.destinations[0].responseTransformer->steps = {
+        PipelineHarness::script("channelMap.put('reply', msg);")};
     CrashSite crash(h);
     crash.received("first");
     crash.unfinished("second", {{}});
@@ -229,15 +260,18 @@ void TestRecovery::olderMessagesComeFirst()
     crash.unfinished("sixth", {{}});
     QVERIFY(h.deploy());
 
-    QCOMPARE(arrivals.list(), (QByteArrayList{"first", "second", "fourth", "sixth"})); // what is PENDING is not sent again
+    QCOMPARE(arrivals.list(),
+             (QByteArrayList{"first", "second", "fourth",
+                             "sixth"})); // what is PENDING is not sent again
     for (MessageId id = 1; id <= 6; ++id) {
         const Message message = h.load(id);
         QVERIFY(message.processed);
         QCOMPARE(message.connectorMessages[0].status, MessageStatus::Transformed);
         QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Sent);
     }
-    QCOMPARE(h.connectorMessage(h.load(3), 1)->channelMap.value(QStringLiteral("reply")).toText(), QStringLiteral("stored"));
-    QCOMPARE(h.connectorMessage(h.load(5), 1)->channelMap.value(QStringLiteral("reply")).toText(), QStringLiteral("stored too"));
+    QCOMPARE(h.connectorMessage(h.load(3), 1)->channelMap.value(u"reply"_s).toText(), u"stored"_s);
+    QCOMPARE(h.connectorMessage(h.load(5), 1)->channelMap.value(u"reply"_s).toText(),
+             u"stored too"_s);
     const Counters counters = h.store().statistics(h.config.id).channel.lifetime;
     QCOMPARE(counters.received, qint64(6));
     QCOMPARE(counters.sent, qint64(6));
@@ -248,7 +282,7 @@ void TestRecovery::manyMessagesArePagedInOrder()
 {
     Arrivals arrivals;
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), arrivals.send());
+    h.addDestination(u"one"_s, arrivals.send());
     CrashSite crash(h);
     QByteArrayList expected;
     for (int i = 0; i < 250; ++i) { // more than two pages of each kind
@@ -261,7 +295,7 @@ void TestRecovery::manyMessagesArePagedInOrder()
     const qint64 before = lastLogged();
     QVERIFY(h.deploy());
     QCOMPARE(arrivals.list(), expected);
-    QCOMPARE(logged(before, QStringLiteral("Messages were recovered")).size(), 1);
+    QCOMPARE(logged(before, u"Messages were recovered"_s).size(), 1);
     QVERIFY(h.deploy()); // nothing is left
     QCOMPARE(arrivals.list(), expected);
 }
@@ -271,10 +305,15 @@ void TestRecovery::aDestinationAddedLaterGetsNoOldMessage()
     Arrivals a, b;
     PipelineHarness h;
     h.config.source.properties.set("sourceConnectorProperties/processingThreads", "3");
-    h.config.source.transformer.steps = {PipelineHarness::script("if (msg != 'new') { router.routeMessageByChannelId('sleeping', ''); while (!$g('awake')) {} }")};
+    h.config.source.transformer.steps = {
+        PipelineHarness::script("if (msg != 'new') { router.routeMessageByChannelId('sleeping', "
+                                "''); while (!$g('awake')) {} }")};
     std::atomic<int> sleeping = 0;
-    h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> { ++sleeping; return std::optional<Response>(); };
-    h.addDestination(QStringLiteral("A"), a.send());
+    h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
+        ++sleeping;
+        return std::optional<Response>();
+    };
+    h.addDestination(u"A"_s, a.send());
     QVERIFY(h.deploy());
     std::vector<std::thread> senders;
     for (int i = 0; i < 3; ++i)
@@ -285,7 +324,7 @@ void TestRecovery::aDestinationAddedLaterGetsNoOldMessage()
         sender.join();
 
     h.config.source.transformer.steps.clear();
-    h.addDestination(QStringLiteral("B"), b.send());
+    h.addDestination(u"B"_s, b.send());
     QVERIFY(h.deploy());
     QCOMPARE(a.list(), (QByteArrayList{"old", "old", "old"}));
     QCOMPARE(b.list(), QByteArrayList());
@@ -298,10 +337,11 @@ void TestRecovery::receivedIsProcessedWithoutAReply()
 {
     Arrivals arrivals;
     PipelineHarness h;
-    h.config.scripts.preprocessing = QStringLiteral("return message + '!';");
-    h.config.source.properties.set("sourceConnectorProperties/responseVariable", "Auto-generate (After source transformer)");
-    h.addDestination(QStringLiteral("one"), arrivals.send());
-    h.addDestination(QStringLiteral("two"), arrivals.send());
+    h.config.scripts.preprocessing = u"return message + '!';"_s;
+    h.config.source.properties.set("sourceConnectorProperties/responseVariable",
+                                   "Auto-generate (After source transformer)");
+    h.addDestination(u"one"_s, arrivals.send());
+    h.addDestination(u"two"_s, arrivals.send());
     CrashSite crash(h);
     crash.destinationSet = {2};
     const MessageId id = crash.received("raw");
@@ -318,15 +358,21 @@ void TestRecovery::anUnfinishedChainGoesOnWhereItStood()
 {
     Arrivals arrivals;
     PipelineHarness h;
-    h.config.scripts.postprocessing = QStringLiteral("return 'seen ' + responseMap.get('d1').getMessage() + responseMap.get('d2').getMessage();");
+    h.config.scripts.postprocessing = u"return 'seen ' + responseMap.get('d1').getMessage() + "
+                                      "responseMap.get('d2').getMessage();"_s;
     for (const char *name : {"one", "two", "three", "four"})
         h.addDestination(QLatin1String(name), arrivals.send(PipelineHarness::sent(name)));
-    h.config.destinations[1].transformer.steps = {PipelineHarness::script("channelMap.put('before', responseMap.get('d1').getMessage());")};
+    h.config.destinations[1].transformer.steps = {
+        PipelineHarness::script("channelMap.put('before', responseMap.get('d1').getMessage());")};
     CrashSite crash(h);
     crash.destinationSet = {1, 2, 4};
-    const MessageId id = crash.unfinished("raw", {{1, MessageStatus::Sent, PipelineHarness::sent("was sent")}, {2, MessageStatus::Received}});
+    const MessageId id = crash.unfinished(
+        "raw",
+        {{1, MessageStatus::Sent, PipelineHarness::sent("was sent")},
+         {2, MessageStatus::Received}});
     QVERIFY(h.deploy());
-    QCOMPARE(arrivals.list(), (QByteArrayList{"raw", "raw"})); // two and four; one had it, three is not in the set
+    QCOMPARE(arrivals.list(),
+             (QByteArrayList{"raw", "raw"})); // two and four; one had it, three is not in the set
     const Message message = h.load(id);
     QVERIFY(message.processed);
     QCOMPARE(message.connectorMessages.size(), size_t(4));
@@ -334,7 +380,8 @@ void TestRecovery::anUnfinishedChainGoesOnWhereItStood()
     QCOMPARE(h.connectorMessage(message, 2)->status, MessageStatus::Sent);
     QCOMPARE(h.connectorMessage(message, 4)->status, MessageStatus::Sent);
     const ValueMap responses = message.connectorMessages[0].responseMap;
-    QCOMPARE(responses.value(MapKey::postprocessor).response()->message, QByteArray("seen was senttwo"));
+    QCOMPARE(responses.value(MapKey::postprocessor).response()->message,
+             QByteArray("seen was senttwo"));
     QCOMPARE(responses.size(), qsizetype(4)); // d1, d2, d4, Postprocessor
 }
 
@@ -357,8 +404,8 @@ void TestRecovery::aReplyIsSelectedUnlessItIsStored()
     Arrivals arrivals;
     PipelineHarness h;
     h.config.source.properties.set("sourceConnectorProperties/responseVariable", setting);
-    h.addDestination(QStringLiteral("one"), arrivals.send(PipelineHarness::sent("late reply")));
-    h.recoveredDelivery = isDelivered ? Delivery{true, {}} : Delivery{false, QStringLiteral("no connection")};
+    h.addDestination(u"one"_s, arrivals.send(PipelineHarness::sent("late reply")));
+    h.recoveredDelivery = isDelivered ? Delivery{true, {}} : Delivery{false, u"no connection"_s};
     CrashSite crash(h);
     if (isStored)
         crash.reply = PipelineHarness::sent("was sent");
@@ -369,14 +416,15 @@ void TestRecovery::aReplyIsSelectedUnlessItIsStored()
     QVERIFY(h.load(id).processed);
     if (isStored || setting == "None") {
         QVERIFY(h.recoveredReplies.empty());
-        QCOMPARE(source.response ? source.response->message : QByteArray(), isStored ? QByteArray("was sent") : QByteArray());
+        QCOMPARE(source.response ? source.response->message : QByteArray(),
+                 isStored ? QByteArray("was sent") : QByteArray());
         QCOMPARE(source.errorCode(), 0);
         return;
     }
     QCOMPARE(h.recoveredReplies, QByteArrayList{"late reply"});
     QCOMPARE(source.response->message, QByteArray("late reply"));
     QCOMPARE(source.sendAttempts, isDelivered ? 1 : 0);
-    QCOMPARE(source.responseError, isDelivered ? QString() : QStringLiteral("no connection"));
+    QCOMPARE(source.responseError, isDelivered ? QString() : u"no connection"_s);
 }
 
 void TestRecovery::pendingKeepsWhatTheLivePathKeeps_data()
@@ -384,8 +432,10 @@ void TestRecovery::pendingKeepsWhatTheLivePathKeeps_data()
     QTest::addColumn<QByteArray>("script"); // empty: the response transformer was removed meanwhile
     QTest::addColumn<char>("status");
     QTest::newRow("without a throw") << QByteArray("channelMap.put('mrn', msg);") << 'S';
-    QTest::newRow("with a throw") << QByteArray("channelMap.put('mrn', msg); throw 'bad reply';") << 'E';
-    QTest::newRow("says ERROR") << QByteArray("channelMap.put('mrn', msg); responseStatus = ERROR;") << 'E';
+    QTest::newRow("with a throw") << QByteArray("channelMap.put('mrn', msg); throw 'bad reply';")
+                                  << 'E';
+    QTest::newRow("says ERROR") << QByteArray("channelMap.put('mrn', msg); responseStatus = ERROR;")
+                                << 'E';
     QTest::newRow("removed") << QByteArray() << 'S';
 }
 
@@ -395,8 +445,8 @@ void TestRecovery::pendingKeepsWhatTheLivePathKeeps()
     QFETCH(char, status);
     Arrivals live, recovered;
     const auto configure = [&](PipelineHarness &h, Send send) {
-        h.config.metaDataColumns = {{QStringLiteral("MRN"), MetaDataColumnType::String, QStringLiteral("mrn")}};
-        h.addDestination(QStringLiteral("one"), std::move(send));
+        h.config.metaDataColumns = {{u"MRN"_s, MetaDataColumnType::String, u"mrn"_s}};
+        h.addDestination(u"one"_s, std::move(send));
         if (!script.isEmpty())
             h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script(script)};
     };
@@ -407,11 +457,13 @@ void TestRecovery::pendingKeepsWhatTheLivePathKeeps()
     const ConnectorMessage wanted = *expected.connectorMessage(expected.process("x"), 1);
     QCOMPARE(char(wanted.status), status);
 
-    // … and a message that died in the response transformer: here and after T4, as a queue's thread leaves it.
+    // … and a message that died in the response transformer: here and after T4, as a queue's thread
+    // leaves it.
     PipelineHarness h;
     configure(h, recovered.send());
     CrashSite crash(h);
-    const std::vector<StoredDestination> pending{{1, MessageStatus::Pending, PipelineHarness::sent("4711")}};
+    const std::vector<StoredDestination> pending{
+        {1, MessageStatus::Pending, PipelineHarness::sent("4711")}};
     for (const MessageId id : {crash.unfinished("x", pending), crash.processed("x", pending)}) {
         QVERIFY(h.deploy());
         const ConnectorMessage one = *h.connectorMessage(h.load(id), 1);
@@ -426,7 +478,7 @@ void TestRecovery::pendingKeepsWhatTheLivePathKeeps()
         QCOMPARE(one.responseTransformed.has_value(), wanted.responseTransformed.has_value());
     }
     QCOMPARE(recovered.list(), QByteArrayList()); // no second send
-    QVERIFY(h.deploy());                          // nor a second try of what failed (decision O13)
+    QVERIFY(h.deploy()); // nor a second try of what failed (decision O13)
     const Counters counters = h.store().statistics(h.config.id).channel.lifetime;
     QCOMPARE(counters.sent, qint64(status == 'S' ? 2 : 0));
     QCOMPARE(counters.error, qint64(status == 'E' ? 2 : 0));
@@ -434,17 +486,23 @@ void TestRecovery::pendingKeepsWhatTheLivePathKeeps()
 
 void TestRecovery::aPendingResponseMayQueueTheMessage()
 {
-    for (const bool queueEnabled : {true, false}) { // switched off meanwhile: an error, as on the live path
+    for (const bool queueEnabled :
+         {true, false}) { // switched off meanwhile: an error, as on the live path
         Arrivals arrivals;
         PipelineHarness h;
-        h.addDestination(QStringLiteral("one"), arrivals.send());
-        h.config.destinations[0].properties.set("destinationConnectorProperties/queueEnabled", queueEnabled ? "true" : "false");
-        h.config.destinations[0].properties.set("destinationConnectorProperties/retryIntervalMillis", "1");
-        h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script("if (msg == 'busy') responseStatus = QUEUED;")};
-        const MessageId id = CrashSite(h).unfinished("x", {{1, MessageStatus::Pending, PipelineHarness::sent("busy")}});
+        h.addDestination(u"one"_s, arrivals.send());
+        h.config.destinations[0].properties.set("destinationConnectorProperties/queueEnabled",
+                                                queueEnabled ? "true" : "false");
+        h.config.destinations[0].properties.set(
+            "destinationConnectorProperties/retryIntervalMillis", "1");
+        h.config.destinations[0].responseTransformer->steps = {
+            PipelineHarness::script("if (msg == 'busy') responseStatus = QUEUED;")};
+        const MessageId id = CrashSite(h).unfinished(
+            "x", {{1, MessageStatus::Pending, PipelineHarness::sent("busy")}});
         QVERIFY(h.deploy());
         QVERIFY(h.load(id).processed);
-        QTRY_COMPARE(h.connectorMessage(h.load(id), 1)->status, queueEnabled ? MessageStatus::Sent : MessageStatus::Error);
+        QTRY_COMPARE(h.connectorMessage(h.load(id), 1)->status,
+                     queueEnabled ? MessageStatus::Sent : MessageStatus::Error);
         QCOMPARE(arrivals.list().size(), queueEnabled ? 1 : 0); // its thread sent it again
     }
 }
@@ -454,9 +512,10 @@ void TestRecovery::pendingCompletesTheMessage()
     Arrivals arrivals;
     PipelineHarness h;
     h.config.removeContentOnCompletion = true;
-    h.addDestination(QStringLiteral("one"), arrivals.send());
+    h.addDestination(u"one"_s, arrivals.send());
     h.config.destinations[0].properties.set("destinationConnectorProperties/queueEnabled", "true");
-    const MessageId id = CrashSite(h).processed("x", {{1, MessageStatus::Pending, PipelineHarness::sent("reply")}});
+    const MessageId id = CrashSite(h).processed(
+        "x", {{1, MessageStatus::Pending, PipelineHarness::sent("reply")}});
     QVERIFY(h.deploy());
     const Message message = h.load(id);
     QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Sent);
@@ -468,10 +527,11 @@ void TestRecovery::queuesWaitForRecovery()
 {
     Arrivals arrivals;
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), arrivals.send());
+    h.addDestination(u"one"_s, arrivals.send());
     h.config.destinations[0].properties.set("destinationConnectorProperties/queueEnabled", "true");
     h.config.destinations[0].properties.set("destinationConnectorProperties/sendFirst", "true");
-    h.config.destinations[0].transformer.steps = {PipelineHarness::script("router.routeMessageByChannelId('recovering', '');")};
+    h.config.destinations[0].transformer.steps = {
+        PipelineHarness::script("router.routeMessageByChannelId('recovering', '');")};
     std::atomic<int> recovered = 0, overtaken = 0;
     h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
         ++recovered;
@@ -499,8 +559,9 @@ void TestRecovery::pendingWithoutAStoredResponseIsAnError()
 {
     Arrivals arrivals;
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), arrivals.send());
-    h.config.destinations[0].responseTransformer->steps = {PipelineHarness::script("responseStatus = SENT;")};
+    h.addDestination(u"one"_s, arrivals.send());
+    h.config.destinations[0].responseTransformer->steps = {
+        PipelineHarness::script("responseStatus = SENT;")};
     const MessageId id = CrashSite(h).unfinished("x", {{1, MessageStatus::Pending}});
     QVERIFY(h.deploy());
     const Message message = h.load(id);
@@ -516,17 +577,18 @@ void TestRecovery::receivedWithoutAStoredRawIsAnError()
     for (const bool sourceQueue : {false, true}) {
         Arrivals arrivals;
         PipelineHarness h;
-        h.addDestination(QStringLiteral("one"), arrivals.send());
+        h.addDestination(u"one"_s, arrivals.send());
         h.config.storageMode = StorageMode::Metadata;
         const MessageId id = CrashSite(h).received("x");
         h.config.storageMode = StorageMode::Development;
-        h.config.source.properties.set("sourceConnectorProperties/respondAfterProcessing", sourceQueue ? "false" : "true");
+        h.config.source.properties.set("sourceConnectorProperties/respondAfterProcessing",
+                                       sourceQueue ? "false" : "true");
         QVERIFY(h.deploy());
         QTRY_VERIFY(h.load(id).processed);
         const Message message = h.load(id);
         QCOMPARE(message.connectorMessages.size(), size_t(1));
         QCOMPARE(message.connectorMessages[0].status, MessageStatus::Error);
-        QVERIFY(message.connectorMessages[0].processingError.contains(QStringLiteral("no raw message")));
+        QVERIFY(message.connectorMessages[0].processingError.contains(u"no raw message"_s));
         QCOMPARE(arrivals.list(), QByteArrayList());
     }
 }
@@ -535,28 +597,29 @@ void TestRecovery::aFailingMessageIsSkipped()
 {
     Arrivals arrivals;
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), arrivals.send());
+    h.addDestination(u"one"_s, arrivals.send());
     CrashSite crash(h);
     const MessageId first = crash.received("first");
     const MessageId second = crash.received("second");
-    h.useStore([first](MessageStore &real) { return std::make_unique<RefusingStore>(real, first); });
+    h.useStore(
+        [first](MessageStore &real) { return std::make_unique<RefusingStore>(real, first); });
     const qint64 before = lastLogged();
     QVERIFY(h.deploy());
     QCOMPARE(arrivals.list(), QByteArrayList{"second"});
     QCOMPARE(h.load(first).connectorMessages[0].status, MessageStatus::Received);
     QVERIFY(h.load(second).processed);
-    QCOMPARE(logged(before, QStringLiteral("A message could not be recovered")).size(), 1);
+    QCOMPARE(logged(before, u"A message could not be recovered"_s).size(), 1);
 }
 
 void TestRecovery::aHaltAbortsTheStart()
 {
     std::atomic<bool> sending = false;
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), [&](const OutgoingMessage &, std::stop_token stop) {
+    h.addDestination(u"one"_s, [&](const OutgoingMessage &, std::stop_token stop) {
         sending = true;
         while (!stop.stop_requested())
             std::this_thread::yield();
-        return PipelineHarness::failed(MessageStatus::Queued, QStringLiteral("halted"));
+        return PipelineHarness::failed(MessageStatus::Queued, u"halted"_s);
     });
     CrashSite crash(h);
     const MessageId first = crash.received("first");
@@ -575,8 +638,8 @@ void TestRecovery::aHaltAbortsTheStart()
     QCOMPARE(h.load(second).connectorMessages[0].status, MessageStatus::Received);
 }
 
-// The halt of a channel cuts what runs at once, and is completed behind the tasks that wait: a start among them must not take
-// the channel up again.
+// The halt of a channel cuts what runs at once, and is completed behind the tasks that wait: a
+// start among them must not take the channel up again.
 void TestRecovery::aHaltIsNotLostToAStart()
 {
     PipelineHarness h;
@@ -592,16 +655,18 @@ void TestRecovery::aHaltIsNotLostToAStart()
     QVERIFY(h.process("x").processed);
 }
 
-// A halt in the middle of each stage; the next start brings the message to the end that it would have had.
+// A halt in the middle of each stage; the next start brings the message to the end that it would
+// have had.
 void TestRecovery::aHaltLeavesAllToTheNextStart()
 {
-    const QByteArray wait = "if ($gc('halted') != 'yes') { router.routeMessageByChannelId('inside', ''); while (true) {} }";
+    const QByteArray wait = "if ($gc('halted') != 'yes') { "
+                            "router.routeMessageByChannelId('inside', ''); while (true) {} }";
     for (const int stage : {0, 1, 2, 3}) {
         Arrivals arrivals;
         PipelineHarness h;
         h.config.clearGlobalChannelMap = false;
-        h.addDestination(QStringLiteral("one"), arrivals.send());
-        h.addDestination(QStringLiteral("two"), arrivals.send());
+        h.addDestination(u"one"_s, arrivals.send());
+        h.addDestination(u"two"_s, arrivals.send());
         const auto step = PipelineHarness::script(wait);
         switch (stage) {
         case 0: h.config.source.transformer.steps = {step}; break;
@@ -610,7 +675,10 @@ void TestRecovery::aHaltLeavesAllToTheNextStart()
         case 3: h.config.scripts.postprocessing = QString::fromUtf8(wait); break;
         }
         std::atomic<bool> inside = false;
-        h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> { inside = true; return std::optional<Response>(); };
+        h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
+            inside = true;
+            return std::optional<Response>();
+        };
         QVERIFY(h.deploy());
         std::thread sender([&] { (void)h.dispatch("x"); });
         QTRY_VERIFY(inside);
@@ -618,7 +686,7 @@ void TestRecovery::aHaltLeavesAllToTheNextStart()
         sender.join();
         QVERIFY(!h.load(1).processed);
 
-        h.config.scripts.deploy = QStringLiteral("globalChannelMap.put('halted', 'yes');");
+        h.config.scripts.deploy = u"globalChannelMap.put('halted', 'yes');"_s;
         QVERIFY(h.deploy());
         const Message message = h.load(1);
         QVERIFY(message.processed);
@@ -646,14 +714,14 @@ void TestRecovery::modesWithoutRecoverySayThatThereAreMessages()
     Arrivals arrivals;
     PipelineHarness h;
     h.config.storageMode = StorageMode(mode);
-    h.addDestination(QStringLiteral("one"), arrivals.send());
+    h.addDestination(u"one"_s, arrivals.send());
     CrashSite crash(h);
     crash.received("first");
     crash.unfinished("second", {{}});
     const qint64 before = lastLogged();
     QVERIFY(h.deploy());
     QCOMPARE(arrivals.list(), QByteArrayList());
-    QCOMPARE(logged(before, QStringLiteral("There are unfinished messages")).size(), 1);
+    QCOMPARE(logged(before, u"There are unfinished messages"_s).size(), 1);
     QCOMPARE(h.load(1).connectorMessages[0].status, MessageStatus::Received);
     QVERIFY(!h.load(2).processed);
 }
@@ -662,8 +730,8 @@ void TestRecovery::destinationsThatAreGoneAreLeftAlone()
 {
     Arrivals one, two;
     PipelineHarness h;
-    h.addDestination(QStringLiteral("one"), one.send());
-    h.addDestination(QStringLiteral("two"), two.send());
+    h.addDestination(u"one"_s, one.send());
+    h.addDestination(u"two"_s, two.send());
     CrashSite crash(h);
     const MessageId id = crash.unfinished("x", {{1, MessageStatus::Received}});
     h.config.destinations[0].enabled = false;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The order of global and channel scripts (spec/engine.md section 14), and which error event each failing step publishes
-// (sections 5 and 23).
-#include "tests/support/test_main.h"
+// The order of global and channel scripts (spec/engine.md section 14), and which error event each
+// failing step publishes (sections 5 and 23).
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "tests/support/pipeline_harness.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -22,22 +23,25 @@ class Published
 {
 public:
     explicit Published(EventBus &bus)
-        : m_listener(bus.listen(QStringLiteral("test"), {EventKind::Error, EventKind::DeployedState}, [this](const EventBus::Events &events) -> Result<void> {
-            for (const auto &event : events) {
-                if (const auto *error = std::get_if<ErrorEvent>(&*event))
-                    errors.push_back(*error);
-                else
-                    states << channelStateName(std::get<DeployedStateEvent>(*event).state);
-            }
-            return {};
-        }))
+        : m_listener(bus.listen(u"test"_s, {EventKind::Error, EventKind::DeployedState},
+                                [this](const EventBus::Events &events) -> Result<void> {
+                                    for (const auto &event : events) {
+                                        if (const auto *error = std::get_if<ErrorEvent>(&*event))
+                                            errors.push_back(*error);
+                                        else
+                                            states << channelStateName(
+                                                std::get<DeployedStateEvent>(*event).state);
+                                    }
+                                    return {};
+                                }))
     {}
     void finish() { m_listener.reset(); }
     QStringList names() const
     {
         QStringList all;
         for (const ErrorEvent &error : errors)
-            all << errorEventTypeName(error.type) + QLatin1Char(' ') + (error.metaDataId ? QString::number(*error.metaDataId) : QStringLiteral("-"));
+            all << errorEventTypeName(error.type) + QLatin1Char(' ')
+                    + (error.metaDataId ? QString::number(*error.metaDataId) : u"-"_s);
         return all;
     }
     std::vector<ErrorEvent> errors;
@@ -58,12 +62,10 @@ ScriptElement failingRule()
 
 Response refused()
 {
-    return PipelineHarness::failed(MessageStatus::Queued, QStringLiteral("Connection refused"));
+    return PipelineHarness::failed(MessageStatus::Queued, u"Connection refused"_s);
 }
 
 } // namespace
-
-Q_DECLARE_METATYPE(Arrange)
 
 class tst_ScriptsAndErrors : public QObject
 {
@@ -93,17 +95,18 @@ void tst_ScriptsAndErrors::preprocessors_data()
     QTest::addColumn<QString>("processedRaw"); // null: no row
     QTest::addColumn<QString>("encoded");
     const QString none;
-    QTest::newRow("none") << none << none << none << QStringLiteral("m");
-    QTest::newRow("global") << QStringLiteral("return message + 'g';") << none << QStringLiteral("mg") << QStringLiteral("mg");
-    QTest::newRow("channel sees the global result") << QStringLiteral("return message + 'g';") << QStringLiteral("return message + 'c';")
-                                                    << QStringLiteral("mgc") << QStringLiteral("mgc");
-    QTest::newRow("the channel's nothing leaves it") << QStringLiteral("return message + 'g';") << QStringLiteral("channelMap.put('x', 1);")
-                                                     << QStringLiteral("mg") << QStringLiteral("mg");
-    QTest::newRow("a global null leaves the message") << QStringLiteral("return null;") << QStringLiteral("return message + 'c';") << QStringLiteral("mc")
-                                                      << QStringLiteral("mc");
-    QTest::newRow("both return nothing") << QStringLiteral("var a = 1;") << QStringLiteral("var b = 2;") << none << QStringLiteral("m");
-    QTest::newRow("O17: shipped texts are absent") << QStringLiteral("// Modify the message below\nreturn message;") << QStringLiteral("/* ours */ return message;")
-                                                   << none << QStringLiteral("m");
+    QTest::newRow("none") << none << none << none << u"m"_s;
+    QTest::newRow("global") << u"return message + 'g';"_s << none << u"mg"_s << u"mg"_s;
+    QTest::newRow("channel sees the global result")
+        << u"return message + 'g';"_s << u"return message + 'c';"_s << u"mgc"_s << u"mgc"_s;
+    QTest::newRow("the channel's nothing leaves it")
+        << u"return message + 'g';"_s << u"channelMap.put('x', 1);"_s << u"mg"_s << u"mg"_s;
+    QTest::newRow("a global null leaves the message")
+        << u"return null;"_s << u"return message + 'c';"_s << u"mc"_s << u"mc"_s;
+    QTest::newRow("both return nothing") << u"var a = 1;"_s << u"var b = 2;"_s << none << u"m"_s;
+    QTest::newRow("O17: shipped texts are absent")
+        << u"// Modify the message below\nreturn message;"_s << u"/* ours */ return message;"_s
+        << none << u"m"_s;
 }
 
 void tst_ScriptsAndErrors::preprocessors()
@@ -130,16 +133,22 @@ void tst_ScriptsAndErrors::postprocessors_data()
     QTest::addColumn<QString>("answer");
     QTest::addColumn<bool>("failed");
     const QString none;
-    const QString says = QStringLiteral("return 'channel';");
-    QTest::newRow("channel") << says << none << QStringLiteral("SENT channel") << false;
-    QTest::newRow("global") << none << QStringLiteral("return 'global';") << QStringLiteral("SENT global") << false;
-    QTest::newRow("global wins") << says << QStringLiteral("return 'global';") << QStringLiteral("SENT global") << false;
-    QTest::newRow("a global null leaves it") << says << QStringLiteral("return null;") << QStringLiteral("SENT channel") << false;
-    QTest::newRow("global sees response") << QStringLiteral("return new Response(ERROR, 'bad');") << QStringLiteral("return response.getStatus() + ':' + response.getMessage();")
-                                          << QStringLiteral("SENT ERROR:bad") << false;
-    QTest::newRow("no response is null") << none << QStringLiteral("return String(response === null);") << QStringLiteral("SENT true") << false;
-    QTest::newRow("the channel has no response") << QStringLiteral("return typeof response;") << none << QStringLiteral("SENT undefined") << false;
-    QTest::newRow("the channel's fails: global does not run") << QStringLiteral("throw 'x';") << QStringLiteral("return 'global';") << none << true;
+    const QString says = u"return 'channel';"_s;
+    QTest::newRow("channel") << says << none << u"SENT channel"_s << false;
+    QTest::newRow("global") << none << u"return 'global';"_s << u"SENT global"_s << false;
+    QTest::newRow("global wins") << says << u"return 'global';"_s << u"SENT global"_s << false;
+    QTest::newRow("a global null leaves it")
+        << says << u"return null;"_s << u"SENT channel"_s << false;
+    QTest::newRow("global sees response")
+        << u"return new Response(ERROR, 'bad');"_s
+        << u"return response.getStatus() + ':' + response.getMessage();"_s << u"SENT ERROR:bad"_s
+        << false;
+    QTest::newRow("no response is null")
+        << none << u"return String(response === null);"_s << u"SENT true"_s << false;
+    QTest::newRow("the channel has no response")
+        << u"return typeof response;"_s << none << u"SENT undefined"_s << false;
+    QTest::newRow("the channel's fails: global does not run")
+        << u"throw 'x';"_s << u"return 'global';"_s << none << true;
 }
 
 void tst_ScriptsAndErrors::postprocessors()
@@ -157,59 +166,98 @@ void tst_ScriptsAndErrors::postprocessors()
     QVERIFY(result);
     QCOMPARE(result->response.has_value(), !answer.isNull());
     if (result->response)
-        QCOMPARE(statusName(result->response->status) + QLatin1Char(' ') + QString::fromUtf8(result->response->message), answer);
+        QCOMPARE(statusName(result->response->status) + QLatin1Char(' ')
+                     + QString::fromUtf8(result->response->message),
+                 answer);
     QCOMPARE(h.load(result->messageId).connectorMessages[0].postprocessorError.isEmpty(), !failed);
 }
 
 void tst_ScriptsAndErrors::aBadGlobalScriptIsNamedAtDeploy()
 {
     PipelineHarness h;
-    h.globalScripts.preprocessing = QStringLiteral("var a = 1;\nreturn (;");
+    h.globalScripts.preprocessing = u"var a = 1;\nreturn (;"_s;
     const auto deployed = h.deploy();
     QVERIFY(!deployed);
-    QVERIFY2(deployed.error().message.startsWith(QStringLiteral("Global preprocessor, line 2")), qPrintable(deployed.error().message));
+    QVERIFY2(deployed.error().message.startsWith(u"Global preprocessor, line 2"_s),
+             qPrintable(deployed.error().message));
 }
 
 void tst_ScriptsAndErrors::errorEvents_data()
 {
     QTest::addColumn<Arrange>("arrange");
     QTest::addColumn<QStringList>("expected");
-    const auto row = [](const char *name, Arrange arrange, const QStringList &expected) { QTest::newRow(name) << arrange << expected; };
-    const auto fails = QStringLiteral("throw 'no';");
+    const auto row = [](const char *name, Arrange arrange, const QStringList &expected) {
+        QTest::newRow(name) << arrange << expected;
+    };
+    const auto fails = u"throw 'no';"_s;
 
-    row("nothing fails", [](PipelineHarness &h) { h.addDestination(QStringLiteral("d"), [](auto &&...) { return PipelineHarness::sent(); }); }, {});
-    row("global preprocessor", [=](PipelineHarness &h) { h.globalScripts.preprocessing = fails; }, {QStringLiteral("PREPROCESSOR_SCRIPT 0")});
-    row("preprocessor", [=](PipelineHarness &h) { h.config.scripts.preprocessing = fails; }, {QStringLiteral("PREPROCESSOR_SCRIPT 0")});
-    row("postprocessor", [=](PipelineHarness &h) { h.config.scripts.postprocessing = fails; }, {QStringLiteral("POSTPROCESSOR_SCRIPT -")});
-    row("global postprocessor", [=](PipelineHarness &h) { h.globalScripts.postprocessing = fails; }, {QStringLiteral("POSTPROCESSOR_SCRIPT -")});
-    row("serializer", [](PipelineHarness &h) {
-        h.config.source.transformer.outbound.name = QStringLiteral("HL7V2"); // is made of XML, which the message is not
-    }, {QStringLiteral("SERIALIZER 0")});
-    row("source filter", [](PipelineHarness &h) { h.config.source.filter.rules = {failingRule()}; }, {QStringLiteral("FILTER 0")});
-    row("source transformer", [](PipelineHarness &h) { h.config.source.transformer.steps = {PipelineHarness::script("throw 'no';")}; }, {QStringLiteral("TRANSFORMER 0")});
-    row("a script's own", [](PipelineHarness &h) {
-        h.config.source.transformer.steps = {PipelineHarness::script("alerts.sendAlert('look at ' + msg);")};
-    }, {QStringLiteral("USER_DEFINED_TRANSFORMER 0")});
-    row("destination filter", [](PipelineHarness &h) {
-        h.addDestination(QStringLiteral("d"), [](auto &&...) { return PipelineHarness::sent(); }).filter.rules = {failingRule()};
-    }, {QStringLiteral("FILTER 1")});
-    row("send", [](PipelineHarness &h) { h.addDestination(QStringLiteral("d"), [](auto &&...) { return refused(); }); }, {QStringLiteral("DESTINATION_CONNECTOR 1")});
-    row("each attempt", [](PipelineHarness &h) {
-        ConnectorConfig &d = h.addDestination(QStringLiteral("d"), [](auto &&...) { return refused(); });
-        d.properties.set("destinationConnectorProperties/retryCount", "2");
-        d.properties.set("destinationConnectorProperties/retryIntervalMillis", "0");
-    }, {QStringLiteral("DESTINATION_CONNECTOR 1"), QStringLiteral("DESTINATION_CONNECTOR 1"), QStringLiteral("DESTINATION_CONNECTOR 1")});
-    row("response validation", [](PipelineHarness &h) {
-        ConnectorConfig &d = h.addDestination(QStringLiteral("d"), [](auto &&...) {
-            Response nack = PipelineHarness::sent("MSH|^~\\&|A|B|C|D|1||ACK|1|P|2.5\rMSA|AE|1|bad\r");
-            nack.check = ResponseCheck::Validate;
-            return nack;
-        });
-        d.responseTransformer->inbound.name = d.responseTransformer->outbound.name = QStringLiteral("HL7V2");
-    }, {QStringLiteral("RESPONSE_VALIDATION 1")});
-    row("response transformer", [](PipelineHarness &h) {
-        h.addDestination(QStringLiteral("d"), [](auto &&...) { return PipelineHarness::sent("ok"); }).responseTransformer->steps = {PipelineHarness::script("throw 'no';")};
-    }, {QStringLiteral("RESPONSE_TRANSFORMER 1")});
+    row("nothing fails",
+        [](PipelineHarness &h) {
+            h.addDestination(u"d"_s, [](auto &&...) { return PipelineHarness::sent(); });
+        },
+        {});
+    row("global preprocessor", [=](PipelineHarness &h) { h.globalScripts.preprocessing = fails; },
+        {u"PREPROCESSOR_SCRIPT 0"_s});
+    row("preprocessor", [=](PipelineHarness &h) { h.config.scripts.preprocessing = fails; },
+        {u"PREPROCESSOR_SCRIPT 0"_s});
+    row("postprocessor", [=](PipelineHarness &h) { h.config.scripts.postprocessing = fails; },
+        {u"POSTPROCESSOR_SCRIPT -"_s});
+    row("global postprocessor", [=](PipelineHarness &h) { h.globalScripts.postprocessing = fails; },
+        {u"POSTPROCESSOR_SCRIPT -"_s});
+    row("serializer",
+        [](PipelineHarness &h) {
+            h.config.source.transformer.outbound.name =
+                u"HL7V2"_s; // is made of XML, which the message is not
+        },
+        {u"SERIALIZER 0"_s});
+    row("source filter", [](PipelineHarness &h) { h.config.source.filter.rules = {failingRule()}; },
+        {u"FILTER 0"_s});
+    row("source transformer",
+        [](PipelineHarness &h) {
+            h.config.source.transformer.steps = {PipelineHarness::script("throw 'no';")};
+        },
+        {u"TRANSFORMER 0"_s});
+    row("a script's own",
+        [](PipelineHarness &h) {
+            h.config.source.transformer.steps = {
+                PipelineHarness::script("alerts.sendAlert('look at ' + msg);")};
+        },
+        {u"USER_DEFINED_TRANSFORMER 0"_s});
+    row("destination filter",
+        [](PipelineHarness &h) {
+            h.addDestination(u"d"_s, [](auto &&...) {
+                 return PipelineHarness::sent();
+             }).filter.rules = {failingRule()};
+        },
+        {u"FILTER 1"_s});
+    row("send",
+        [](PipelineHarness &h) { h.addDestination(u"d"_s, [](auto &&...) { return refused(); }); },
+        {u"DESTINATION_CONNECTOR 1"_s});
+    row("each attempt",
+        [](PipelineHarness &h) {
+            ConnectorConfig &d = h.addDestination(u"d"_s, [](auto &&...) { return refused(); });
+            d.properties.set("destinationConnectorProperties/retryCount", "2");
+            d.properties.set("destinationConnectorProperties/retryIntervalMillis", "0");
+        },
+        {u"DESTINATION_CONNECTOR 1"_s, u"DESTINATION_CONNECTOR 1"_s, u"DESTINATION_CONNECTOR 1"_s});
+    row("response validation",
+        [](PipelineHarness &h) {
+            ConnectorConfig &d = h.addDestination(u"d"_s, [](auto &&...) {
+                Response nack = PipelineHarness::sent(
+                    "MSH|^~\\&|A|B|C|D|1||ACK|1|P|2.5\rMSA|AE|1|bad\r");
+                nack.check = ResponseCheck::Validate;
+                return nack;
+            });
+            d.responseTransformer->inbound.name = d.responseTransformer->outbound.name = u"HL7V2"_s;
+        },
+        {u"RESPONSE_VALIDATION 1"_s});
+    row("response transformer",
+        [](PipelineHarness &h) {
+            h.addDestination(u"d"_s, [](auto &&...) {
+                 return PipelineHarness::sent("ok");
+             }).responseTransformer->steps = {PipelineHarness::script("throw 'no';")};
+        },
+        {u"RESPONSE_TRANSFORMER 1"_s});
 }
 
 void tst_ScriptsAndErrors::errorEvents()
@@ -230,23 +278,46 @@ void tst_ScriptsAndErrors::aFailureIsLoggedOnce_data()
     QTest::addColumn<Arrange>("arrange");
     QTest::addColumn<QString>("connector");
     QTest::addColumn<QString>("reason");
-    const auto row = [](const char *name, Arrange arrange, const char *connector, const char *reason) {
-        QTest::newRow(name) << arrange << QString::fromLatin1(connector) << QString::fromLatin1(reason);
+    const auto row = [](const char *name, Arrange arrange, const char *connector,
+                        const char *reason) {
+        QTest::newRow(name) << arrange << QString::fromLatin1(connector)
+                            << QString::fromLatin1(reason);
     };
-    row("preprocessor", [](PipelineHarness &h) { h.config.scripts.preprocessing = QStringLiteral("throw 'no';"); }, "Source", "Preprocessor error: no");
-    row("postprocessor", [](PipelineHarness &h) { h.config.scripts.postprocessing = QStringLiteral("throw 'no';"); }, "Source", "Postprocessor error: no");
-    row("source filter", [](PipelineHarness &h) { h.config.source.filter.rules = {failingRule()}; }, "Source", "Filter error: no");
-    row("destination transformer", [](PipelineHarness &h) {
-        h.addDestination(QStringLiteral("d"), [](auto &&...) { return PipelineHarness::sent(); }).transformer.steps = {PipelineHarness::script("throw 'no';")};
-    }, "d", "Transformer error: no");
-    row("each attempt fails", [](PipelineHarness &h) {
-        ConnectorConfig &d = h.addDestination(QStringLiteral("d"), [](auto &&...) { return refused(); });
-        d.properties.set("destinationConnectorProperties/retryCount", "2");
-        d.properties.set("destinationConnectorProperties/retryIntervalMillis", "0");
-    }, "d", "Connection refused");
-    row("response transformer", [](PipelineHarness &h) {
-        h.addDestination(QStringLiteral("d"), [](auto &&...) { return PipelineHarness::sent("ok"); }).responseTransformer->steps = {PipelineHarness::script("throw 'no';")};
-    }, "d", "Response Transformer error: no");
+    row(
+        "preprocessor",
+        [](PipelineHarness &h) { h.config.scripts.preprocessing = u"throw 'no';"_s; }, "Source",
+        "Preprocessor error: no");
+    row(
+        "postprocessor",
+        [](PipelineHarness &h) { h.config.scripts.postprocessing = u"throw 'no';"_s; }, "Source",
+        "Postprocessor error: no");
+    row(
+        "source filter", [](PipelineHarness &h) { h.config.source.filter.rules = {failingRule()}; },
+        "Source", "Filter error: no");
+    row(
+        "destination transformer",
+        [](PipelineHarness &h) {
+            h.addDestination(u"d"_s, [](auto &&...) {
+                 return PipelineHarness::sent();
+             }).transformer.steps = {PipelineHarness::script("throw 'no';")};
+        },
+        "d", "Transformer error: no");
+    row(
+        "each attempt fails",
+        [](PipelineHarness &h) {
+            ConnectorConfig &d = h.addDestination(u"d"_s, [](auto &&...) { return refused(); });
+            d.properties.set("destinationConnectorProperties/retryCount", "2");
+            d.properties.set("destinationConnectorProperties/retryIntervalMillis", "0");
+        },
+        "d", "Connection refused");
+    row(
+        "response transformer",
+        [](PipelineHarness &h) {
+            h.addDestination(u"d"_s, [](auto &&...) {
+                 return PipelineHarness::sent("ok");
+             }).responseTransformer->steps = {PipelineHarness::script("throw 'no';")};
+        },
+        "d", "Response Transformer error: no");
 }
 
 void tst_ScriptsAndErrors::aFailureIsLoggedOnce()
@@ -261,7 +332,7 @@ void tst_ScriptsAndErrors::aFailureIsLoggedOnce()
     std::erase_if(lines, [](const LogEntry &line) { return line.level < LogLevel::Warning; });
     QCOMPARE(lines.size(), size_t(1));
     QCOMPARE(lines[0].level, LogLevel::Error);
-    QCOMPARE(lines[0].text, QStringLiteral("A message failed"));
+    QCOMPARE(lines[0].text, u"A message failed"_s);
     QCOMPARE(lines[0].field(u"channel"), h.config.name);
     QCOMPARE(lines[0].field(u"message").toLongLong(), message.messageId);
     QTEST(lines[0].field(u"connector"), "connector");
@@ -272,8 +343,9 @@ void tst_ScriptsAndErrors::anErrorEventTellsWhereItHappened()
 {
     PipelineHarness h;
     Published published(h.eventBus);
-    h.addDestination(QStringLiteral("Lab"), [](auto &&...) { return PipelineHarness::sent(); }).transformer.steps = {
-        PipelineHarness::script("\nnothing.there = 1;")};
+    h.addDestination(u"Lab"_s, [](auto &&...) {
+         return PipelineHarness::sent();
+     }).transformer.steps = {PipelineHarness::script("\nnothing.there = 1;")};
     QVERIFY(h.deploy());
     const Message message = h.process("m");
     published.finish();
@@ -282,10 +354,11 @@ void tst_ScriptsAndErrors::anErrorEventTellsWhereItHappened()
     QCOMPARE(error.channelId, h.config.id);
     QCOMPARE(error.channelName, h.config.name);
     QCOMPARE(error.messageId, std::optional(message.messageId));
-    QCOMPARE(error.connectorName, QStringLiteral("Lab"));
-    QCOMPARE(error.connectorType, QStringLiteral("Test Destination"));
+    QCOMPARE(error.connectorName, u"Lab"_s);
+    QCOMPARE(error.connectorType, u"Test Destination"_s);
     QCOMPARE(error.error, h.connectorMessage(message, 1)->processingError); // what is stored, whole
-    QVERIFY2(errorMessageLine(error.error).startsWith(QStringLiteral("ReferenceError")), qPrintable(error.error));
+    QVERIFY2(errorMessageLine(error.error).startsWith(u"ReferenceError"_s),
+             qPrintable(error.error));
     QVERIFY(error.time > 0);
     QVERIFY(!error.isFromAlert);
 
@@ -293,7 +366,7 @@ void tst_ScriptsAndErrors::anErrorEventTellsWhereItHappened()
     Published later(h.eventBus);
     RawMessage raw;
     raw.content = "m";
-    raw.sourceMap.insert(MapKey::alertId, QStringLiteral("a"));
+    raw.sourceMap.insert(MapKey::alertId, u"a"_s);
     QVERIFY(h.channel().dispatch(std::move(raw), Channel::Admission::Normal));
     later.finish();
     QCOMPARE(later.errors.size(), size_t(1));
@@ -304,24 +377,26 @@ void tst_ScriptsAndErrors::anAttachmentHandlerThatFails()
 {
     PipelineHarness h;
     Published published(h.eventBus);
-    h.config.attachmentHandler.type = QStringLiteral("JavaScript");
-    h.config.attachmentHandler.properties.insert(QStringLiteral("javascript.script"), QStringLiteral("throw 'no';"));
+    h.config.attachmentHandler.type = u"JavaScript"_s;
+    h.config.attachmentHandler.properties.insert(u"javascript.script"_s, u"throw 'no';"_s);
     QVERIFY(h.deploy());
     QVERIFY(!h.dispatch("m")); // nothing of it is stored
     published.finish();
-    QCOMPARE(published.names(), QStringList{QStringLiteral("ATTACHMENT_HANDLER 0")});
+    QCOMPARE(published.names(), QStringList{u"ATTACHMENT_HANDLER 0"_s});
 }
 
 void tst_ScriptsAndErrors::lifecycleScriptsThatFail()
 {
     PipelineHarness h;
     Published published(h.eventBus);
-    h.config.scripts.deploy = QStringLiteral("alerts.sendAlert('deploying'); throw 'no';");
-    h.config.scripts.undeploy = QStringLiteral("throw 'no';");
+    h.config.scripts.deploy = u"alerts.sendAlert('deploying'); throw 'no';"_s;
+    h.config.scripts.undeploy = u"throw 'no';"_s;
     QVERIFY(!h.deploy());
     h.channel().runUndeployScript();
     published.finish();
-    QCOMPARE(published.names(), QStringList({QStringLiteral("USER_DEFINED_TRANSFORMER -"), QStringLiteral("DEPLOY_SCRIPT -"), QStringLiteral("UNDEPLOY_SCRIPT -")}));
+    QCOMPARE(published.names(),
+             QStringList(
+                 {u"USER_DEFINED_TRANSFORMER -"_s, u"DEPLOY_SCRIPT -"_s, u"UNDEPLOY_SCRIPT -"_s}));
     QVERIFY(!published.errors.front().messageId);
 }
 
@@ -334,7 +409,8 @@ void tst_ScriptsAndErrors::aHaltIsNoError()
         inside = true;
         return std::optional<Response>();
     };
-    h.config.source.transformer.steps = {PipelineHarness::script("router.routeMessage('x', 'y'); for (;;) ;")};
+    h.config.source.transformer.steps = {
+        PipelineHarness::script("router.routeMessage('x', 'y'); for (;;) ;")};
     QVERIFY(h.deploy());
     std::thread sender([&h] { (void)h.dispatch("m").ok(); });
     QTRY_VERIFY(inside);
@@ -353,7 +429,8 @@ void tst_ScriptsAndErrors::eachChangeOfStateIsTold()
     QVERIFY(h.channel().resume());
     h.channel().stop();
     published.finish();
-    QCOMPARE(published.states.join(QLatin1Char(' ')), QStringLiteral("STARTING STARTED PAUSING PAUSED STARTED STOPPING STOPPED"));
+    QCOMPARE(published.states.join(QLatin1Char(' ')),
+             u"STARTING STARTED PAUSING PAUSED STARTED STOPPING STOPPED"_s);
 }
 
 MILLRACE_TEST(tst_ScriptsAndErrors)

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The source queue (spec/engine.md section 7): a message is answered when it is stored, and processed later, in order.
-#include "tests/support/test_main.h"
+// The source queue (spec/engine.md section 7): a message is answered when it is stored, and
+// processed later, in order.
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "tests/support/pipeline_harness.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -30,7 +32,7 @@ public:
             const bool passed = m_changed.wait(lock, stop, [this] { return m_open; });
             --m_inside;
             if (!passed)
-                return PipelineHarness::failed(MessageStatus::Queued, QStringLiteral("halted"));
+                return PipelineHarness::failed(MessageStatus::Queued, u"halted"_s);
             m_passed.push_back(m.value("template"));
             return PipelineHarness::sent("reply");
         };
@@ -71,9 +73,16 @@ class FullDiskStore : public MessageStore
 {
 public:
     explicit FullDiskStore(MessageStore &real) : m_real(real) {}
-    Result<void> openChannel(const ChannelId &id, const std::vector<MetaDataColumn> &columns) override { return m_real.openChannel(id, columns); }
+    Result<void> openChannel(const ChannelId &id,
+                             const std::vector<MetaDataColumn> &columns) override
+    {
+        return m_real.openChannel(id, columns);
+    }
     Result<void> removeChannel(const ChannelId &id) override { return m_real.removeChannel(id); }
-    Result<MessageId> nextMessageId(const ChannelId &id) override { return m_real.nextMessageId(id); }
+    Result<MessageId> nextMessageId(const ChannelId &id) override
+    {
+        return m_real.nextMessageId(id);
+    }
     CommitTicket submit(WriteBatch batch, Durability durability) override
     {
         const bool refused = fullFor && *fullFor == batch.transaction();
@@ -82,12 +91,22 @@ public:
     }
     Result<void> wait(const CommitTicket &ticket) override
     {
-        return ticket.state() ? m_real.wait(ticket) : Result<void>(Error{ErrorCode::Io, QStringLiteral("database or disk is full")});
+        return ticket.state() ? m_real.wait(ticket)
+                              : Result<void>(Error{ErrorCode::Io, u"database or disk is full"_s});
     }
     ChannelStatistics statistics(const ChannelId &id) override { return m_real.statistics(id); }
-    Result<void> removeAllMessages(const ChannelId &id) override { return m_real.removeAllMessages(id); }
-    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override { return m_real.removeMessages(removal); }
-    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override { return m_real.clearStatistics(clearing); }
+    Result<void> removeAllMessages(const ChannelId &id) override
+    {
+        return m_real.removeAllMessages(id);
+    }
+    Result<RemovalCounts> removeMessages(const MessageRemoval &removal) override
+    {
+        return m_real.removeMessages(removal);
+    }
+    Result<void> clearStatistics(const ClearStatisticsRequest &clearing) override
+    {
+        return m_real.clearStatistics(clearing);
+    }
     std::unique_ptr<MessageReader> openReader() override { return m_real.openReader(); }
 
     std::optional<Transaction> fullFor; // set while nothing runs, or before what is to fail
@@ -97,7 +116,8 @@ private:
     MessageStore &m_real;
 };
 
-void useSourceQueue(PipelineHarness &h, const QByteArray &response = "Auto-generate (Before processing)")
+void useSourceQueue(PipelineHarness &h,
+                    const QByteArray &response = "Auto-generate (Before processing)")
 {
     h.config.source.properties.set("sourceConnectorProperties/respondAfterProcessing", "false");
     h.config.source.properties.set("sourceConnectorProperties/responseVariable", response);
@@ -143,7 +163,7 @@ private Q_SLOTS:
     void stopEndsTheMessageInHand();
     void haltLeavesAllToTheNextStart();
     void olderUnfinishedMessagesComeFirst(); // cases/bugs.md 1, with the queue on
-    void rawModeKeepsTheSourceMap();         // cases/bugs.md 7
+    void rawModeKeepsTheSourceMap(); // cases/bugs.md 7
     void modesThatKeepTooLittleAreRefused_data();
     void modesThatKeepTooLittleAreRefused();
     void aFailingStoreIsTriedAgain();
@@ -157,8 +177,8 @@ void TestSourceQueue::theReplyLeavesBeforeTheMessageIsProcessed()
     Gate gate;
     PipelineHarness h;
     useSourceQueue(h);
-    h.config.scripts.postprocessing = QStringLiteral("return 'done';");
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.config.scripts.postprocessing = u"return 'done';"_s;
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     {
@@ -189,8 +209,10 @@ void TestSourceQueue::otherResponsesActAsTheTwoThatArePossible_data()
     QTest::addColumn<bool>("isAnswered");
     QTest::addColumn<bool>("isWarnedOf");
     QTest::newRow("before") << QByteArray("Auto-generate (Before processing)") << true << false;
-    QTest::newRow("after source") << QByteArray("Auto-generate (After source transformer)") << true << true;
-    QTest::newRow("completed") << QByteArray("Auto-generate (Destinations completed)") << true << true;
+    QTest::newRow("after source") << QByteArray("Auto-generate (After source transformer)") << true
+                                  << true;
+    QTest::newRow("completed") << QByteArray("Auto-generate (Destinations completed)") << true
+                               << true;
     QTest::newRow("none") << QByteArray("None") << false << false;
     QTest::newRow("postprocessor") << QByteArray("Postprocessor") << false << true;
     QTest::newRow("d1") << QByteArray("d1") << false << true;
@@ -207,7 +229,9 @@ void TestSourceQueue::otherResponsesActAsTheTwoThatArePossible()
     useSourceQueue(h, setting);
     QVERIFY(h.deploy());
     const auto after = Log::after(before);
-    QCOMPARE(std::any_of(after.begin(), after.end(), [](const LogEntry &e) { return e.text.contains(QStringLiteral("source queue on")); }), isWarnedOf);
+    QCOMPARE(std::any_of(after.begin(), after.end(),
+                         [](const LogEntry &e) { return e.text.contains(u"source queue on"_s); }),
+             isWarnedOf);
     const auto result = h.dispatch("x");
     QVERIFY(result);
     QCOMPARE(result->response.has_value(), isAnswered);
@@ -220,8 +244,9 @@ void TestSourceQueue::anAcknowledgementThatFailsHoldsNothingUp()
     Gate gate;
     PipelineHarness h;
     useSourceQueue(h);
-    h.config.source.transformer.inbound.name = h.config.source.transformer.outbound.name = QStringLiteral("HL7V2");
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.config.source.transformer.inbound.name = h.config.source.transformer.outbound.name =
+        u"HL7V2"_s;
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     const auto result = h.dispatch("short");
     QVERIFY(result);
@@ -233,13 +258,14 @@ void TestSourceQueue::anAcknowledgementThatFailsHoldsNothingUp()
     QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Sent);
 }
 
-// The receiving thread stores what became of the reply while the queue's thread stores what became of the message.
+// The receiving thread stores what became of the reply while the queue's thread stores what became
+// of the message.
 void TestSourceQueue::errorsOfBothThreadsAreKept()
 {
     PipelineHarness h;
     useSourceQueue(h);
     h.config.source.transformer.steps = {PipelineHarness::script("throw 'broken';")};
-    h.config.scripts.postprocessing = QStringLiteral("throw 'broken too';");
+    h.config.scripts.postprocessing = u"throw 'broken too';"_s;
     QVERIFY(h.deploy());
     const auto readCode = [&](MessageId id) {
         MessageQuery query;
@@ -253,16 +279,16 @@ void TestSourceQueue::errorsOfBothThreadsAreKept()
     };
     auto before = h.dispatch("x");
     QVERIFY(before);
-    before->delivered(QStringLiteral("gone"));
+    before->delivered(u"gone"_s);
     auto after = h.dispatch("y");
     QVERIFY(after);
     QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
-    after->delivered(QStringLiteral("gone"));
+    after->delivered(u"gone"_s);
     for (const MessageId id : {1, 2}) {
         const ConnectorMessage source = h.load(id).connectorMessages[0];
-        QVERIFY(source.processingError.contains(QStringLiteral("broken")));
-        QVERIFY(source.postprocessorError.contains(QStringLiteral("broken too")));
-        QCOMPARE(source.responseError, QStringLiteral("gone"));
+        QVERIFY(source.processingError.contains(u"broken"_s));
+        QVERIFY(source.postprocessorError.contains(u"broken too"_s));
+        QCOMPARE(source.responseError, u"gone"_s);
         QCOMPARE(readCode(id), 7);
     }
 }
@@ -273,7 +299,7 @@ void TestSourceQueue::contentIsRemovedWhicheverThreadIsLast()
     useSourceQueue(h);
     h.config.removeContentOnCompletion = true;
     Gate gate;
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     {
@@ -303,8 +329,9 @@ void TestSourceQueue::oneThreadKeepsTheOrderOfCommits()
     Gate gate;
     PipelineHarness h;
     useSourceQueue(h);
-    h.config.source.properties.set("sourceConnectorProperties/queueBufferSize", "5"); // most are read back from the store
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.config.source.properties.set("sourceConnectorProperties/queueBufferSize",
+                                   "5"); // most are read back from the store
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 60));
@@ -324,14 +351,14 @@ void TestSourceQueue::threadsAreAsManyAsTheProcessingThreads()
     PipelineHarness h;
     useSourceQueue(h);
     h.config.source.properties.set("sourceConnectorProperties/processingThreads", "3");
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 10));
     QTRY_COMPARE(gate.inside(), 3);
     QStringList names;
     for (const QString &name : ThreadName::all()) {
-        if (name.contains(QStringLiteral("Test Destination Process Thread")))
+        if (name.contains(u"Test Destination Process Thread"_s))
             names += name;
     }
     QCOMPARE(names.size(), 3);
@@ -339,9 +366,14 @@ void TestSourceQueue::threadsAreAsManyAsTheProcessingThreads()
     QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
     QByteArrayList passed = gate.passed();
     QCOMPARE(passed.size(), 10);
-    QTRY_VERIFY(std::ranges::count_if(ThreadName::all(), [](const QString &name) {
-        return name.startsWith(QStringLiteral("Source Queue Thread ")) && name.endsWith(QStringLiteral("on Test channel (11111111-2222-3333-4444-555555555555)"));
-    }) == 3);
+    QTRY_VERIFY(std::ranges::count_if(
+                    ThreadName::all(),
+                    [](const QString &name) {
+                        return name.startsWith(u"Source Queue Thread "_s)
+                            && name.endsWith(
+                                u"on Test channel (11111111-2222-3333-4444-555555555555)"_s);
+                    })
+                == 3);
 }
 
 void TestSourceQueue::thePermitIsForReceivingOnly()
@@ -349,7 +381,7 @@ void TestSourceQueue::thePermitIsForReceivingOnly()
     Gate gate;
     PipelineHarness h;
     useSourceQueue(h);
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     auto first = h.dispatch("1"); // its reply is not delivered yet
@@ -366,17 +398,19 @@ void TestSourceQueue::theChannelMaySendToItself()
     PipelineHarness h;
     useSourceQueue(h);
     std::atomic<int> refused = 0;
-    h.addDestination(QStringLiteral("loop"), [&](const OutgoingMessage &m, std::stop_token) {
+    h.addDestination(u"loop"_s, [&](const OutgoingMessage &m, std::stop_token) {
         RawMessage raw;
         raw.content = m.value("template") + "+";
         raw.heldChannels = m.heldChannels;
-        if (raw.content.size() < 5 && !h.channel().dispatch(std::move(raw), Channel::Admission::Normal))
+        if (raw.content.size() < 5
+            && !h.channel().dispatch(std::move(raw), Channel::Admission::Normal))
             ++refused;
         return PipelineHarness::sent();
     });
     QVERIFY(h.deploy());
     QVERIFY(h.dispatch("x"));
-    QTRY_COMPARE(h.store().statistics(h.config.id).channel.lifetime.sent, qint64(4)); // x, x+, x++, x+++
+    QTRY_COMPARE(h.store().statistics(h.config.id).channel.lifetime.sent,
+                 qint64(4)); // x, x+, x++, x+++
     QCOMPARE(refused.load(), 0);
 }
 
@@ -385,7 +419,7 @@ void TestSourceQueue::pauseDrainsTheQueue()
     Gate gate;
     PipelineHarness h;
     useSourceQueue(h);
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 5));
@@ -403,7 +437,7 @@ void TestSourceQueue::stopEndsTheMessageInHand()
     Gate gate;
     PipelineHarness h;
     useSourceQueue(h);
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 5));
@@ -428,14 +462,15 @@ void TestSourceQueue::haltLeavesAllToTheNextStart()
     Gate gate;
     PipelineHarness h;
     useSourceQueue(h);
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 5));
     QTRY_COMPARE(gate.inside(), 1);
     h.channel().halt();
     QCOMPARE(gate.passed(), QByteArrayList());
-    QCOMPARE(h.connectorMessage(h.load(1), 1)->status, MessageStatus::Received); // its source is done
+    QCOMPARE(h.connectorMessage(h.load(1), 1)->status,
+             MessageStatus::Received); // its source is done
     QCOMPARE(h.load(2).connectorMessages[0].status, MessageStatus::Received);
     QCOMPARE(h.channel().sourceQueueSize(), qint64(4));
     gate.open();
@@ -454,13 +489,17 @@ void TestSourceQueue::olderUnfinishedMessagesComeFirst()
     PipelineHarness h;
     useSourceQueue(h);
     h.config.source.properties.set("sourceConnectorProperties/processingThreads", "2");
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     // 1 and 3 get into the destination, 2 is cut in the source's transformer.
-    h.config.source.transformer.steps = {PipelineHarness::script(
-        "if (msg == '2' && $gc('halted') != 'yes') { router.routeMessageByChannelId('inside', ''); while (true) {} }")};
+    h.config.source.transformer.steps = {
+        PipelineHarness::script("if (msg == '2' && $gc('halted') != 'yes') { "
+                                "router.routeMessageByChannelId('inside', ''); while (true) {} }")};
     h.config.clearGlobalChannelMap = false;
     std::atomic<bool> inside = false;
-    h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> { inside = true; return std::optional<Response>(); };
+    h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
+        inside = true;
+        return std::optional<Response>();
+    };
     QVERIFY(h.deploy());
     dispatchAll(h, {"1"});
     QTRY_COMPARE(gate.passed(), QByteArrayList{"1"});
@@ -473,7 +512,7 @@ void TestSourceQueue::olderUnfinishedMessagesComeFirst()
 
     gate.open();
     h.config.source.properties.set("sourceConnectorProperties/processingThreads", "1");
-    h.config.scripts.deploy = QStringLiteral("globalChannelMap.put('halted', 'yes');");
+    h.config.scripts.deploy = u"globalChannelMap.put('halted', 'yes');"_s;
     QVERIFY(h.deploy());
     QTRY_COMPARE(gate.passed(), numbers(1, 6));
 }
@@ -485,8 +524,8 @@ void TestSourceQueue::rawModeKeepsTheSourceMap()
     useSourceQueue(h);
     h.config.storageMode = StorageMode::Raw;
     h.config.source.properties.set("sourceConnectorProperties/queueBufferSize", "5");
-    h.config.metaDataColumns = {{QStringLiteral("FILE"), MetaDataColumnType::String, QStringLiteral("originalFilename")}};
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.config.metaDataColumns = {{u"FILE"_s, MetaDataColumnType::String, u"originalFilename"_s}};
+    h.addDestination(u"one"_s, gate.send());
     h.config.destinations[0].properties.set("template", "${originalFilename}");
     QVERIFY(h.deploy());
     gate.close();
@@ -494,7 +533,7 @@ void TestSourceQueue::rawModeKeepsTheSourceMap()
     for (int i = 1; i <= 20; ++i) {
         RawMessage raw;
         raw.content = "content";
-        raw.sourceMap.insert(QStringLiteral("originalFilename"), QStringLiteral("%1.hl7").arg(i));
+        raw.sourceMap.insert(u"originalFilename"_s, u"%1.hl7"_s.arg(i));
         expected += QByteArray::number(i) + ".hl7";
         QVERIFY(h.channel().dispatch(std::move(raw), Channel::Admission::Normal));
     }
@@ -504,7 +543,8 @@ void TestSourceQueue::rawModeKeepsTheSourceMap()
     for (int i = 1; i <= 20; ++i) {
         const Message message = h.load(i);
         QVERIFY(message.processed);
-        QCOMPARE(message.connectorMessages[0].metaData.value(QStringLiteral("FILE")).toText(), QString::fromUtf8(expected[i - 1]));
+        QCOMPARE(message.connectorMessages[0].metaData.value(u"FILE"_s).toText(),
+                 QString::fromUtf8(expected[i - 1]));
         QCOMPARE(h.connectorMessage(message, 1)->status, MessageStatus::Sent);
     }
 }
@@ -514,7 +554,8 @@ void TestSourceQueue::modesThatKeepTooLittleAreRefused_data()
     QTest::addColumn<int>("mode");
     QTest::addColumn<bool>("isAllowed");
     for (const StorageMode mode : allStorageModes)
-        QTest::addRow("%s", qPrintable(storageModeName(mode))) << int(mode) << (mode != StorageMode::Metadata && mode != StorageMode::Disabled);
+        QTest::addRow("%s", qPrintable(storageModeName(mode)))
+            << int(mode) << (mode != StorageMode::Metadata && mode != StorageMode::Disabled);
 }
 
 void TestSourceQueue::modesThatKeepTooLittleAreRefused()
@@ -527,7 +568,8 @@ void TestSourceQueue::modesThatKeepTooLittleAreRefused()
     const auto deployed = h.deploy();
     QCOMPARE(deployed.ok(), isAllowed);
     if (!isAllowed)
-        QVERIFY2(deployed.error().message.contains(storageModeName(StorageMode(mode))), qPrintable(deployed.error().message));
+        QVERIFY2(deployed.error().message.contains(storageModeName(StorageMode(mode))),
+                 qPrintable(deployed.error().message));
 }
 
 void TestSourceQueue::aFailingStoreIsTriedAgain()
@@ -541,7 +583,7 @@ void TestSourceQueue::aFailingStoreIsTriedAgain()
         disk = wrapped.get();
         return wrapped;
     });
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     QVERIFY(h.channel().pause());
     disk->fullFor = Transaction::Source;
@@ -567,7 +609,7 @@ void TestSourceQueue::aMessageThatOthersEndedIsForgotten()
     Gate gate;
     PipelineHarness h;
     useSourceQueue(h);
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 3));
@@ -589,7 +631,7 @@ void TestSourceQueue::switchedOffTheBacklogIsRecovered()
     Gate gate;
     PipelineHarness h;
     useSourceQueue(h);
-    h.addDestination(QStringLiteral("one"), gate.send());
+    h.addDestination(u"one"_s, gate.send());
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 5));
@@ -607,14 +649,14 @@ void TestSourceQueue::aDestinationAddedLaterGetsNoQueuedMessage()
     Gate a, b;
     PipelineHarness h;
     useSourceQueue(h);
-    h.addDestination(QStringLiteral("A"), a.send());
+    h.addDestination(u"A"_s, a.send());
     QVERIFY(h.deploy());
     a.close();
     dispatchAll(h, numbers(1, 3));
     QTRY_COMPARE(a.inside(), 1);
     h.channel().halt();
     a.open();
-    h.addDestination(QStringLiteral("B"), b.send());
+    h.addDestination(u"B"_s, b.send());
     QVERIFY(h.deploy());
     dispatchAll(h, {"4"});
     QTRY_COMPARE(a.passed(), numbers(1, 4));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/channel/spi/template_text.h"
+#include "tests/support/test_main.h"
 
 #include "engine/model/response.h"
 #include "engine/script/script_array.h"
@@ -37,7 +38,9 @@ void TestTemplateText::renders_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QByteArray>("expected");
-    const auto row = [](const char *text, const char *expected) { QTest::newRow(text) << QByteArray(text) << QByteArray(expected); };
+    const auto row = [](const char *text, const char *expected) {
+        QTest::newRow(text) << QByteArray(text) << QByteArray(expected);
+    };
     row("no reference", "no reference");
     row("${message.encodedData}", "ENC");
     row("$message.encodedData", "ENC");
@@ -55,14 +58,18 @@ void TestTemplateText::renders_data()
     row("${maps.get('with space')}", "spaced");
     row("${http-code}", "200");
     row("$5 and $$ and ${1first} $only_channel", "$5 and $$ and ${1first} c");
-    row("$only_channel and ${with space}", "$only_channel and ${with space}"); // no template: stays as a whole
+    row("$only_channel and ${with space}",
+        "$only_channel and ${with space}"); // no template: stays as a whole
     row("${unclosed", "${unclosed");
     row("#if(1)y#end", "#if(1)y#end"); // without a '$' it is no template
     row("#if($only_channel)y#end#stop", "y");
     row("${array} ${array.length} ${array[1]} ${object} ${object.k}", "a,b 2 b [object Object] v");
-    row("${javaList} ${javaMap} ${javaMap.k} ${javaDate}", "[x, 1.0] {k=v} v Thu Jan 01 00:00:00 UTC 1970");
-    row("#foreach($x in $array)<$x>#end ${reply.status} ${reply.message} ${reply}", "<a><b> SENT done done");
-    row("${maps.get('key')} ${maps.key} ${maps}x", "channel channel com.mirth.connect.util.ValueReplacer.MapToolx");
+    row("${javaList} ${javaMap} ${javaMap.k} ${javaDate}",
+        "[x, 1.0] {k=v} v Thu Jan 01 00:00:00 UTC 1970");
+    row("#foreach($x in $array)<$x>#end ${reply.status} ${reply.message} ${reply}",
+        "<a><b> SENT done done");
+    row("${maps.get('key')} ${maps.key} ${maps}x",
+        "channel channel com.mirth.connect.util.ValueReplacer.MapToolx");
     row("${maps.maps} ${maps.get('nope')}", "a variable ${maps.get('nope')}");
     row("${message.source}/${message.type}/${message.id}", "SENDFAC//42");
     row("${message.encodedData.length()} ${message.getEncodedData().toLowerCase()}", "3 enc");
@@ -80,22 +87,27 @@ void TestTemplateText::renders()
     QFETCH(QByteArray, expected);
     ConnectorMessage m;
     m.messageId = 42;
-    m.channelId = QStringLiteral("id");
-    m.channelName = QStringLiteral("name");
+    m.channelId = u"id"_s;
+    m.channelName = u"name"_s;
     m.raw = Content{"RAW", {}};
     m.encoded = Content{"ENC", {}};
-    m.connectorMap = {{QStringLiteral("mirth_source"), QStringLiteral("SENDFAC")}};
-    m.channelMap = {{QStringLiteral("key"), QStringLiteral("channel")}, {QStringLiteral("only_channel"), QStringLiteral("c")},
-                    {QStringLiteral("number"), 5.0}, {QStringLiteral("integer"), qint32(5)},
-                    {QStringLiteral("with space"), QStringLiteral("spaced")}, {QStringLiteral("http-code"), QStringLiteral("200")},
-                    {QStringLiteral("nothing"), Value()}, {QStringLiteral("maps"), QStringLiteral("a variable")},
-                    {QStringLiteral("array"), scriptValue(std::make_shared<ScriptArray>(ValueList{QStringLiteral("a"), QStringLiteral("b")}))},
-                    {QStringLiteral("object"), scriptValue(std::make_shared<ScriptRecord>(ValueObject{{QStringLiteral("k"), QStringLiteral("v")}}))},
-                    {QStringLiteral("javaList"), ValueList{QStringLiteral("x"), 1.0}},
-                    {QStringLiteral("javaMap"), ValueObject{{QStringLiteral("k"), QStringLiteral("v")}}},
-                    {QStringLiteral("javaDate"), DateValue{0}},
-                    {QStringLiteral("reply"), Response{MessageStatus::Sent, "done", {}, {}, ResponseCheck::None}}};
-    m.responseMap = {{QStringLiteral("key"), QStringLiteral("response")}};
+    m.connectorMap = {{u"mirth_source"_s, u"SENDFAC"_s}};
+    m.channelMap = {
+        {u"key"_s, u"channel"_s},
+        {u"only_channel"_s, u"c"_s},
+        {u"number"_s, 5.0},
+        {u"integer"_s, qint32(5)},
+        {u"with space"_s, u"spaced"_s},
+        {u"http-code"_s, u"200"_s},
+        {u"nothing"_s, Value()},
+        {u"maps"_s, u"a variable"_s},
+        {u"array"_s, scriptValue(std::make_shared<ScriptArray>(ValueList{u"a"_s, u"b"_s}))},
+        {u"object"_s, scriptValue(std::make_shared<ScriptRecord>(ValueObject{{u"k"_s, u"v"_s}}))},
+        {u"javaList"_s, ValueList{u"x"_s, 1.0}},
+        {u"javaMap"_s, ValueObject{{u"k"_s, u"v"_s}}},
+        {u"javaDate"_s, DateValue{0}},
+        {u"reply"_s, Response{MessageStatus::Sent, "done", {}, {}, ResponseCheck::None}}};
+    m.responseMap = {{u"key"_s, u"response"_s}};
     QCOMPARE(TemplateText(text).render({&m, {}}), expected);
 }
 
@@ -118,9 +130,11 @@ void TestTemplateText::uuidAndCountDiffer()
     QCOMPARE(TemplateText("${UUID}").render({}).size(), qsizetype(36));
 }
 
-void TestTemplateText::uuidIsOneInATemplate() // as in the reference: COUNT is another each time, the rest is not
+void TestTemplateText::uuidIsOneInATemplate() // as in the reference: COUNT is another each time,
+                                              // the rest is not
 {
-    const QByteArrayList parts = TemplateText("${UUID} ${UUID} ${COUNT} ${COUNT}").render({}).split(' ');
+    const QByteArrayList parts =
+        TemplateText("${UUID} ${UUID} ${COUNT} ${COUNT}").render({}).split(' ');
     QCOMPARE(parts[0], parts[1]);
     QCOMPARE(parts[3].toInt(), parts[2].toInt() + 1);
 }

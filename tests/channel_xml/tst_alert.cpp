@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Alerts: what files say, and which errors they answer (spec/engine.md section 23).
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -97,7 +98,8 @@ Alert alertFrom(const QByteArray &xml)
     return *alert;
 }
 
-ErrorEvent errorOf(const ChannelId &channel, std::optional<MetaDataId> connector, ErrorEventType type, const QString &text)
+ErrorEvent errorOf(const ChannelId &channel, std::optional<MetaDataId> connector,
+                   ErrorEventType type, const QString &text)
 {
     ErrorEvent event;
     event.channelId = channel;
@@ -117,15 +119,16 @@ private Q_SLOTS:
     void readsWhatTheFileSays()
     {
         const Alert alert = alertFrom(alertFile);
-        QCOMPARE(alert.id, QStringLiteral("a-1"));
-        QCOMPARE(alert.name, QStringLiteral("Lab down"));
+        QCOMPARE(alert.id, u"a-1"_s);
+        QCOMPARE(alert.name, u"Lab down"_s);
         QVERIFY(alert.enabled);
-        QCOMPARE(alert.trigger.types, (std::set{ErrorEventType::DestinationConnector, ErrorEventType::Filter}));
+        QCOMPARE(alert.trigger.types,
+                 (std::set{ErrorEventType::DestinationConnector, ErrorEventType::Filter}));
         QCOMPARE(alert.actionGroups.size(), size_t(1));
-        QCOMPARE(alert.actionGroups[0].subject, QStringLiteral("${alertName}"));
-        QCOMPARE(alert.actionGroups[0].bodyTemplate, QStringLiteral("${error}"));
+        QCOMPARE(alert.actionGroups[0].subject, u"${alertName}"_s);
+        QCOMPARE(alert.actionGroups[0].bodyTemplate, u"${error}"_s);
         QCOMPARE(alert.actionGroups[0].actions.size(), size_t(2));
-        QCOMPARE(alert.actionGroups[0].actions[0].recipient, QStringLiteral("Alarms"));
+        QCOMPARE(alert.actionGroups[0].actions[0].recipient, u"Alarms"_s);
     }
 
     void isKeptVerbatim()
@@ -133,7 +136,9 @@ private Q_SLOTS:
         Alert alert = alertFrom(alertFile);
         QCOMPARE(alertFrom(writeAlert(alert)).document, alert.document);
         QByteArray foreign = alertFile;
-        foreign.replace("<properties/>", "<properties><entry><string>ours</string><int>1</int></entry></properties>");
+        foreign.replace(
+            "<properties/>",
+            "<properties><entry><string>ours</string><int>1</int></entry></properties>");
         setEnabled(alert = alertFrom(foreign), false);
         const Alert again = alertFrom(writeAlert(alert));
         QVERIFY(!again.enabled);
@@ -147,9 +152,11 @@ private Q_SLOTS:
         QTest::addColumn<ErrorEventType>("type");
         QTest::addColumn<QString>("text");
         QTest::addColumn<bool>("fires");
-        const auto row = [](const char *name, const char *channel, int connector, bool fires, ErrorEventType type = ErrorEventType::Filter,
+        const auto row = [](const char *name, const char *channel, int connector, bool fires,
+                            ErrorEventType type = ErrorEventType::Filter,
                             const char *text = "Filter error\nERROR MESSAGE:\tconnection refused") {
-            QTest::newRow(name) << QString::fromLatin1(channel) << connector << type << QString::fromLatin1(text) << fires;
+            QTest::newRow(name) << QString::fromLatin1(channel) << connector << type
+                                << QString::fromLatin1(text) << fires;
         };
         row("whole channel, source", "whole", 0, true);
         row("whole channel, destination", "whole", 7, true);
@@ -172,8 +179,10 @@ private Q_SLOTS:
         row("a global script", "", -1, true);
         row("another type of the list", "whole", 1, true, ErrorEventType::DestinationConnector);
         row("a type not in the list", "whole", 1, false, ErrorEventType::Transformer);
-        row("text found further down", "whole", 1, true, ErrorEventType::Filter, "a\nb\nERROR MESSAGE: TIMEOUT timeout");
-        row("text in another case", "whole", 1, false, ErrorEventType::Filter, "Connection REFUSED");
+        row("text found further down", "whole", 1, true, ErrorEventType::Filter,
+            "a\nb\nERROR MESSAGE: TIMEOUT timeout");
+        row("text in another case", "whole", 1, false, ErrorEventType::Filter,
+            "Connection REFUSED");
         row("text not found", "whole", 1, false, ErrorEventType::Filter, "no route to host");
     }
     void triggers()
@@ -182,36 +191,43 @@ private Q_SLOTS:
         QFETCH(int, connector);
         QFETCH(ErrorEventType, type);
         QFETCH(QString, text);
-        const ErrorEvent event = errorOf(channel, connector < 0 ? std::nullopt : std::optional(connector), type, text);
+        const ErrorEvent event = errorOf(
+            channel, connector < 0 ? std::nullopt : std::optional(connector), type, text);
         QTEST(alertFrom(alertFile).trigger.matches(event), "fires");
     }
 
     void anyTypeAndAnyText()
     {
         QByteArray xml = alertFile;
-        xml.replace("<errorEventType>FILTER<", "<errorEventType>ANY<").replace("<regex>refused|time.?out</regex>", "<regex/>");
+        xml.replace("<errorEventType>FILTER<", "<errorEventType>ANY<")
+            .replace("<regex>refused|time.?out</regex>", "<regex/>");
         const Alert alert = alertFrom(xml);
         for (int i = 1; i <= int(ErrorEventType::UndeployScript); ++i)
-            QVERIFY(alert.trigger.matches(errorOf(QStringLiteral("whole"), 1, ErrorEventType(i), QStringLiteral("x"))));
-        xml.replace("<errorEventType>ANY</errorEventType>", "").replace("<errorEventType>DESTINATION_CONNECTOR</errorEventType>", "");
-        QVERIFY(!alertFrom(xml).trigger.matches(errorOf(QStringLiteral("whole"), 1, ErrorEventType::Filter, QStringLiteral("x")))); // none selected
+            QVERIFY(alert.trigger.matches(errorOf(u"whole"_s, 1, ErrorEventType(i), u"x"_s)));
+        xml.replace("<errorEventType>ANY</errorEventType>", "")
+            .replace("<errorEventType>DESTINATION_CONNECTOR</errorEventType>", "");
+        QVERIFY(!alertFrom(xml).trigger.matches(errorOf(u"whole"_s, 1, ErrorEventType::Filter,
+                                                        u"x"_s))); // none selected
     }
 
     void whatCannotRunIsNamed()
     {
         const QStringList mail = alertProblems(alertFrom(alertFile));
         QCOMPARE(mail.size(), 1);
-        QVERIFY2(mail[0].contains(QStringLiteral("Email")) && mail[0].contains(QStringLiteral("a@b.test")), qPrintable(mail[0]));
+        QVERIFY2(mail[0].contains(u"Email"_s) && mail[0].contains(u"a@b.test"_s),
+                 qPrintable(mail[0]));
 
         QByteArray xml = alertFile;
         xml.replace("class=\"defaultTrigger\"", "class=\"com.example.Other\"");
-        QVERIFY(alertProblems(alertFrom(xml)).first().contains(QStringLiteral("plugin")));
-        QVERIFY(!alertFrom(xml).trigger.matches(errorOf(QStringLiteral("whole"), 1, ErrorEventType::Filter, QStringLiteral("refused"))));
+        QVERIFY(alertProblems(alertFrom(xml)).first().contains(u"plugin"_s));
+        QVERIFY(!alertFrom(xml).trigger.matches(
+            errorOf(u"whole"_s, 1, ErrorEventType::Filter, u"refused"_s)));
 
         xml = alertFile;
         xml.replace("refused|time.?out", "(refused");
-        QVERIFY(alertProblems(alertFrom(xml)).first().contains(QStringLiteral("regular expression")));
-        QVERIFY(!alertFrom(xml).trigger.matches(errorOf(QStringLiteral("whole"), 1, ErrorEventType::Filter, QStringLiteral("(refused"))));
+        QVERIFY(alertProblems(alertFrom(xml)).first().contains(u"regular expression"_s));
+        QVERIFY(!alertFrom(xml).trigger.matches(
+            errorOf(u"whole"_s, 1, ErrorEventType::Filter, u"(refused"_s)));
     }
 
     void filesThatBringAlertsAndScripts()
@@ -220,26 +236,33 @@ private Q_SLOTS:
         QVERIFY(one);
         QCOMPARE(one->alerts.size(), size_t(1));
         QCOMPARE(one->warnings.size(), 1); // of the mail
-        const auto list = readChannels("<list>" + alertFile + QByteArray(alertFile).replace("a-1", "a-2") + "</list>");
+        const auto list = readChannels("<list>" + alertFile
+                                       + QByteArray(alertFile).replace("a-1", "a-2") + "</list>");
         QVERIFY(list);
         QCOMPARE(list->alerts.size(), size_t(2));
         const auto nameless = readChannels("<alertModel><id>x</id></alertModel>");
         QVERIFY(!nameless);
-        QVERIFY2(nameless.error().message.contains(QStringLiteral("<name>")), qPrintable(nameless.error().message));
+        QVERIFY2(nameless.error().message.contains(u"<name>"_s),
+                 qPrintable(nameless.error().message));
 
-        const QByteArray scripts = "<entry><string>Undeploy</string><string>u();</string></entry>"
-                                   "<entry><string>Preprocessor</string><string>return message;</string></entry>"
-                                   "<entry><string>Deploy</string><string> d();\n</string></entry>";
+        const QByteArray scripts =
+            "<entry><string>Undeploy</string><string>u();</string></entry>"
+            "<entry><string>Preprocessor</string><string>return message;</string></entry>"
+            "<entry><string>Deploy</string><string> d();\n</string></entry>";
         const auto global = readChannels("<map>" + scripts + "</map>");
         QVERIFY(global);
         QVERIFY(global->globalScripts);
-        QCOMPARE(global->globalScripts->deploy, QStringLiteral(" d();\n"));
-        QCOMPARE(global->globalScripts->undeploy, QStringLiteral("u();"));
+        QCOMPARE(global->globalScripts->deploy, u" d();\n"_s);
+        QCOMPARE(global->globalScripts->undeploy, u"u();"_s);
         QVERIFY(global->globalScripts->postprocessing.isEmpty());
-        QVERIFY(!readChannels("<map><entry><string>Other</string><string>x</string></entry></map>"));
+        QVERIFY(
+            !readChannels("<map><entry><string>Other</string><string>x</string></entry></map>"));
 
-        const auto backup = readChannels("<serverConfiguration version=\"4.5.2\"><alerts>" + alertFile + "</alerts><globalScripts>" + scripts
-                                         + "</globalScripts><serverSettings><clearGlobalMap>false</clearGlobalMap></serverSettings></serverConfiguration>");
+        const auto backup = readChannels(
+            "<serverConfiguration version=\"4.5.2\"><alerts>" + alertFile
+            + "</alerts><globalScripts>" + scripts
+            + "</globalScripts><serverSettings><clearGlobalMap>false</clearGlobalMap></"
+              "serverSettings></serverConfiguration>");
         QVERIFY(backup);
         QCOMPARE(backup->alerts.size(), size_t(1));
         QVERIFY(backup->globalScripts);
@@ -254,13 +277,16 @@ private Q_SLOTS:
         QVERIFY(alone);
         std::vector<ChannelConfig> channels = alone->channels;
         const QByteArray id = channels[0].id.toUtf8();
-        const auto list = readXml("<channelDependencies><channelDependency><dependentId>" + id + "</dependentId><dependencyId>below</dependencyId>"
-                                  "</channelDependency><channelDependency><dependentId>elsewhere</dependentId><dependencyId>" + id
-                                  + "</dependencyId></channelDependency></channelDependencies>");
+        const auto list = readXml(
+            "<channelDependencies><channelDependency><dependentId>" + id
+            + "</dependentId><dependencyId>below</dependencyId>"
+              "</channelDependency><channelDependency><dependentId>elsewhere</"
+              "dependentId><dependencyId>"
+            + id + "</dependencyId></channelDependency></channelDependencies>");
         QVERIFY(list);
         readChannelDependencies(*list, channels);
         readChannelDependencies(*list, channels); // twice is once
-        QCOMPARE(channels[0].dependencyIds, std::vector<ChannelId>{QStringLiteral("below")});
+        QCOMPARE(channels[0].dependencyIds, std::vector<ChannelId>{u"below"_s});
         const auto again = readChannel(channels[0].document);
         QVERIFY(again);
         QCOMPARE(again->channel.dependencyIds, channels[0].dependencyIds);

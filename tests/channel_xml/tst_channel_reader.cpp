@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "tests/support/test_main.h"
 
 #include <QFile>
 #include <QStringEncoder>
@@ -25,14 +26,19 @@ QByteArray testFile(const char *name)
 // A channel with as little in it as its writer could leave.
 QByteArray smallChannel(const QByteArray &version = "4.5.2", const QByteArray &inside = {})
 {
-    return "<channel version=\"" + version + "\"><id>c1</id><name>Small</name><sourceConnector version=\"" + version + "\">"
-           "<properties class=\"com.mirth.connect.connectors.vm.VmReceiverProperties\"></properties></sourceConnector>" + inside + "</channel>";
+    return "<channel version=\"" + version
+        + "\"><id>c1</id><name>Small</name><sourceConnector version=\"" + version
+        + "\">"
+          "<properties "
+          "class=\"com.mirth.connect.connectors.vm.VmReceiverProperties\"></properties></"
+          "sourceConnector>"
+        + inside + "</channel>";
 }
 
 QString reasonOf(const QByteArray &xml)
 {
     const Result<ImportFile> file = readChannels(xml);
-    return file ? QStringLiteral("(no error)") : file.error().message;
+    return file ? u"(no error)"_s : file.error().message;
 }
 
 bool mentions(const QStringList &warnings, const char *text)
@@ -84,27 +90,30 @@ void TestChannelReader::readsAnExport()
     QCOMPARE(file->warnings, QStringList());
     QCOMPARE(file->channels.size(), size_t(1));
     const ChannelConfig &channel = file->channels.front();
-    QCOMPARE(channel.name, QStringLiteral("adt_mllp_basic"));
+    QCOMPARE(channel.name, u"adt_mllp_basic"_s);
     QCOMPARE(channel.id.size(), 36);
     QCOMPARE(channel.revision, 1);
     QVERIFY(channel.enabled);
     QCOMPARE(channel.storageMode, StorageMode::Development);
     QCOMPARE(channel.initialState, InitialState::Started);
-    QCOMPARE(channel.attachmentHandler.type, QStringLiteral("None"));
+    QCOMPARE(channel.attachmentHandler.type, u"None"_s);
 
-    QCOMPARE(channel.source.transportName, QStringLiteral("TCP Listener"));
+    QCOMPARE(channel.source.transportName, u"TCP Listener"_s);
     QVERIFY(channel.source.isSource());
     QCOMPARE(channel.source.properties.value("listenerConnectorProperties/port"), "16661");
-    QCOMPARE(SourceSettings::from(channel.source.properties).responseVariable, QStringLiteral("Auto-generate (After source transformer)"));
-    QCOMPARE(channel.source.transformer.inbound.name, QStringLiteral("HL7V2"));
-    QCOMPARE(channel.source.transformer.inbound.properties.value("serializationProperties/segmentDelimiter"), "\\r");
+    QCOMPARE(SourceSettings::from(channel.source.properties).responseVariable,
+             u"Auto-generate (After source transformer)"_s);
+    QCOMPARE(channel.source.transformer.inbound.name, u"HL7V2"_s);
+    QCOMPARE(channel.source.transformer.inbound.properties.value(
+                 "serializationProperties/segmentDelimiter"),
+             "\\r");
     QVERIFY(channel.source.transformer.hasEnabledStep());
     QVERIFY(channel.source.transformer.steps.front().properties.value("script").contains("msg["));
     QVERIFY(!channel.source.responseTransformer);
 
     QCOMPARE(channel.destinations.size(), size_t(2));
     QCOMPARE(channel.destinations[0].metaDataId, 1);
-    QCOMPARE(channel.destinations[0].transportName, QStringLiteral("File Writer"));
+    QCOMPARE(channel.destinations[0].transportName, u"File Writer"_s);
     QVERIFY(channel.destinations[0].responseTransformer.has_value());
     QVERIFY(channel.destinations[0].waitForPrevious);
     QVERIFY(!channel.destinations[1].waitForPrevious);
@@ -118,15 +127,15 @@ void TestChannelReader::readsColumnsScriptsAndRules()
     QVERIFY(file.ok());
     const ChannelConfig &channel = file->channels.front();
     QCOMPARE(channel.metaDataColumns.size(), size_t(7));
-    QCOMPARE(channel.metaDataColumns[2].name, QStringLiteral("LONGSTR"));
-    QCOMPARE(channel.metaDataColumns[2].mappingName, QStringLiteral("str"));
+    QCOMPARE(channel.metaDataColumns[2].name, u"LONGSTR"_s);
+    QCOMPARE(channel.metaDataColumns[2].mappingName, u"str"_s);
     QCOMPARE(channel.metaDataColumns[2].type, MetaDataColumnType::String);
     QCOMPARE(channel.metaDataColumns[3].type, MetaDataColumnType::Number);
     QCOMPARE(channel.metaDataColumns[4].type, MetaDataColumnType::Boolean);
     QCOMPARE(channel.metaDataColumns[5].type, MetaDataColumnType::Timestamp);
     QVERIFY(channel.scripts.preprocessing.contains(QLatin1String("return")));
     QVERIFY(channel.scripts.postprocessing.contains(QLatin1String("POSTSTR")));
-    QCOMPARE(channel.scripts.deploy, QStringLiteral("return;"));
+    QCOMPARE(channel.scripts.deploy, u"return;"_s);
 }
 
 void TestChannelReader::readsQueueSettings()
@@ -161,7 +170,10 @@ void TestChannelReader::survivesWriting()
 
 void TestChannelReader::keepsWhatItDoesNotKnow()
 {
-    const QByteArray xml = smallChannel("26.6.0", "<org.acme.Plugin version=\"1\" kind=\"a &amp; b\"><deep><er>&lt;x&gt; é 😀</er></deep></org.acme.Plugin>");
+    const QByteArray xml = smallChannel(
+        "26.6.0",
+        "<org.acme.Plugin version=\"1\" kind=\"a &amp; b\"><deep><er>&lt;x&gt; é "
+        "😀</er></deep></org.acme.Plugin>");
     const Result<ImportFile> file = readChannels(xml);
     QVERIFY2(file.ok(), file.ok() ? "" : qPrintable(file.error().message));
     const Result<PropertyTree> again = readXml(writeChannel(file->channels.front()));
@@ -173,24 +185,33 @@ void TestChannelReader::keepsWhatItDoesNotKnow()
 
 void TestChannelReader::keepsControlCharacters()
 {
-    const QByteArray xml = smallChannel("4.5.2", "<deployScript>  a&#xd;\nb\r\nc\t&#xb;</deployScript>");
+    const QByteArray xml = smallChannel("4.5.2",
+                                        "<deployScript>  a&#xd;\nb\r\nc\t&#xb;</deployScript>");
     const Result<ImportFile> file = readChannels(xml);
     QVERIFY(file.ok());
-    QCOMPARE(file->channels.front().scripts.deploy, QStringLiteral("  a\r\nb\nc\t\v")); // a bare line end is LF in XML
-    QVERIFY(writeChannel(file->channels.front()).contains("<deployScript>  a&#xd;\nb\nc\t&#xb;</deployScript>"));
+    QCOMPARE(file->channels.front().scripts.deploy,
+             u"  a\r\nb\nc\t\v"_s); // a bare line end is LF in XML
+    QVERIFY(writeChannel(file->channels.front())
+                .contains("<deployScript>  a&#xd;\nb\nc\t&#xb;</deployScript>"));
 }
 
 void TestChannelReader::encodings_data()
 {
     QTest::addColumn<QByteArray>("xml");
     QTest::addColumn<QString>("name"); // or the error
-    const QString text = QString::fromUtf8(smallChannel()).replace(QStringLiteral("Small"), QStringLiteral("Gr\u00f6\u00dfe"));
-    QTest::newRow("UTF-8") << "<?xml version=\"1.0\" encoding='UTF-8'?>" + text.toUtf8() << QStringLiteral("Gr\u00f6\u00dfe");
-    QTest::newRow("mark") << "\xef\xbb\xbf" + text.toUtf8() << QStringLiteral("Gr\u00f6\u00dfe");
-    QTest::newRow("Latin-1") << "<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>" + text.toLatin1() << QStringLiteral("Gr\u00f6\u00dfe");
-    QTest::newRow("UTF-16") << QByteArray(QStringEncoder(QStringConverter::Utf16BE, QStringConverter::Flag::WriteBom).encode(text)) << QStringLiteral("Gr\u00f6\u00dfe");
-    QTest::newRow("wrong") << text.toLatin1() << QStringLiteral("The file is not in the encoding UTF-8");
-    QTest::newRow("unknown") << "<?xml version=\"1.0\" encoding=\"EBCDIC\"?>" + text.toUtf8() << QStringLiteral("The file's encoding \"ebcdic\" is not supported");
+    const QString text =
+        QString::fromUtf8(smallChannel()).replace(u"Small"_s, u"Gr\u00f6\u00dfe"_s);
+    QTest::newRow("UTF-8") << "<?xml version=\"1.0\" encoding='UTF-8'?>" + text.toUtf8()
+                           << u"Gr\u00f6\u00dfe"_s;
+    QTest::newRow("mark") << "\xef\xbb\xbf" + text.toUtf8() << u"Gr\u00f6\u00dfe"_s;
+    QTest::newRow("Latin-1") << "<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>" + text.toLatin1()
+                             << u"Gr\u00f6\u00dfe"_s;
+    QTest::newRow("UTF-16") << QByteArray(
+        QStringEncoder(QStringConverter::Utf16BE, QStringConverter::Flag::WriteBom).encode(text))
+                            << u"Gr\u00f6\u00dfe"_s;
+    QTest::newRow("wrong") << text.toLatin1() << u"The file is not in the encoding UTF-8"_s;
+    QTest::newRow("unknown") << "<?xml version=\"1.0\" encoding=\"EBCDIC\"?>" + text.toUtf8()
+                             << u"The file's encoding \"ebcdic\" is not supported"_s;
 }
 
 void TestChannelReader::encodings()
@@ -204,32 +225,41 @@ void TestChannelReader::encodings()
 void TestChannelReader::ordersStepsByDigits()
 {
     const auto step = [](const char *number) {
-        return QByteArray("<com.mirth.connect.plugins.javascriptstep.JavaScriptStep version=\"4.5.2\"><sequenceNumber>") + number
-               + "</sequenceNumber><script>x</script></com.mirth.connect.plugins.javascriptstep.JavaScriptStep>";
+        return QByteArray("<com.mirth.connect.plugins.javascriptstep.JavaScriptStep "
+                          "version=\"4.5.2\"><sequenceNumber>")
+            + number
+            + "</sequenceNumber><script>x</script></"
+              "com.mirth.connect.plugins.javascriptstep.JavaScriptStep>";
     };
-    const auto rule = QByteArray("<com.mirth.connect.plugins.javascriptrule.JavaScriptRule version=\"4.5.2\"><sequenceNumber>0</sequenceNumber>"
-                                 "<enabled>false</enabled><operator>OR</operator></com.mirth.connect.plugins.javascriptrule.JavaScriptRule>");
-    const QByteArray xml = "<channel version=\"4.5.2\"><id>c</id><name>n</name><sourceConnector version=\"4.5.2\"><transformer version=\"4.5.2\"><elements>"
-                           + step("10") + step("2") + step("\n 0-1 \n") + "</elements></transformer><filter><elements>" + rule
-                           + "</elements></filter></sourceConnector></channel>";
+    const auto rule = QByteArray("<com.mirth.connect.plugins.javascriptrule.JavaScriptRule "
+                                 "version=\"4.5.2\"><sequenceNumber>0</sequenceNumber>"
+                                 "<enabled>false</enabled><operator>OR</operator></"
+                                 "com.mirth.connect.plugins.javascriptrule.JavaScriptRule>");
+    const QByteArray xml = "<channel version=\"4.5.2\"><id>c</id><name>n</name><sourceConnector "
+                           "version=\"4.5.2\"><transformer version=\"4.5.2\"><elements>"
+        + step("10") + step("2") + step("\n 0-1 \n") + "</elements></transformer><filter><elements>"
+        + rule + "</elements></filter></sourceConnector></channel>";
     const Result<ImportFile> file = readChannels(xml);
     QVERIFY2(file.ok(), file.ok() ? "" : qPrintable(file.error().message));
     const ConnectorConfig &source = file->channels.front().source;
     QStringList order;
     for (const ScriptElement &element : source.transformer.steps)
         order += element.sequenceNumber;
-    QCOMPARE(order, QStringList({QStringLiteral("0-1"), QStringLiteral("2"), QStringLiteral("10")}));
+    QCOMPARE(order, QStringList({u"0-1"_s, u"2"_s, u"10"_s}));
     QVERIFY(source.transformer.steps.front().enabled); // missing means on
-    QCOMPARE(source.transformer.steps.front().className, "com.mirth.connect.plugins.javascriptstep.JavaScriptStep");
+    QCOMPARE(source.transformer.steps.front().className,
+             "com.mirth.connect.plugins.javascriptstep.JavaScriptStep");
     QCOMPARE(source.filter.rules.front().ruleOperator, RuleOperator::Or);
     QVERIFY(!source.filter.hasEnabledRule());
 }
 
 void TestChannelReader::decodesTemplates()
 {
-    const QByteArray xml = "<channel version=\"4.5.2\"><id>c</id><name>n</name><sourceConnector><transformer>"
-                           "<inboundTemplate encoding=\"base64\">TVNIfF5+\n  XCZ8w6k=</inboundTemplate>"
-                           "<outboundTemplate encoding=\"base64\">not base64!</outboundTemplate></transformer></sourceConnector></channel>";
+    const QByteArray xml =
+        "<channel version=\"4.5.2\"><id>c</id><name>n</name><sourceConnector><transformer>"
+        "<inboundTemplate encoding=\"base64\">TVNIfF5+\n  XCZ8w6k=</inboundTemplate>"
+        "<outboundTemplate encoding=\"base64\">not "
+        "base64!</outboundTemplate></transformer></sourceConnector></channel>";
     const Result<ImportFile> file = readChannels(xml);
     QVERIFY(file.ok());
     QCOMPARE(file->channels.front().source.transformer.inboundTemplate, "MSH|^~\\&|é");
@@ -238,22 +268,26 @@ void TestChannelReader::decodesTemplates()
 
 void TestChannelReader::fillsInWhatIsMissing()
 {
-    const QByteArray xml = smallChannel("3.12.0", "<destinationConnectors><connector><transformer><outboundProperties class=\"com.mirth.connect.plugins."
-                                                  "datatypes.json.JSONDataTypeProperties\"/></transformer></connector><connector/></destinationConnectors>");
+    const QByteArray xml = smallChannel("3.12.0",
+                                        "<destinationConnectors><connector><transformer><"
+                                        "outboundProperties class=\"com.mirth.connect.plugins."
+                                        "datatypes.json.JSONDataTypeProperties\"/></transformer></"
+                                        "connector><connector/></destinationConnectors>");
     const Result<ImportFile> file = readChannels(xml);
     QVERIFY2(file.ok(), file.ok() ? "" : qPrintable(file.error().message));
     const ChannelConfig &channel = file->channels.front();
-    QCOMPARE(channel.source.transportName, QStringLiteral("Channel Reader"));
-    QCOMPARE(channel.source.transformer.inbound.name, QStringLiteral("RAW"));
+    QCOMPARE(channel.source.transportName, u"Channel Reader"_s);
+    QCOMPARE(channel.source.transformer.inbound.name, u"RAW"_s);
     QCOMPARE(channel.destinations.size(), size_t(2));
     QCOMPARE(channel.destinations[1].metaDataId, 2);
-    QCOMPARE(channel.destinations[1].name, QStringLiteral("Destination 2"));
-    QCOMPARE(channel.destinations[0].transformer.outbound.name, QStringLiteral("JSON"));
-    QCOMPARE(channel.destinations[0].responseTransformer->inbound.name, QStringLiteral("JSON"));
+    QCOMPARE(channel.destinations[1].name, u"Destination 2"_s);
+    QCOMPARE(channel.destinations[0].transformer.outbound.name, u"JSON"_s);
+    QCOMPARE(channel.destinations[0].responseTransformer->inbound.name, u"JSON"_s);
     QCOMPARE(channel.nextMetaDataId, 3);
     QCOMPARE(channel.storageMode, StorageMode::Development);
-    for (const char *missing : {"<transportName> is missing", "<filter> is missing", "<responseTransformer> is missing",
-                                "<inboundDataType> is missing", "<properties> is missing in the channel"})
+    for (const char *missing :
+         {"<transportName> is missing", "<filter> is missing", "<responseTransformer> is missing",
+          "<inboundDataType> is missing", "<properties> is missing in the channel"})
         QVERIFY2(mentions(file->warnings, missing), missing);
     QVERIFY(mentions(file->warnings, "Channel \"Small\""));
 }
@@ -292,21 +326,28 @@ void TestChannelReader::wrappers()
     const Result<ImportFile> list = readChannels("<list>" + smallChannel() + second + "</list>");
     QVERIFY(list.ok());
     QCOMPARE(list->channels.size(), size_t(2));
-    QCOMPARE(list->channels[1].name, QStringLiteral("Second"));
+    QCOMPARE(list->channels[1].name, u"Second"_s);
 
-    const Result<ImportFile> group = readChannels("<?xml version=\"1.0\"?>\n<channelGroup version=\"4.5.2\"><id>g1</id><name>G</name><channels>" + smallChannel()
-                                                  + "<channel version=\"4.5.2\"><id>stub</id><revision>3</revision></channel></channels></channelGroup>");
+    const Result<ImportFile> group = readChannels(
+        "<?xml version=\"1.0\"?>\n<channelGroup "
+        "version=\"4.5.2\"><id>g1</id><name>G</name><channels>"
+        + smallChannel()
+        + "<channel "
+          "version=\"4.5.2\"><id>stub</id><revision>3</revision></channel></channels></"
+          "channelGroup>");
     QVERIFY(group.ok());
     QCOMPARE(group->channels.size(), size_t(1));
     QCOMPARE(group->groups.size(), size_t(1));
-    QCOMPARE(group->groups[0].name, QStringLiteral("G"));
-    QCOMPARE(group->groups[0].channels, (std::vector<ChannelId>{QStringLiteral("c1"), QStringLiteral("stub")}));
+    QCOMPARE(group->groups[0].name, u"G"_s);
+    QCOMPARE(group->groups[0].channels, (std::vector<ChannelId>{u"c1"_s, u"stub"_s}));
 }
 
 void TestChannelReader::backup()
 {
-    const Result<ImportFile> file = readChannels("<serverConfiguration version=\"4.5.2\"><date>d</date><channels>" + smallChannel()
-                                                 + "</channels><users><user/></users><alerts/><globalScripts><entry/></globalScripts></serverConfiguration>");
+    const Result<ImportFile> file = readChannels(
+        "<serverConfiguration version=\"4.5.2\"><date>d</date><channels>" + smallChannel()
+        + "</channels><users><user/></users><alerts/><globalScripts><entry/></globalScripts></"
+          "serverConfiguration>");
     QVERIFY(file.ok());
     QCOMPARE(file->channels.size(), size_t(1));
     QVERIFY(mentions(file->warnings, "not supported yet: users"));
@@ -330,8 +371,12 @@ void TestChannelReader::refuses_data()
     QByteArray deep;
     for (int i = 0; i < 300; ++i)
         deep += "<a>";
-    const QByteArray twice = "<destinationConnectors><connector><metaDataId>1</metaDataId></connector><connector><metaDataId>1</metaDataId></connector></destinationConnectors>";
-    const auto row = [](const char *title, const QByteArray &xml, const char *reason) { QTest::newRow(title) << xml << QString::fromLatin1(reason); };
+    const QByteArray twice =
+        "<destinationConnectors><connector><metaDataId>1</metaDataId></"
+        "connector><connector><metaDataId>1</metaDataId></connector></destinationConnectors>";
+    const auto row = [](const char *title, const QByteArray &xml, const char *reason) {
+        QTest::newRow(title) << xml << QString::fromLatin1(reason);
+    };
     row("not XML", "MSH|^~\\&|A", "line 1, column");
     row("empty", "", "line 1, column 1");
     row("wrong tag", "<channel>\n  <id>c</id>\n  <name>n</nome>\n</channel>", "line 3, column");
@@ -345,11 +390,14 @@ void TestChannelReader::refuses_data()
     row("no id", smallChannel().replace("<id>c1</id>", ""), "\"Small\" has no <id>");
     row("blank id", smallChannel().replace("c1", " \n"), "\"Small\" has no <id>");
     row("no name", smallChannel().replace("<name>Small</name>", ""), "no <name>");
-    row("no source", "<channel version=\"4.5.2\"><id>a</id><name>b</name></channel>", "<sourceConnector>");
+    row("no source", "<channel version=\"4.5.2\"><id>a</id><name>b</name></channel>",
+        "<sourceConnector>");
     row("no channel", "<list></list>", "nothing in the file");
-    row("old element", smallChannel("4.0.0", "<properties version=\"3.4.0\"/>"), "<properties> that is of version 3.4.0");
+    row("old element", smallChannel("4.0.0", "<properties version=\"3.4.0\"/>"),
+        "<properties> that is of version 3.4.0");
     row("same id twice", smallChannel("4.5.2", twice), "metaDataId 1");
-    row("the largest id", smallChannel("4.5.2", QByteArray(twice).replace("Id>1<", "Id>2147483647<")), "metaDataId");
+    row("the largest id",
+        smallChannel("4.5.2", QByteArray(twice).replace("Id>1<", "Id>2147483647<")), "metaDataId");
 }
 
 void TestChannelReader::refuses()
@@ -364,21 +412,25 @@ void TestChannelReader::readsPruningSettings()
 {
     QByteArray xml = testFile("adt_mllp_basic.xml");
     QVERIFY(!readChannels(xml)->channels.front().pruning.metadataDays);
-    const QByteArray settings = "<pruningSettings><pruneMetaDataDays>30</pruneMetaDataDays><pruneContentDays> 0 </pruneContentDays>"
-                                "<archiveEnabled>false</archiveEnabled><pruneErroredMessages>true</pruneErroredMessages></pruningSettings>";
+    const QByteArray settings = "<pruningSettings><pruneMetaDataDays>30</"
+                                "pruneMetaDataDays><pruneContentDays> 0 </pruneContentDays>"
+                                "<archiveEnabled>false</archiveEnabled><pruneErroredMessages>true</"
+                                "pruneErroredMessages></pruningSettings>";
     const qsizetype old = xml.indexOf("<pruningSettings>");
     if (old >= 0)
         xml.remove(old, xml.indexOf("</pruningSettings>") + 18 - old);
     if (xml.contains("<metadata>"))
         xml.replace("<metadata>", "<metadata>" + settings);
     else
-        xml.replace("</channel>", "<exportData><metadata>" + settings + "</metadata></exportData></channel>");
+        xml.replace("</channel>",
+                    "<exportData><metadata>" + settings + "</metadata></exportData></channel>");
     const PruningSettings read = readChannels(xml)->channels.front().pruning;
     QCOMPARE(read.metadataDays, std::optional<int>(30));
     QCOMPARE(read.contentDays, std::optional<int>(0));
     QVERIFY(!read.archive);
     QVERIFY(read.pruneErrored);
-    xml.replace("<pruneMetaDataDays>30</pruneMetaDataDays>", "<pruneMetaDataDays></pruneMetaDataDays>");
+    xml.replace("<pruneMetaDataDays>30</pruneMetaDataDays>",
+                "<pruneMetaDataDays></pruneMetaDataDays>");
     QVERIFY(!readChannels(xml)->channels.front().pruning.metadataDays);
 }
 
@@ -387,21 +439,22 @@ void TestChannelReader::changesSettings()
     Result<ImportFile> file = readChannels(testFile("adt_mllp_basic.xml"));
     QVERIFY(file.ok());
     ChannelConfig &channel = file->channels.front();
-    setId(channel, QStringLiteral("new-id"));
-    setName(channel, QStringLiteral("A & B"));
+    setId(channel, u"new-id"_s);
+    setName(channel, u"A & B"_s);
     setRevision(channel, 7);
     setEnabled(channel, false);
     const Result<ImportFile> again = readChannels(writeChannel(channel));
     QVERIFY(again.ok());
     const ChannelConfig &read = again->channels.front();
-    QCOMPARE(read.id, QStringLiteral("new-id"));
-    QCOMPARE(read.name, QStringLiteral("A & B"));
+    QCOMPARE(read.id, u"new-id"_s);
+    QCOMPARE(read.name, u"A & B"_s);
     QCOMPARE(read.revision, 7);
     QVERIFY(!read.enabled);
     QCOMPARE(read.document == channel.document, true);
 }
 
-// Whatever the file is, it is read or refused, and what is read can be written and read again. Meant for the sanitizers.
+// Whatever the file is, it is read or refused, and what is read can be written and read again.
+// Meant for the sanitizers.
 void TestChannelReader::takesAnyBytes()
 {
     const QByteArray whole = testFile("prepost_metadata.xml");
@@ -415,7 +468,9 @@ void TestChannelReader::takesAnyBytes()
             switch (random() % 4) {
             case 0: text[at] = spice[qsizetype(random() % uint32_t(spice.size()))]; break;
             case 1: text.remove(at, qsizetype(random() % 40)); break;
-            case 2: text.insert(at, spice.mid(qsizetype(random() % uint32_t(spice.size())), 3)); break;
+            case 2:
+                text.insert(at, spice.mid(qsizetype(random() % uint32_t(spice.size())), 3));
+                break;
             default: text.insert(at, text.mid(qsizetype(random() % uint32_t(text.size())), 60));
             }
         }

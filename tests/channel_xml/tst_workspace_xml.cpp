@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Groups, tags, code template libraries and the configuration map, in and out of the reference's files.
-#include "tests/support/test_main.h"
+// Groups, tags, code template libraries and the configuration map, in and out of the reference's
+// files.
+#include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/server_configuration.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "tests/support/test_main.h"
 
 #include <QFile>
 #include <QTest>
@@ -72,15 +74,21 @@ PropertyTree tree(const QByteArray &xml)
 
 QByteArray smallChannel(const QByteArray &id, const QByteArray &exportData = {})
 {
-    return "<channel version=\"4.5.2\"><id>" + id + "</id><name>Channel " + id + "</name><sourceConnector version=\"4.5.2\">"
-           "<properties class=\"com.mirth.connect.connectors.vm.VmReceiverProperties\"></properties></sourceConnector>"
-           + (exportData.isEmpty() ? QByteArray() : "<exportData>" + exportData + "</exportData>") + "</channel>";
+    return "<channel version=\"4.5.2\"><id>" + id + "</id><name>Channel " + id
+        + "</name><sourceConnector version=\"4.5.2\">"
+          "<properties "
+          "class=\"com.mirth.connect.connectors.vm.VmReceiverProperties\"></properties></"
+          "sourceConnector>"
+        + (exportData.isEmpty() ? QByteArray() : "<exportData>" + exportData + "</exportData>")
+        + "</channel>";
 }
 
 QByteArray entry(const QByteArray &key, const QByteArray &value, const QByteArray &comment)
 {
-    return "<entry><string>" + key + "</string><com.mirth.connect.util.ConfigurationProperty><value>" + value + "</value><comment>" + comment
-           + "</comment></com.mirth.connect.util.ConfigurationProperty></entry>";
+    return "<entry><string>" + key
+        + "</string><com.mirth.connect.util.ConfigurationProperty><value>" + value
+        + "</value><comment>" + comment
+        + "</comment></com.mirth.connect.util.ConfigurationProperty></entry>";
 }
 
 } // namespace
@@ -94,17 +102,19 @@ private Q_SLOTS:
     {
         const Result<CodeTemplateLibrary> library = readCodeTemplateLibrary(tree(libraryXml));
         QVERIFY(library);
-        QCOMPARE(library->name, QStringLiteral("Dates"));
+        QCOMPARE(library->name, u"Dates"_s);
         QCOMPARE(library->revision, 7);
         QVERIFY(library->includeNewChannels);
-        QVERIFY(library->isEnabledFor(QStringLiteral("anything")));
-        QVERIFY(!library->isEnabledFor(QStringLiteral("two")));
+        QVERIFY(library->isEnabledFor(u"anything"_s));
+        QVERIFY(!library->isEnabledFor(u"two"_s));
         QCOMPARE(library->templates.size(), size_t(1));
         QCOMPARE(library->templates[0].code, QByteArray("if (a < b) c();"));
         QVERIFY(library->templates[0].type == CodeTemplateType::CompiledCode);
-        QVERIFY(library->templates[0].contexts == (std::set{CodeContext::GlobalDeploy, CodeContext::SourceFilterTransformer}));
+        QVERIFY(library->templates[0].contexts
+                == (std::set{CodeContext::GlobalDeploy, CodeContext::SourceFilterTransformer}));
         const PropertyTree written = writeCodeTemplateLibrary(*library);
-        QCOMPARE(written.string("lastModified/timezone"), QStringLiteral("UTC")); // what is not known here is kept
+        QCOMPARE(written.string("lastModified/timezone"),
+                 u"UTC"_s); // what is not known here is kept
         const Result<CodeTemplateLibrary> again = readCodeTemplateLibrary(written);
         QVERIFY(again);
         QCOMPARE(writeProperties(writeCodeTemplateLibrary(*again)), writeProperties(written));
@@ -114,14 +124,15 @@ private Q_SLOTS:
     void newLibrariesAreWrittenWhole()
     {
         CodeTemplateLibrary library;
-        library.id = QStringLiteral("new");
-        library.name = QStringLiteral("New <one>");
-        library.templates = {{QStringLiteral("f"), "function f() {\n}", {CodeContext::Deploy}, QStringLiteral("t")}};
+        library.id = u"new"_s;
+        library.name = u"New <one>"_s;
+        library.templates = {{u"f"_s, "function f() {\n}", {CodeContext::Deploy}, u"t"_s}};
         const PropertyTree written = writeCodeTemplateLibrary(library);
         QCOMPARE(written.attribute("version"), QByteArray("4.5.2"));
         QCOMPARE(written.find("codeTemplates/codeTemplate/properties")->attribute("class"),
                  QByteArray("com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties"));
-        const Result<CodeTemplateLibrary> again = readCodeTemplateLibrary(tree(writeProperties(written)));
+        const Result<CodeTemplateLibrary> again = readCodeTemplateLibrary(
+            tree(writeProperties(written)));
         QVERIFY(again);
         QCOMPARE(again->name, library.name);
         QCOMPARE(again->templates[0].code, library.templates[0].code);
@@ -132,28 +143,32 @@ private Q_SLOTS:
         const Result<ImportFile> one = readChannels(libraryXml);
         QVERIFY(one);
         QCOMPARE(one->libraries.size(), size_t(1));
-        const Result<ImportFile> list = readChannels("<list>" + libraryXml + QByteArray(libraryXml).replace("lib-1", "lib-2") + "</list>");
+        const Result<ImportFile> list = readChannels(
+            "<list>" + libraryXml + QByteArray(libraryXml).replace("lib-1", "lib-2") + "</list>");
         QVERIFY(list);
         QCOMPARE(list->libraries.size(), size_t(2));
-        const Result<ImportFile> map = readChannels("<map>" + entry("a", "1", "of a") + entry("b", " 2 ", "") + "</map>");
+        const Result<ImportFile> map = readChannels("<map>" + entry("a", "1", "of a")
+                                                    + entry("b", " 2 ", "") + "</map>");
         QVERIFY(map);
         QCOMPARE(*map->configurationMap,
-                 (ConfigurationMap{{QStringLiteral("a"), QStringLiteral("1"), QStringLiteral("of a")}, {QStringLiteral("b"), QStringLiteral(" 2 "), {}}}));
+                 (ConfigurationMap{{u"a"_s, u"1"_s, u"of a"_s}, {u"b"_s, u" 2 "_s, {}}}));
         QVERIFY(!readChannels("<codeTemplateLibrary><name>no id</name></codeTemplateLibrary>"));
     }
 
     void channelsBringThemAlong()
     {
-        const Result<ImportFile> file = readChannels(smallChannel("three", "<metadata><enabled>true</enabled></metadata><codeTemplateLibraries>" + libraryXml
-                                                                               + "</codeTemplateLibraries><channelTags>" + tagXml + "</channelTags>"));
+        const Result<ImportFile> file = readChannels(smallChannel(
+            "three",
+            "<metadata><enabled>true</enabled></metadata><codeTemplateLibraries>" + libraryXml
+                + "</codeTemplateLibraries><channelTags>" + tagXml + "</channelTags>"));
         QVERIFY(file);
-        QCOMPARE(file->warnings.filter(QStringLiteral("code template")), QStringList());
+        QCOMPARE(file->warnings.filter(u"code template"_s), QStringList());
         ChannelConfig channel = file->channels[0];
         BundledParts parts = takeBundledParts(channel);
         QCOMPARE(parts.libraries.size(), size_t(1));
-        QVERIFY(parts.libraries[0].enabledChannels == std::set<ChannelId>{QStringLiteral("three")});
+        QVERIFY(parts.libraries[0].enabledChannels == std::set<ChannelId>{u"three"_s});
         QCOMPARE(parts.tags.size(), size_t(1));
-        QVERIFY(parts.tags[0].channels.contains(QStringLiteral("three")));
+        QVERIFY(parts.tags[0].channels.contains(u"three"_s));
         QCOMPARE(parts.tags[0].colour, (TagColor{250, 10, 0, 255}));
         QVERIFY(!channel.document.find("exportData/codeTemplateLibraries"));
         QVERIFY(!channel.document.find("exportData/channelTags"));
@@ -162,28 +177,34 @@ private Q_SLOTS:
 
         // And out again: what is on for the channel, nothing else.
         CodeTemplateLibrary other;
-        other.id = other.name = QStringLiteral("Other");
+        other.id = other.name = u"Other"_s;
         parts.libraries.push_back(other);
         const PropertyTree exported = withBundledParts(channel, parts.libraries, parts.tags);
         QCOMPARE(exported.find("exportData/codeTemplateLibraries")->children.size(), size_t(1));
-        QCOMPARE(exported.string("exportData/codeTemplateLibraries/codeTemplateLibrary/name"), QStringLiteral("Dates"));
-        QCOMPARE(exported.string("exportData/channelTags/channelTag/name"), QStringLiteral("Urgent"));
+        QCOMPARE(exported.string("exportData/codeTemplateLibraries/codeTemplateLibrary/name"),
+                 u"Dates"_s);
+        QCOMPARE(exported.string("exportData/channelTags/channelTag/name"), u"Urgent"_s);
         QCOMPARE(withBundledParts(channel, {other}, {}), channel.document);
     }
 
     void aLibraryThatIsOffStaysOff()
     {
-        const Result<ImportFile> file = readChannels(smallChannel("two", "<codeTemplateLibraries>" + libraryXml + "</codeTemplateLibraries>"));
+        const Result<ImportFile> file = readChannels(smallChannel(
+            "two", "<codeTemplateLibraries>" + libraryXml + "</codeTemplateLibraries>"));
         QVERIFY(file);
         ChannelConfig channel = file->channels[0];
-        QVERIFY(!takeBundledParts(channel).libraries[0].isEnabledFor(QStringLiteral("two")));
+        QVERIFY(!takeBundledParts(channel).libraries[0].isEnabledFor(u"two"_s));
     }
 
     void whatCannotBeReadStaysAndIsNamed()
     {
-        const QByteArray nameless = "<codeTemplateLibrary><id>x</id><codeTemplates/></codeTemplateLibrary>";
-        const Result<ImportFile> file = readChannels(smallChannel("three", "<codeTemplateLibraries>" + nameless + libraryXml + "</codeTemplateLibraries>"
-                                                                           "<channelTags><channelTag><id>t</id></channelTag></channelTags>"));
+        const QByteArray nameless =
+            "<codeTemplateLibrary><id>x</id><codeTemplates/></codeTemplateLibrary>";
+        const Result<ImportFile> file = readChannels(
+            smallChannel("three",
+                         "<codeTemplateLibraries>" + nameless + libraryXml
+                             + "</codeTemplateLibraries>"
+                               "<channelTags><channelTag><id>t</id></channelTag></channelTags>"));
         QVERIFY(file);
         ChannelConfig channel = file->channels[0];
         const BundledParts parts = takeBundledParts(channel);
@@ -191,18 +212,22 @@ private Q_SLOTS:
         QCOMPARE(parts.unread.size(), 2);
         for (const QString &sentence : parts.unread)
             QVERIFY2(sentence.contains(channel.name), qPrintable(sentence));
-        QVERIFY(parts.unread[0].contains(QStringLiteral("library")) && parts.unread[1].contains(QStringLiteral("tag")));
+        QVERIFY(parts.unread[0].contains(u"library"_s) && parts.unread[1].contains(u"tag"_s));
         const PropertyTree *left = channel.document.find("exportData/codeTemplateLibraries");
         QVERIFY(left);
         QCOMPARE(left->children.size(), size_t(1));
         QVERIFY(channel.document.find("exportData/channelTags/channelTag"));
         // An export has both.
-        QCOMPARE(withBundledParts(channel, parts.libraries, {}).find("exportData/codeTemplateLibraries")->children.size(), size_t(2));
+        QCOMPARE(withBundledParts(channel, parts.libraries, {})
+                     .find("exportData/codeTemplateLibraries")
+                     ->children.size(),
+                 size_t(2));
     }
 
     void whatChannelsBringAlongFindsItsPlace()
     {
-        const auto library = [](const char *id, const char *name, int revision, std::vector<CodeTemplate> templates) {
+        const auto library = [](const char *id, const char *name, int revision,
+                                std::vector<CodeTemplate> templates) {
             CodeTemplateLibrary made;
             made.id = QString::fromLatin1(id);
             made.name = QString::fromLatin1(name);
@@ -210,7 +235,8 @@ private Q_SLOTS:
             made.templates = std::move(templates);
             return made;
         };
-        const auto codeTemplate = [](const char *id, const char *name, QByteArray code, int revision) {
+        const auto codeTemplate = [](const char *id, const char *name, QByteArray code,
+                                     int revision) {
             CodeTemplate made;
             made.id = QString::fromLatin1(id);
             made.name = QString::fromLatin1(name);
@@ -218,30 +244,39 @@ private Q_SLOTS:
             made.revision = revision;
             return made;
         };
-        std::vector<CodeTemplateLibrary> all{library("one", "Dates", 3, {codeTemplate("t", "f", "new", 5)})};
+        std::vector<CodeTemplateLibrary> all{
+            library("one", "Dates", 3, {codeTemplate("t", "f", "new", 5)})};
 
         // Older ones of the same library: what is there stays.
-        QStringList notes = mergeBundledLibraries(all, {library("one", "Days", 2, {codeTemplate("t", "f", "old", 4), codeTemplate("u", "g", "more", 1)})});
+        QStringList notes = mergeBundledLibraries(
+            all,
+            {library("one", "Days", 2,
+                     {codeTemplate("t", "f", "old", 4), codeTemplate("u", "g", "more", 1)})});
         QCOMPARE(all.size(), size_t(1));
-        QCOMPARE(all[0].name, QStringLiteral("Dates"));
+        QCOMPARE(all[0].name, u"Dates"_s);
         QCOMPARE(all[0].templates.size(), size_t(2));
         QCOMPARE(all[0].templates[0].code, QByteArray("new"));
         QCOMPARE(all[0].templates[1].code, QByteArray("more"));
         QCOMPARE(notes.size(), 2);
-        QVERIFY2(notes[1].contains(QStringLiteral("\"f\"")) && notes[1].contains(QStringLiteral("revision 5")), qPrintable(notes[1]));
+        QVERIFY2(notes[1].contains(u"\"f\""_s) && notes[1].contains(u"revision 5"_s),
+                 qPrintable(notes[1]));
 
         // Newer ones take its place.
-        QCOMPARE(mergeBundledLibraries(all, {library("one", "Days", 4, {codeTemplate("t", "f", "newest", 6)})}), QStringList());
-        QCOMPARE(all[0].name, QStringLiteral("Days"));
+        QCOMPARE(mergeBundledLibraries(
+                     all, {library("one", "Days", 4, {codeTemplate("t", "f", "newest", 6)})}),
+                 QStringList());
+        QCOMPARE(all[0].name, u"Days"_s);
         QCOMPARE(all[0].templates[0].code, QByteArray("newest"));
 
-        // Another library of the same name, with a template of the same id; twice, which changes nothing.
-        const CodeTemplateLibrary other = library("two", "days", 1, {codeTemplate("t", "f", "another", 1)});
+        // Another library of the same name, with a template of the same id; twice, which changes
+        // nothing.
+        const CodeTemplateLibrary other = library("two", "days", 1,
+                                                  {codeTemplate("t", "f", "another", 1)});
         for (int i = 0; i < 2; ++i) {
             notes = mergeBundledLibraries(all, {other});
             QCOMPARE(notes.size(), 1);
             QCOMPARE(all.size(), size_t(2));
-            QCOMPARE(all[1].name, QStringLiteral("days (2)"));
+            QCOMPARE(all[1].name, u"days (2)"_s);
             QCOMPARE(all[1].templates.size(), size_t(1));
             QCOMPARE(all[1].templates[0].code, QByteArray("another"));
             QVERIFY(all[1].templates[0].id != all[0].templates[0].id);
@@ -253,17 +288,17 @@ private Q_SLOTS:
     void mergingKeepsWhatTheFileLacks()
     {
         std::vector<CodeTemplateLibrary> libraries{*readCodeTemplateLibrary(tree(libraryXml))};
-        libraries[0].templates.push_back({QStringLiteral("mine"), "1;", {}, QStringLiteral("t-2")});
+        libraries[0].templates.push_back({u"mine"_s, "1;", {}, u"t-2"_s});
         CodeTemplateLibrary changed = *readCodeTemplateLibrary(tree(libraryXml));
-        changed.name = QStringLiteral("Days");
-        changed.enabledChannels = {QStringLiteral("two")};
+        changed.name = u"Days"_s;
+        changed.enabledChannels = {u"two"_s};
         changed.disabledChannels = {};
         changed.templates[0].code = "d();";
-        changed.templates.push_back({{}, {}, {}, QStringLiteral("t-2")}); // only named
+        changed.templates.push_back({{}, {}, {}, u"t-2"_s}); // only named
         mergeLibraries(libraries, {changed});
         QCOMPARE(libraries.size(), size_t(1));
-        QCOMPARE(libraries[0].name, QStringLiteral("Days"));
-        QVERIFY(libraries[0].isEnabledFor(QStringLiteral("one")) && libraries[0].isEnabledFor(QStringLiteral("two")));
+        QCOMPARE(libraries[0].name, u"Days"_s);
+        QVERIFY(libraries[0].isEnabledFor(u"one"_s) && libraries[0].isEnabledFor(u"two"_s));
         QCOMPARE(libraries[0].templates.size(), size_t(2));
         QCOMPARE(libraries[0].templates[0].code, QByteArray("d();"));
         QCOMPARE(libraries[0].templates[1].code, QByteArray("1;"));
@@ -271,26 +306,26 @@ private Q_SLOTS:
 
     void groupsAndTagsMerge()
     {
-        std::vector<ChannelGroup> groups{{QStringLiteral("g1"), QStringLiteral("Lab"), {}, 1, {QStringLiteral("a"), QStringLiteral("b")}},
-                                         {QStringLiteral("g2"), QStringLiteral("Ward"), {}, 1, {QStringLiteral("c")}}};
-        mergeGroups(groups, {{QStringLiteral("other"), QStringLiteral("WARD"), QStringLiteral("text"), 1, {QStringLiteral("b"), QStringLiteral("d")}}});
+        std::vector<ChannelGroup> groups{{u"g1"_s, u"Lab"_s, {}, 1, {u"a"_s, u"b"_s}},
+                                         {u"g2"_s, u"Ward"_s, {}, 1, {u"c"_s}}};
+        mergeGroups(groups, {{u"other"_s, u"WARD"_s, u"text"_s, 1, {u"b"_s, u"d"_s}}});
         QCOMPARE(groups.size(), size_t(2));
-        QCOMPARE(groups[0].channels, std::vector<ChannelId>{QStringLiteral("a")});
-        QCOMPARE(groups[1].channels, (std::vector<ChannelId>{QStringLiteral("c"), QStringLiteral("b"), QStringLiteral("d")}));
-        QCOMPARE(groupOf(groups, QStringLiteral("d"))->id, QStringLiteral("g2"));
-        QVERIFY(!groupOf(groups, QStringLiteral("x")));
+        QCOMPARE(groups[0].channels, std::vector<ChannelId>{u"a"_s});
+        QCOMPARE(groups[1].channels, (std::vector<ChannelId>{u"c"_s, u"b"_s, u"d"_s}));
+        QCOMPARE(groupOf(groups, u"d"_s)->id, u"g2"_s);
+        QVERIFY(!groupOf(groups, u"x"_s));
         QVERIFY(checkGroups(groups));
-        moveToGroup(groups, {QStringLiteral("c"), QStringLiteral("d")}, {});
-        QCOMPARE(groups[1].channels, std::vector<ChannelId>{QStringLiteral("b")});
-        groups[0].channels.push_back(QStringLiteral("b"));
+        moveToGroup(groups, {u"c"_s, u"d"_s}, {});
+        QCOMPARE(groups[1].channels, std::vector<ChannelId>{u"b"_s});
+        groups[0].channels.push_back(u"b"_s);
         QVERIFY(!checkGroups(groups));
 
         std::vector<ChannelTag> tags{*readChannelTag(tree(tagXml))};
-        mergeTags(tags, {{QStringLiteral("elsewhere"), QStringLiteral("urgent"), {1, 2, 3, 255}, {QStringLiteral("two")}}});
+        mergeTags(tags, {{u"elsewhere"_s, u"urgent"_s, {1, 2, 3, 255}, {u"two"_s}}});
         QCOMPARE(tags.size(), size_t(1));
-        QCOMPARE(tags[0].id, QStringLiteral("tag-1"));
-        QVERIFY(tags[0].channels == (std::set<ChannelId>{QStringLiteral("one"), QStringLiteral("two")}));
-        tags.push_back({QStringLiteral("t2"), QStringLiteral("URGENT"), {}, {}});
+        QCOMPARE(tags[0].id, u"tag-1"_s);
+        QVERIFY(tags[0].channels == (std::set<ChannelId>{u"one"_s, u"two"_s}));
+        tags.push_back({u"t2"_s, u"URGENT"_s, {}, {}});
         QVERIFY(!checkTags(tags));
     }
 
@@ -299,12 +334,12 @@ private Q_SLOTS:
         ImportFile workspace;
         for (const char *id : {"one", "two"})
             workspace.channels.push_back(readChannels(smallChannel(id))->channels[0]);
-        addDependency(workspace.channels[1], QStringLiteral("one"));
-        workspace.groups = {{QStringLiteral("g1"), QStringLiteral("Lab"), QStringLiteral("Lab's"), 3, {QStringLiteral("two"), QStringLiteral("one")}}};
+        addDependency(workspace.channels[1], u"one"_s);
+        workspace.groups = {{u"g1"_s, u"Lab"_s, u"Lab's"_s, 3, {u"two"_s, u"one"_s}}};
         workspace.tags = {*readChannelTag(tree(tagXml))};
         workspace.libraries = {*readCodeTemplateLibrary(tree(libraryXml))};
-        workspace.configurationMap = ConfigurationMap{{QStringLiteral("key"), QStringLiteral("<value>"), QStringLiteral("why")}};
-        workspace.globalScripts = ChannelScripts{QStringLiteral("pre"), QStringLiteral("post"), QStringLiteral("deploy\n"), {}};
+        workspace.configurationMap = ConfigurationMap{{u"key"_s, u"<value>"_s, u"why"_s}};
+        workspace.globalScripts = ChannelScripts{u"pre"_s, u"post"_s, u"deploy\n"_s, {}};
         workspace.clearGlobalMap = false;
         MillraceSettings own;
         own.workspace.clearGlobalMapAtRedeploy = false;
@@ -314,19 +349,20 @@ private Q_SLOTS:
         own.pruner.eventDays = 9;
         workspace.settings = own;
 
-        const QByteArray xml = writeServerConfiguration(workspace, QStringLiteral("today"));
+        const QByteArray xml = writeServerConfiguration(workspace, u"today"_s);
         const Result<ImportFile> read = readChannels(xml);
         QVERIFY2(read, xml);
-        QCOMPARE(read->warnings.filter(QStringLiteral("not supported")), QStringList());
+        QCOMPARE(read->warnings.filter(u"not supported"_s), QStringList());
         QCOMPARE(read->channels.size(), size_t(2));
         QCOMPARE(read->channels[1].document, workspace.channels[1].document);
         QCOMPARE(read->groups.size(), size_t(1));
         QCOMPARE(read->groups[0].channels, workspace.groups[0].channels);
         QCOMPARE(read->groups[0].revision, 3);
         QCOMPARE(read->tags, workspace.tags);
-        QCOMPARE(writeProperties(writeCodeTemplateLibrary(read->libraries[0])), writeProperties(writeCodeTemplateLibrary(workspace.libraries[0])));
+        QCOMPARE(writeProperties(writeCodeTemplateLibrary(read->libraries[0])),
+                 writeProperties(writeCodeTemplateLibrary(workspace.libraries[0])));
         QCOMPARE(*read->configurationMap, *workspace.configurationMap);
-        QCOMPARE(read->globalScripts->deploy, QStringLiteral("deploy\n"));
+        QCOMPARE(read->globalScripts->deploy, u"deploy\n"_s);
         QCOMPARE(read->clearGlobalMap, std::optional(false));
         QVERIFY(read->settings);
         QCOMPARE(read->settings->workspace, own.workspace);
@@ -335,18 +371,19 @@ private Q_SLOTS:
 
     void groupFilesHoldTheirChannels()
     {
-        const ChannelGroup group{QStringLiteral("g1"), QStringLiteral("Lab"), {}, 1, {QStringLiteral("one"), QStringLiteral("gone")}};
-        const Result<ImportFile> read = readChannels(writeGroupFile(group, {readChannels(smallChannel("one"))->channels[0].document}));
+        const ChannelGroup group{u"g1"_s, u"Lab"_s, {}, 1, {u"one"_s, u"gone"_s}};
+        const Result<ImportFile> read = readChannels(
+            writeGroupFile(group, {readChannels(smallChannel("one"))->channels[0].document}));
         QVERIFY(read);
         QCOMPARE(read->channels.size(), size_t(1));
-        QCOMPARE(read->groups[0].channels, std::vector<ChannelId>{QStringLiteral("one")});
+        QCOMPARE(read->groups[0].channels, std::vector<ChannelId>{u"one"_s});
     }
 
     void settingsThatMakeNoSenseAreLeftOut()
     {
-        const WorkspaceSettings read = settingsFrom({{QStringLiteral("script.megabytes"), QStringLiteral("1")},
-                                                     {QStringLiteral("script.seconds"), QStringLiteral("many")},
-                                                     {QStringLiteral("script.files"), QStringLiteral("perhaps")}});
+        const WorkspaceSettings read = settingsFrom({{u"script.megabytes"_s, u"1"_s},
+                                                     {u"script.seconds"_s, u"many"_s},
+                                                     {u"script.files"_s, u"perhaps"_s}});
         QCOMPARE(read, WorkspaceSettings());
         QVERIFY(!checkSettings({.scriptSeconds = -1}));
         QVERIFY(!checkSettings({.scriptMegabytes = 15}));
@@ -356,21 +393,25 @@ private Q_SLOTS:
     {
         std::set<QString> names, storedNames;
         for (const WorkspaceSetting &setting : workspaceSettingList()) {
-            QVERIFY(names.insert(setting.name).second && storedNames.insert(setting.storedName).second);
+            QVERIFY(names.insert(setting.name).second
+                    && storedNames.insert(setting.storedName).second);
             WorkspaceSettings changed;
-            QVERIFY(!setting.set(changed, QStringLiteral("perhaps")));
+            QVERIFY(!setting.set(changed, u"perhaps"_s));
             QCOMPARE(changed, WorkspaceSettings());
             if (!setting.isFlag() && !setting.isNumber()) {
-                const QString columns = QStringLiteral("[{\"mapping\":\"a, b\",\"name\":\"AB\",\"type\":\"NUMBER\"}]");
+                const QString columns =
+                    u"[{\"mapping\":\"a, b\",\"name\":\"AB\",\"type\":\"NUMBER\"}]"_s;
                 QVERIFY(setting.set(changed, columns));
                 QCOMPARE(setting.text(changed), columns);
                 QCOMPARE(settingsFrom(settingValues(changed)), changed);
-                QVERIFY(!setting.set(changed, QStringLiteral("[{\"name\":\"AB\",\"type\":\"WORD\"}]")));
-                QVERIFY(setting.set(changed, QStringLiteral("[]")));
+                QVERIFY(!setting.set(changed, u"[{\"name\":\"AB\",\"type\":\"WORD\"}]"_s));
+                QVERIFY(setting.set(changed, u"[]"_s));
                 QCOMPARE(settingsFrom(settingValues(changed)), changed);
                 continue;
             }
-            const QString other = setting.isFlag() ? (setting.text(changed) == QLatin1String("true") ? QStringLiteral("false") : QStringLiteral("true")) : QStringLiteral("77");
+            const QString other = setting.isFlag()
+                ? (setting.text(changed) == QLatin1String("true") ? u"false"_s : u"true"_s)
+                : u"77"_s;
             QVERIFY(setting.set(changed, other));
             QVERIFY(changed != WorkspaceSettings());
             QCOMPARE(setting.text(changed), other);
@@ -380,9 +421,9 @@ private Q_SLOTS:
 
     void configurationFiles()
     {
-        const ConfigurationMap map{{QStringLiteral("host"), QStringLiteral("lab.test"), QStringLiteral("the lab's\nsecond line")},
-                                   {QStringLiteral("a key: odd=yes"), QStringLiteral("  C:\\dir\tx "), {}},
-                                   {QStringLiteral("größe"), QStringLiteral("ü\n2"), {}}};
+        const ConfigurationMap map{{u"host"_s, u"lab.test"_s, u"the lab's\nsecond line"_s},
+                                   {u"a key: odd=yes"_s, u"  C:\\dir\tx "_s, {}},
+                                   {u"größe"_s, u"ü\n2"_s, {}}};
         const QByteArray text = writeConfigurationFile(map);
         QVERIFY2(text.contains("# the lab's\n# second line\nhost = lab.test\n"), text);
         QVERIFY2(text.contains("\\u00FC\\n2"), text);
@@ -391,15 +432,19 @@ private Q_SLOTS:
         QCOMPARE(*read, map);
 
         // As people and other programs write them.
-        const Result<ConfigurationMap> other = readConfigurationFile("! c\r\na=1\r\n\r\nb : 2 \\\r\n   more\r\nc three\nd\na=again\n");
+        const Result<ConfigurationMap> other = readConfigurationFile(
+            "! c\r\na=1\r\n\r\nb : 2 \\\r\n   more\r\nc three\nd\na=again\n");
         QVERIFY(other);
-        QCOMPARE(*other, (ConfigurationMap{{QStringLiteral("a"), QStringLiteral("again"), {}}, {QStringLiteral("b"), QStringLiteral("2 more"), {}},
-                                           {QStringLiteral("c"), QStringLiteral("three"), {}}, {QStringLiteral("d"), {}, {}}}));
+        QCOMPARE(*other,
+                 (ConfigurationMap{{u"a"_s, u"again"_s, {}},
+                                   {u"b"_s, u"2 more"_s, {}},
+                                   {u"c"_s, u"three"_s, {}},
+                                   {u"d"_s, {}, {}}}));
         const Result<ConfigurationMap> bad = readConfigurationFile("a=1\nb=\\u12x4\n");
         QVERIFY(!bad);
-        QVERIFY2(bad.error().message.contains(QStringLiteral("Line 2")), qPrintable(bad.error().message));
+        QVERIFY2(bad.error().message.contains(u"Line 2"_s), qPrintable(bad.error().message));
         QVERIFY(!readConfigurationFile("=1"));
-        QVERIFY(!checkConfiguration({{QStringLiteral("a"), {}, {}}, {QStringLiteral("a"), {}, {}}}));
+        QVERIFY(!checkConfiguration({{u"a"_s, {}, {}}, {u"a"_s, {}, {}}}));
     }
 };
 

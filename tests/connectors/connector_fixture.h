@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What connector tests share: connectors built from the reference's default properties, a host that writes down what it is
-// told, and waiting for a condition without sleeping for luck.
+// What connector tests share: connectors built from the reference's default properties, a host that
+// writes down what it is told, and waiting for a condition without sleeping for luck.
 
+#include "engine/base/literals.h"
 #include "engine/channel/spi/connector_registry.h"
 
 #include <QDeadlineTimer>
@@ -54,14 +55,16 @@ public:
         QString text;
     };
 
-    Result<std::optional<Response>> routeMessage(const ChannelId &target, RawMessage message) override
+    Result<std::optional<Response>> routeMessage(const ChannelId &target,
+                                                 RawMessage message) override
     {
         const std::lock_guard lock(m_mutex);
         m_routed.emplace_back(target, std::move(message));
         return m_answer;
     }
 
-    void connectionChanged(const ChannelId &, MetaDataId, ConnectionState state, const QString &text) override
+    void connectionChanged(const ChannelId &, MetaDataId, ConnectionState state,
+                           const QString &text) override
     {
         const std::lock_guard lock(m_mutex);
         m_events.push_back({state, text});
@@ -73,7 +76,10 @@ public:
     {
         std::unique_lock lock(m_mutex);
         return m_changed.wait_for(lock, std::chrono::seconds(20), [&] {
-            return std::count_if(m_events.begin(), m_events.end(), [&](const Event &e) { return e.state == state && e.text.contains(part); }) >= count;
+            return std::count_if(
+                       m_events.begin(), m_events.end(),
+                       [&](const Event &e) { return e.state == state && e.text.contains(part); })
+                >= count;
         });
     }
     bool hasEvent(ConnectionState state, const QString &part)
@@ -95,12 +101,14 @@ public:
 private:
     bool has(ConnectionState state, const QString &part) const
     {
-        return std::any_of(m_events.begin(), m_events.end(), [&](const Event &e) { return e.state == state && e.text.contains(part); });
+        return std::any_of(m_events.begin(), m_events.end(), [&](const Event &e) {
+            return e.state == state && e.text.contains(part);
+        });
     }
 
     std::mutex m_mutex;
     std::condition_variable m_changed;
-    std::vector<Event> m_events;                            // guarded by m_mutex
+    std::vector<Event> m_events; // guarded by m_mutex
     std::vector<std::pair<ChannelId, RawMessage>> m_routed; // guarded by m_mutex
     Result<std::optional<Response>> m_answer{std::nullopt}; // guarded by m_mutex
 };
@@ -130,8 +138,8 @@ private:
 inline ChannelConfig channelWithSource(const QString &transportName, PropertyTree properties)
 {
     ChannelConfig channel;
-    channel.id = QStringLiteral("c1");
-    channel.name = QStringLiteral("test");
+    channel.id = u"c1"_s;
+    channel.name = u"test"_s;
     channel.source.mode = ConnectorMode::Source;
     channel.source.transportName = transportName;
     channel.source.properties = std::move(properties);
@@ -142,7 +150,7 @@ inline ConnectorConfig destinationConfig(const QString &transportName, PropertyT
 {
     ConnectorConfig config;
     config.metaDataId = 1;
-    config.name = QStringLiteral("to peer");
+    config.name = u"to peer"_s;
     config.transportName = transportName;
     config.properties = std::move(properties);
     return config;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
+#include "tests/support/test_main.h"
 
 namespace tst_channel_connectors {
 
@@ -33,8 +33,10 @@ private:
         ChannelConfig channel;
         channel.id = text("me");
         const ConnectorRegistry registry = builtinConnectors();
-        const auto connector = registry.find(text(transportName), ConnectorMode::Destination)
-                                   ->createDestination(channel, destinationConfig(text(transportName), m_properties), m_host);
+        const auto connector =
+            registry.find(text(transportName), ConnectorMode::Destination)
+                ->createDestination(channel, destinationConfig(text(transportName), m_properties),
+                                    m_host);
         m_outgoing.properties = &m_properties;
         m_outgoing.message = &m_message;
         return connector.value()->send(m_outgoing, {});
@@ -100,8 +102,10 @@ private Q_SLOTS:
         m_host.setAnswer(Error{ErrorCode::NotFound, text("no such channel is deployed")});
         const Response response = send("Channel Writer");
         QVERIFY(response.status == MessageStatus::Queued);
-        QCOMPARE(response.statusMessage, text("Error routing message to channel id: target: no such channel is deployed"));
-        QCOMPARE(response.error, text("Channel Writer error\nERROR MESSAGE: ") + response.statusMessage);
+        QCOMPARE(response.statusMessage,
+                 text("Error routing message to channel id: target: no such channel is deployed"));
+        QCOMPARE(response.error,
+                 text("Channel Writer error\nERROR MESSAGE: ") + response.statusMessage);
     }
 
     void theFirstHopTellsWhereFrom()
@@ -132,7 +136,8 @@ private Q_SLOTS:
         m_message.sourceMap.insert(text("sourceChannelId"), text("before"));
         m_message.sourceMap.insert(text("sourceMessageId"), qint64(3));
         if (hasList) {
-            m_message.sourceMap.insert(text("sourceChannelIds"), ValueList{text("first"), text("before")});
+            m_message.sourceMap.insert(text("sourceChannelIds"),
+                                       ValueList{text("first"), text("before")});
             m_message.sourceMap.insert(text("sourceMessageIds"), ValueList{qint64(1), qint64(3)});
         }
         send("Channel Writer");
@@ -152,13 +157,17 @@ private Q_SLOTS:
         m_properties.set("channelId", "target");
         PropertyTree *const variables = m_properties.child("mapVariables");
         for (const char *const name : {"a", "b", "c", "d", "g", "missing"})
-            variables->children.push_back({.name = "string", .attributes = {}, .text = name, .children = {}});
+            variables->children.push_back(
+                {.name = "string", .attributes = {}, .text = name, .children = {}});
         m_message.responseMap.insert(text("a"), text("response"));
         m_message.connectorMap.insert(text("b"), 2);
         for (ValueMap *const map : {&m_message.responseMap, &m_message.channelMap})
-            map->insert(text("c"), map == &m_message.responseMap ? text("response wins") : text("channel"));
+            map->insert(text("c"),
+                        map == &m_message.responseMap ? text("response wins") : text("channel"));
         m_message.sourceMap.insert(text("d"), ValueList{1, 2});
-        m_outgoing.sharedMapValue = [](const QString &key) { return key == text("g") ? Value(text("global")) : Value(); };
+        m_outgoing.sharedMapValue = [](const QString &key) {
+            return key == text("g") ? Value(text("global")) : Value();
+        };
         send("Channel Writer");
         const ValueMap map = routedSourceMap();
         QCOMPARE(map.value(text("a")).toText(), text("response"));
@@ -198,8 +207,10 @@ private Q_SLOTS:
     void channelReaderStartsAndWaits()
     {
         const ConnectorRegistry registry = builtinConnectors();
-        const ChannelConfig channel = channelWithSource(text("Channel Reader"), defaultProperties(text("VmReceiverProperties")));
-        const auto reader = registry.find(channel.source.transportName, ConnectorMode::Source)->createSource(channel, m_host);
+        const ChannelConfig channel = channelWithSource(
+            text("Channel Reader"), defaultProperties(text("VmReceiverProperties")));
+        const auto reader = registry.find(channel.source.transportName, ConnectorMode::Source)
+                                ->createSource(channel, m_host);
         QVERIFY(reader.ok());
         QVERIFY(reader.value()->start().ok());
         QCOMPARE(reader.value()->connectionCount(), -1);

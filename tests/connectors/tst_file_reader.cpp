@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/connectors/file/file_reader.h"
 #include "tests/connectors/connector_fixture.h"
+#include "tests/support/test_main.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -36,7 +37,8 @@ public:
             const std::lock_guard lock(m_mutex);
             answer = m_answer;
         }
-        Result<DispatchResult> result = answer ? answer(message) : Result<DispatchResult>(DispatchResult());
+        Result<DispatchResult> result = answer ? answer(message)
+                                               : Result<DispatchResult>(DispatchResult());
         const std::lock_guard lock(m_mutex);
         if (result)
             m_messages.push_back(std::move(message));
@@ -53,12 +55,14 @@ public:
     bool waitFor(size_t count)
     {
         std::unique_lock lock(m_mutex);
-        return m_changed.wait_for(lock, std::chrono::seconds(20), [&] { return m_messages.size() >= count; });
+        return m_changed.wait_for(lock, std::chrono::seconds(20),
+                                  [&] { return m_messages.size() >= count; });
     }
     bool waitForRefused(int count)
     {
         std::unique_lock lock(m_mutex);
-        return m_changed.wait_for(lock, std::chrono::seconds(20), [&] { return m_refused >= count; });
+        return m_changed.wait_for(lock, std::chrono::seconds(20),
+                                  [&] { return m_refused >= count; });
     }
     std::vector<RawMessage> messages() const
     {
@@ -69,7 +73,7 @@ public:
     {
         QByteArrayList all;
         for (const RawMessage &message : messages())
-            all.append(message.sourceMap.value(QStringLiteral("originalFilename")).toText().toUtf8());
+            all.append(message.sourceMap.value(u"originalFilename"_s).toText().toUtf8());
         return all;
     }
 
@@ -77,8 +81,8 @@ private:
     mutable std::mutex m_mutex;
     std::condition_variable m_changed;
     std::function<Result<DispatchResult>(const RawMessage &)> m_answer; // guarded by m_mutex
-    std::vector<RawMessage> m_messages;                                 // guarded by m_mutex
-    int m_refused = 0;                                                  // guarded by m_mutex
+    std::vector<RawMessage> m_messages; // guarded by m_mutex
+    int m_refused = 0; // guarded by m_mutex
 };
 
 // Lets a message wait for the stop of the reader that it came from.
@@ -143,13 +147,14 @@ private:
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(content);
         file.flush();
-        QVERIFY(file.setFileTime(QDateTime::currentDateTimeUtc().addMSecs(-age), QFileDevice::FileModificationTime));
+        QVERIFY(file.setFileTime(QDateTime::currentDateTimeUtc().addMSecs(-age),
+                                 QFileDevice::FileModificationTime));
     }
 
     // Reads m_dir/in at once and then every 20 milliseconds.
     PropertyTree settings(const QByteArrayList &changes) const
     {
-        PropertyTree properties = defaultProperties(QStringLiteral("FileReceiverProperties"));
+        PropertyTree properties = defaultProperties(u"FileReceiverProperties"_s);
         properties.set("host", path("in").toUtf8());
         properties.set("pollConnectorProperties/pollOnStart", "true");
         properties.set("pollConnectorProperties/pollingFrequency", "20");
@@ -161,10 +166,12 @@ private:
     Result<std::unique_ptr<SourceConnector>> make(const QByteArrayList &changes)
     {
         const ConnectorRegistry registry = builtinConnectors();
-        auto made = registry.find(QStringLiteral("File Reader"), ConnectorMode::Source)
-                        ->createSource(channelWithSource(QStringLiteral("File Reader"), settings(changes)), *m_host);
+        auto made = registry.find(u"File Reader"_s, ConnectorMode::Source)
+                        ->createSource(channelWithSource(u"File Reader"_s, settings(changes)),
+                                       *m_host);
         if (made)
-            (*made)->setDispatch([this](RawMessage message) { return m_received->take(std::move(message)); });
+            (*made)->setDispatch(
+                [this](RawMessage message) { return m_received->take(std::move(message)); });
         return made;
     }
 
@@ -181,7 +188,8 @@ private:
     {
         changes.prepend("pollConnectorProperties/pollingFrequency=2147483647");
         start(changes);
-        QVERIFY(m_host->waitFor(ConnectionState::Idle, QStringLiteral("/in"), 2)); // once at start, once after the poll
+        QVERIFY(m_host->waitFor(ConnectionState::Idle, u"/in"_s,
+                                2)); // once at start, once after the poll
         m_reader->stop();
     }
 
@@ -219,23 +227,29 @@ private Q_SLOTS:
         readOnce();
         const auto messages = m_received->messages();
         QCOMPARE(messages.size(), 2u);
-        QCOMPARE(textOf(messages[0], "originalFilename"), QStringLiteral("a.hl7"));
+        QCOMPARE(textOf(messages[0], "originalFilename"), u"a.hl7"_s);
         QCOMPARE(textOf(messages[0], "fileDirectory"), path("in"));
-        QCOMPARE(messages[0].sourceMap.value(QStringLiteral("fileSize")).get<qint64>() ? *messages[0].sourceMap.value(QStringLiteral("fileSize")).get<qint64>() : -1, 5);
+        QCOMPARE(messages[0].sourceMap.value(u"fileSize"_s).get<qint64>()
+                     ? *messages[0].sourceMap.value(u"fileSize"_s).get<qint64>()
+                     : -1,
+                 5);
         QCOMPARE(textOf(messages[0], "fileLastModified"), QString::number(modified));
         QVERIFY(!textOf(messages[0], "pollId").isEmpty());
         QCOMPARE(textOf(messages[0], "pollId"), textOf(messages[1], "pollId"));
-        QCOMPARE(textOf(messages[0], "pollSequenceId"), QStringLiteral("1"));
-        QCOMPARE(textOf(messages[1], "pollSequenceId"), QStringLiteral("2"));
-        QVERIFY(!messages[0].sourceMap.contains(QStringLiteral("pollComplete")));
-        QCOMPARE(textOf(messages[1], "pollComplete"), QStringLiteral("true"));
+        QCOMPARE(textOf(messages[0], "pollSequenceId"), u"1"_s);
+        QCOMPARE(textOf(messages[1], "pollSequenceId"), u"2"_s);
+        QVERIFY(!messages[0].sourceMap.contains(u"pollComplete"_s));
+        QCOMPARE(textOf(messages[1], "pollComplete"), u"true"_s);
     }
 
     void filters_data()
     {
         QTest::addColumn<QByteArrayList>("changes");
         QTest::addColumn<QByteArrayList>("names");
-        const auto row = [](const char *name, const QByteArrayList &changes, const QByteArrayList &names) { QTest::newRow(name) << changes << names; };
+        const auto row = [](const char *name, const QByteArrayList &changes,
+                            const QByteArrayList &names) {
+            QTest::newRow(name) << changes << names;
+        };
         row("all", {}, {"a.hl7", "B.hl7", "c.txt", "d+e.hl7", "f.xml"});
         row("star", {"fileFilter=*.hl7"}, {"a.hl7", "B.hl7", "d+e.hl7"});
         row("question mark", {"fileFilter=?.*"}, {"a.hl7", "B.hl7", "c.txt", "f.xml"});
@@ -245,11 +259,14 @@ private Q_SLOTS:
         row("expression", {"fileFilter=[a-c]\\.(hl7|txt)", "regex=true"}, {"a.hl7", "c.txt"});
         row("expression for whole names", {"fileFilter=hl7", "regex=true"}, {});
         row("template", {"fileFilter=${kind}"}, {"f.xml"});
-        row("hidden files", {"ignoreDot=false"}, {".hidden", "a.hl7", "B.hl7", "c.txt", "d+e.hl7", "f.xml"});
+        row("hidden files", {"ignoreDot=false"},
+            {".hidden", "a.hl7", "B.hl7", "c.txt", "d+e.hl7", "f.xml"});
         row("least size", {"fileSizeMinimum=3"}, {"c.txt", "d+e.hl7", "f.xml"});
-        row("greatest size", {"fileSizeMaximum=2", "ignoreFileSizeMaximum=false"}, {"a.hl7", "B.hl7"});
+        row("greatest size", {"fileSizeMaximum=2", "ignoreFileSizeMaximum=false"},
+            {"a.hl7", "B.hl7"});
         row("greatest size ignored", {"fileSizeMaximum=2", "fileSizeMinimum=5"}, {"f.xml"});
-        row("folders inside", {"directoryRecursion=true"}, {"a.hl7", "B.hl7", "c.txt", "d+e.hl7", "f.xml", "deep.hl7", "deeper.hl7", "z.hl7"});
+        row("folders inside", {"directoryRecursion=true"},
+            {"a.hl7", "B.hl7", "c.txt", "d+e.hl7", "f.xml", "deep.hl7", "deeper.hl7", "z.hl7"});
     }
 
     void filters()
@@ -257,12 +274,16 @@ private Q_SLOTS:
         QFETCH(const QByteArrayList, changes);
         QFETCH(const QByteArrayList, names);
         int size = 0;
-        for (const char *const name : {"in/a.hl7", "in/B.hl7", "in/c.txt", "in/d+e.hl7", "in/f.xml", "in/.hidden", "in/sub/deep.hl7", "in/sub/sub/deeper.hl7", "in/t/z.hl7"})
+        for (const char *const name :
+             {"in/a.hl7", "in/B.hl7", "in/c.txt", "in/d+e.hl7", "in/f.xml", "in/.hidden",
+              "in/sub/deep.hl7", "in/sub/sub/deeper.hl7", "in/t/z.hl7"})
             write(name, QByteArray(++size, 'x'));
-        auto made = make(QByteArrayList{"sortBy=name", "pollConnectorProperties/pollingFrequency=2147483647"} + changes);
+        auto made = make(
+            QByteArrayList{"sortBy=name", "pollConnectorProperties/pollingFrequency=2147483647"}
+            + changes);
         QVERIFY(made.ok());
         SharedMap globalMap;
-        globalMap.put(QStringLiteral("kind"), QStringLiteral("*.xml"));
+        globalMap.put(u"kind"_s, u"*.xml"_s);
         ScriptMaps maps;
         maps.global = &globalMap;
         m_reader = std::move(made).value();
@@ -317,7 +338,8 @@ private Q_SLOTS:
         QVERIFY(fd >= 0);
         QCOMPARE(::write(fd, "x", 1), 1);
         ::close(fd);
-        readOnce({"checkFileAge=false", "afterProcessingAction=MOVE", "moveToDirectory=" + path("done").toUtf8()});
+        readOnce({"checkFileAge=false", "afterProcessingAction=MOVE",
+                  "moveToDirectory=" + path("done").toUtf8()});
         QCOMPARE(m_received->messages().size(), 1u);
         QCOMPARE(::access((path("done/").toUtf8() + "odd\xff.txt").constData(), F_OK), 0);
     }
@@ -365,13 +387,16 @@ private Q_SLOTS:
         start({});
         QVERIFY(m_received->waitFor(3)); // and reads them again at each poll
         QVERIFY(QFile::exists(path("in/a.txt")));
-        QVERIFY(textOf(m_received->messages()[0], "pollId") != textOf(m_received->messages()[1], "pollId"));
+        QVERIFY(textOf(m_received->messages()[0], "pollId")
+                != textOf(m_received->messages()[1], "pollId"));
     }
 
     void moveByTemplates()
     {
         write("in/a.hl7", "x");
-        readOnce({"afterProcessingAction=MOVE", "moveToDirectory=" + path("done").toUtf8() + "/${channelName}", "moveToFileName=${pollSequenceId}_${originalFilename}.ok"});
+        readOnce({"afterProcessingAction=MOVE",
+                  "moveToDirectory=" + path("done").toUtf8() + "/${channelName}",
+                  "moveToFileName=${pollSequenceId}_${originalFilename}.ok"});
         QVERIFY(!QFile::exists(path("in/a.hl7")));
         QCOMPARE(contentOf(path("done/test/1_a.hl7.ok")), QByteArray("x"));
     }
@@ -379,7 +404,8 @@ private Q_SLOTS:
     void moveWithinTheFolder()
     {
         write("in/a.hl7", "x");
-        readOnce({"afterProcessingAction=MOVE", "moveToFileName=${originalFilename}.done", "fileFilter=*.hl7"});
+        readOnce({"afterProcessingAction=MOVE", "moveToFileName=${originalFilename}.done",
+                  "fileFilter=*.hl7"});
         QCOMPARE(contentOf(path("in/a.hl7.done")), QByteArray("x"));
         QVERIFY(!QFile::exists(path("in/a.hl7")));
     }
@@ -403,27 +429,31 @@ private Q_SLOTS:
 
     void moveToAnotherFileSystem()
     {
-        const QTemporaryDir other(QStringLiteral("/dev/shm/millrace-XXXXXX"));
+        const QTemporaryDir other(u"/dev/shm/millrace-XXXXXX"_s);
         struct stat here = {}, there = {};
-        if (!other.isValid() || ::stat(other.path().toUtf8().constData(), &there) != 0 || ::stat(m_dir->path().toUtf8().constData(), &here) != 0
+        if (!other.isValid() || ::stat(other.path().toUtf8().constData(), &there) != 0
+            || ::stat(m_dir->path().toUtf8().constData(), &here) != 0
             || here.st_dev == there.st_dev)
             QSKIP("this machine has no second file system to write to");
         const QByteArray large(3'000'000, 'x');
         write("in/a.hl7", large);
         const QDateTime modified = QFileInfo(path("in/a.hl7")).lastModified();
-        readOnce({"afterProcessingAction=MOVE", "moveToDirectory=" + other.path().toUtf8() + "/sub"});
+        readOnce(
+            {"afterProcessingAction=MOVE", "moveToDirectory=" + other.path().toUtf8() + "/sub"});
         QVERIFY(!QFile::exists(path("in/a.hl7")));
-        QCOMPARE(contentOf(other.filePath(QStringLiteral("sub/a.hl7"))), large);
-        QCOMPARE(QFileInfo(other.filePath(QStringLiteral("sub/a.hl7"))).lastModified(), modified);
-        QCOMPARE(QDir(other.filePath(QStringLiteral("sub"))).entryList(QDir::Files | QDir::Hidden), QStringList{QStringLiteral("a.hl7")});
+        QCOMPARE(contentOf(other.filePath(u"sub/a.hl7"_s)), large);
+        QCOMPARE(QFileInfo(other.filePath(u"sub/a.hl7"_s)).lastModified(), modified);
+        QCOMPARE(QDir(other.filePath(u"sub"_s)).entryList(QDir::Files | QDir::Hidden),
+                 QStringList{u"a.hl7"_s});
     }
 
     void anErrorAsResponse_data()
     {
         QTest::addColumn<QByteArrayList>("changes");
         QTest::addColumn<QString>("there"); // the file, afterwards
-        QTest::newRow("as after processing") << QByteArrayList{} << QStringLiteral("done/a.txt");
-        QTest::newRow("move") << QByteArrayList{"errorResponseAction=MOVE"} << QStringLiteral("errors/bad_a.txt");
+        QTest::newRow("as after processing") << QByteArrayList{} << u"done/a.txt"_s;
+        QTest::newRow("move") << QByteArrayList{"errorResponseAction=MOVE"}
+                              << u"errors/bad_a.txt"_s;
         QTest::newRow("delete") << QByteArrayList{"errorResponseAction=DELETE"} << QString();
     }
 
@@ -431,11 +461,16 @@ private Q_SLOTS:
     {
         QFETCH(const QByteArrayList, changes);
         QFETCH(const QString, there);
-        m_received->answer([](const RawMessage &message) { return answered(message.content == "bad" ? MessageStatus::Error : MessageStatus::Sent); });
+        m_received->answer([](const RawMessage &message) {
+            return answered(message.content == "bad" ? MessageStatus::Error : MessageStatus::Sent);
+        });
         write("in/a.txt", "bad");
         write("in/b.txt", "good");
-        readOnce(QByteArrayList{"afterProcessingAction=MOVE", "moveToDirectory=" + path("done").toUtf8(), "errorMoveToDirectory=" + path("errors").toUtf8(),
-                                "errorMoveToFileName=bad_${originalFilename}"} + changes);
+        readOnce(QByteArrayList{"afterProcessingAction=MOVE",
+                                "moveToDirectory=" + path("done").toUtf8(),
+                                "errorMoveToDirectory=" + path("errors").toUtf8(),
+                                "errorMoveToFileName=bad_${originalFilename}"}
+                 + changes);
         QVERIFY(!QFile::exists(path("in/a.txt")));
         QVERIFY(there.isEmpty() || QFile::exists(path(there)));
         QCOMPARE(QFile::exists(path("done/a.txt")), there == QLatin1String("done/a.txt"));
@@ -458,12 +493,15 @@ private Q_SLOTS:
         QFETCH(const QByteArray, action);
         QFETCH(const bool, isLeft);
         QFETCH(const bool, isMoved);
-        if (QFileInfo(QStringLiteral("/proc/self/mem")).size() != 0 || !QFile::link(QStringLiteral("/proc/self/mem"), path("in/a.txt")))
+        if (QFileInfo(u"/proc/self/mem"_s).size() != 0
+            || !QFile::link(u"/proc/self/mem"_s, path("in/a.txt")))
             QSKIP("no file here that cannot be read");
         write("in/b.txt", "good");
-        readOnce({"checkFileAge=false", "sortBy=name", "afterProcessingAction=DELETE", "errorReadingAction=" + action, "errorMoveToDirectory=" + path("errors").toUtf8()});
+        readOnce({"checkFileAge=false", "sortBy=name", "afterProcessingAction=DELETE",
+                  "errorReadingAction=" + action,
+                  "errorMoveToDirectory=" + path("errors").toUtf8()});
         QCOMPARE(m_received->names(), QByteArrayList{"b.txt"}); // the others are read
-        QVERIFY(m_host->hasEvent(ConnectionState::Failure, QStringLiteral("cannot read")));
+        QVERIFY(m_host->hasEvent(ConnectionState::Failure, u"cannot read"_s));
         const auto isThere = [](const QString &file) { return QFileInfo(file).isSymLink(); };
         QCOMPARE(isThere(path("in/a.txt")), isLeft);
         QCOMPARE(isThere(path("errors/a.txt")), isMoved);
@@ -480,12 +518,16 @@ private Q_SLOTS:
         QVERIFY(m_received->messages().empty());
     }
 
-    // What the channel could not make into a message is an error of the file; what it did not take now is not.
+    // What the channel could not make into a message is an error of the file; what it did not take
+    // now is not.
     void aMessageThatCannotBeMade()
     {
-        m_received->answer([](const RawMessage &) { return Result<DispatchResult>(Error{ErrorCode::Script, QStringLiteral("attachment handler")}); });
+        m_received->answer([](const RawMessage &) {
+            return Result<DispatchResult>(Error{ErrorCode::Script, u"attachment handler"_s});
+        });
         write("in/a.txt", "x");
-        readOnce({"afterProcessingAction=DELETE", "errorReadingAction=MOVE", "errorMoveToDirectory=" + path("errors").toUtf8()});
+        readOnce({"afterProcessingAction=DELETE", "errorReadingAction=MOVE",
+                  "errorMoveToDirectory=" + path("errors").toUtf8()});
         QCOMPARE(contentOf(path("errors/a.txt")), QByteArray("x"));
     }
 
@@ -504,7 +546,8 @@ private Q_SLOTS:
         QFETCH(const int, code);
         std::atomic<bool> isWell = false;
         m_received->answer([&isWell, code](const RawMessage &) {
-            return isWell ? Result<DispatchResult>(DispatchResult()) : Result<DispatchResult>(Error{ErrorCode(code), QStringLiteral("not now")});
+            return isWell ? Result<DispatchResult>(DispatchResult())
+                          : Result<DispatchResult>(Error{ErrorCode(code), u"not now"_s});
         });
         write("in/a.txt", "x");
         start({"afterProcessingAction=DELETE", "errorReadingAction=DELETE"});
@@ -538,8 +581,9 @@ private Q_SLOTS:
     {
         write("blocked", "a file where a folder should be");
         write("in/a.txt", "x");
-        start({"afterProcessingAction=MOVE", "moveToDirectory=" + path("blocked/done").toUtf8(), "moveToFileName=${pollSequenceId}.txt"});
-        QVERIFY(m_host->waitFor(ConnectionState::Failure, QStringLiteral("could not be moved or deleted"), 3));
+        start({"afterProcessingAction=MOVE", "moveToDirectory=" + path("blocked/done").toUtf8(),
+               "moveToFileName=${pollSequenceId}.txt"});
+        QVERIFY(m_host->waitFor(ConnectionState::Failure, u"could not be moved or deleted"_s, 3));
         QCOMPARE(m_received->messages().size(), 1u);
         write("in/a.txt", "another"); // that one is new
         QVERIFY(m_received->waitFor(2));
@@ -553,14 +597,17 @@ private Q_SLOTS:
     {
         constexpr int count = 10'000;
         for (int i = 0; i < count; ++i) {
-            const QByteArray name = path(QStringLiteral("in/%1.txt").arg(i, 5, 10, QLatin1Char('0'))).toUtf8();
+            const QByteArray name = path(u"in/%1.txt"_s.arg(i, 5, 10, QLatin1Char('0'))).toUtf8();
             const int fd = ::open(name.constData(), O_CREAT | O_WRONLY, 0666);
             QVERIFY(fd >= 0);
             ::close(fd);
         }
-        const PropertyTree properties = settings({"checkFileAge=false", "sortBy=name", "afterProcessingAction=DELETE"});
-        WatchedReader reader(channelWithSource(QStringLiteral("File Reader"), properties), *m_host, PollSchedule::from(properties).value(),
-                             FileReaderSettings::from(properties).value(), Charset::named({}).value());
+        const PropertyTree properties = settings(
+            {"checkFileAge=false", "sortBy=name", "afterProcessingAction=DELETE"});
+        WatchedReader reader(channelWithSource(u"File Reader"_s, properties), *m_host,
+                             PollSchedule::from(properties).value(),
+                             FileReaderSettings::from(properties).value(),
+                             Charset::named({}).value());
         Gate first;
         reader.setDispatch([&](RawMessage message) {
             first.open();
@@ -578,7 +625,7 @@ private Q_SLOTS:
     {
         QVERIFY(QDir().rmdir(path("in")));
         start({"afterProcessingAction=DELETE"});
-        QVERIFY(m_host->waitFor(ConnectionState::Failure, QStringLiteral("cannot list ") + path("in")));
+        QVERIFY(m_host->waitFor(ConnectionState::Failure, u"cannot list "_s + path("in")));
         QVERIFY(QDir().mkpath(path("in")));
         write("in/a.txt", "x");
         QVERIFY(m_received->waitFor(1));
@@ -594,14 +641,21 @@ private Q_SLOTS:
         row("scheme", {"scheme=SFTP"}, "scheme is SFTP, but only FILE is supported");
         row("no folder", {"host= "}, "host (the folder) is empty");
         row("no filter", {"fileFilter="}, "fileFilter is empty; use * to match all files");
-        row("expression", {"fileFilter=(", "regex=true"}, "fileFilter is not a regular expression: (");
-        row("charset", {"charsetEncoding=KOI-9"}, "charsetEncoding: unknown character set \"KOI-9\"");
+        row("expression", {"fileFilter=(", "regex=true"},
+            "fileFilter is not a regular expression: (");
+        row("charset", {"charsetEncoding=KOI-9"},
+            "charsetEncoding: unknown character set \"KOI-9\"");
         row("order", {"sortBy=colour"}, "sortBy is \"colour\", but it must be date, name or size");
-        row("action", {"afterProcessingAction=EAT"}, "afterProcessingAction is \"EAT\", but it must be NONE, MOVE or DELETE");
-        row("age", {"fileAge=soon"}, "fileAge is \"soon\", but it must be a whole number, 0 or more");
-        row("size", {"ignoreFileSizeMaximum=false"}, "fileSizeMaximum is empty, but it is required (ignoreFileSizeMaximum is false)");
-        row("binary batch", {"binary=true", "sourceConnectorProperties/processBatch=true"}, "binary files cannot be split into messages (binary and processBatch are both true)");
-        row("schedule", {"pollConnectorProperties/pollingFrequency=0"}, "pollingFrequency is \"0\", but it must be a whole number from 1 to 2147483647");
+        row("action", {"afterProcessingAction=EAT"},
+            "afterProcessingAction is \"EAT\", but it must be NONE, MOVE or DELETE");
+        row("age", {"fileAge=soon"},
+            "fileAge is \"soon\", but it must be a whole number, 0 or more");
+        row("size", {"ignoreFileSizeMaximum=false"},
+            "fileSizeMaximum is empty, but it is required (ignoreFileSizeMaximum is false)");
+        row("binary batch", {"binary=true", "sourceConnectorProperties/processBatch=true"},
+            "binary files cannot be split into messages (binary and processBatch are both true)");
+        row("schedule", {"pollConnectorProperties/pollingFrequency=0"},
+            "pollingFrequency is \"0\", but it must be a whole number from 1 to 2147483647");
     }
 
     void wrongSettingsAreRefusedByName()

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/pipeline_harness.h"
+#include "tests/support/test_main.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -25,11 +26,14 @@ private:
     QByteArrayList m_sent; // guarded by m_mutex
 
     QString path(const QString &name) const { return m_dir->filePath(name); }
-    int filesIn(const QString &folder) const { return int(QDir(path(folder)).entryList(QDir::Files).size()); }
+    int filesIn(const QString &folder) const
+    {
+        return int(QDir(path(folder)).entryList(QDir::Files).size());
+    }
 
     void write(const QString &name, const QByteArray &content) const
     {
-        QFile file(path(QStringLiteral("in/") + name));
+        QFile file(path(u"in/"_s + name));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(content);
     }
@@ -43,12 +47,15 @@ private:
     // Polls m_dir/in every 20 ms and moves to m_dir/done.
     void useFileReader(const QByteArrayList &changes = {})
     {
-        PropertyTree properties = defaultProperties(QStringLiteral("FileReceiverProperties"));
-        for (const QByteArray &change : QByteArrayList{"host=" + path(QStringLiteral("in")).toUtf8(), "pollConnectorProperties/pollOnStart=true",
-                                                       "pollConnectorProperties/pollingFrequency=20", "checkFileAge=false", "sortBy=name",
-                                                       "afterProcessingAction=MOVE", "moveToDirectory=" + path(QStringLiteral("done")).toUtf8()} + changes)
+        PropertyTree properties = defaultProperties(u"FileReceiverProperties"_s);
+        for (const QByteArray &change :
+             QByteArrayList{
+                 "host=" + path(u"in"_s).toUtf8(), "pollConnectorProperties/pollOnStart=true",
+                 "pollConnectorProperties/pollingFrequency=20", "checkFileAge=false", "sortBy=name",
+                 "afterProcessingAction=MOVE", "moveToDirectory=" + path(u"done"_s).toUtf8()}
+                 + changes)
             properties.set(change.left(change.indexOf('=')), change.mid(change.indexOf('=') + 1));
-        m_pipeline->config.source.transportName = QStringLiteral("File Reader");
+        m_pipeline->config.source.transportName = u"File Reader"_s;
         m_pipeline->config.source.properties = properties;
     }
 
@@ -64,33 +71,37 @@ private Q_SLOTS:
     {
         m_sent.clear();
         m_dir = std::make_unique<QTemporaryDir>();
-        QVERIFY(QDir().mkpath(path(QStringLiteral("in"))));
-        m_pipeline = std::make_unique<PipelineHarness>(
-            std::vector<ConnectorType>{*builtinConnectors().find(QStringLiteral("File Reader"), ConnectorMode::Source)});
+        QVERIFY(QDir().mkpath(path(u"in"_s)));
+        m_pipeline = std::make_unique<PipelineHarness>(std::vector<ConnectorType>{
+            *builtinConnectors().find(u"File Reader"_s, ConnectorMode::Source)});
     }
     void cleanup() { m_pipeline.reset(); }
 
     void sourceMapAndThread()
     {
-        m_pipeline->config.source.transformer.steps = {PipelineHarness::script("msg = msg + ' ' + sourceMap.get('originalFilename') + ' ' + $('pollComplete');")};
-        m_pipeline->addDestination(QStringLiteral("Lab"), [this](const OutgoingMessage &message, std::stop_token) { return keep(message); });
+        m_pipeline->config.source.transformer.steps = {PipelineHarness::script(
+            "msg = msg + ' ' + sourceMap.get('originalFilename') + ' ' + $('pollComplete');")};
+        m_pipeline->addDestination(
+            u"Lab"_s,
+            [this](const OutgoingMessage &message, std::stop_token) { return keep(message); });
         useFileReader();
-        write(QStringLiteral("a.txt"), "hello");
+        write(u"a.txt"_s, "hello");
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE(filesIn(QStringLiteral("done")), 1);
+        QTRY_COMPARE(filesIn(u"done"_s), 1);
         QCOMPARE(sent(), QByteArrayList{"hello a.txt true"});
     }
 
     // The response of a destination decides, though nobody gets it.
     void anErrorOfTheDestinationMovesTheFile()
     {
-        m_pipeline->addDestination(QStringLiteral("Lab"), [](const OutgoingMessage &, std::stop_token) {
-            return PipelineHarness::failed(MessageStatus::Error, QStringLiteral("no"));
+        m_pipeline->addDestination(u"Lab"_s, [](const OutgoingMessage &, std::stop_token) {
+            return PipelineHarness::failed(MessageStatus::Error, u"no"_s);
         });
-        useFileReader({"sourceConnectorProperties/responseVariable=d1", "errorResponseAction=MOVE", "errorMoveToDirectory=" + path(QStringLiteral("bad")).toUtf8()});
-        write(QStringLiteral("a.txt"), "hello");
+        useFileReader({"sourceConnectorProperties/responseVariable=d1", "errorResponseAction=MOVE",
+                       "errorMoveToDirectory=" + path(u"bad"_s).toUtf8()});
+        write(u"a.txt"_s, "hello");
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE(filesIn(QStringLiteral("bad")), 1);
+        QTRY_COMPARE(filesIn(u"bad"_s), 1);
         const Message message = m_pipeline->load(1);
         const ConnectorMessage *source = m_pipeline->connectorMessage(message, 0);
         QCOMPARE(source->sendAttempts, 0);
@@ -99,64 +110,79 @@ private Q_SLOTS:
 
     void aBatchIsSplitWhileItIsRead()
     {
-        m_pipeline->config.source.transformer.inbound.properties.set("batchProperties/batchScript", "return reader.readLine();");
-        m_pipeline->config.source.transformer.steps = {
-            PipelineHarness::script("msg = msg + ' ' + sourceMap.get('batchSequenceId') + sourceMap.get('batchComplete') + sourceMap.get('originalFilename');")};
-        m_pipeline->addDestination(QStringLiteral("Lab"), [this](const OutgoingMessage &message, std::stop_token) { return keep(message); });
-        useFileReader({"sourceConnectorProperties/processBatch=true", "charsetEncoding=ISO-8859-1"});
-        write(QStringLiteral("a.txt"), "M\xfcller\nMeier\n");
-        write(QStringLiteral("b.txt"), "");
-        write(QStringLiteral("c.txt"), "last");
+        m_pipeline->config.source.transformer.inbound.properties.set("batchProperties/batchScript",
+                                                                     "return reader.readLine();");
+        m_pipeline->config.source.transformer.steps = {PipelineHarness::script(
+            "msg = msg + ' ' + sourceMap.get('batchSequenceId') + sourceMap.get('batchComplete') + "
+            "sourceMap.get('originalFilename');")};
+        m_pipeline->addDestination(
+            u"Lab"_s,
+            [this](const OutgoingMessage &message, std::stop_token) { return keep(message); });
+        useFileReader(
+            {"sourceConnectorProperties/processBatch=true", "charsetEncoding=ISO-8859-1"});
+        write(u"a.txt"_s, "M\xfcller\nMeier\n");
+        write(u"b.txt"_s, "");
+        write(u"c.txt"_s, "last");
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE(filesIn(QStringLiteral("done")), 3);
-        QCOMPARE(sent(), (QByteArrayList{"M\xc3\xbcller 1falsea.txt", "Meier 2truea.txt", "last 1truec.txt"}));
+        QTRY_COMPARE(filesIn(u"done"_s), 3);
+        QCOMPARE(
+            sent(),
+            (QByteArrayList{"M\xc3\xbcller 1falsea.txt", "Meier 2truea.txt", "last 1truec.txt"}));
     }
 
     // Messages before the mistake are processed and stay; the file is an error.
     void aBatchThatFails()
     {
         m_pipeline->config.source.transformer.inbound.properties.set(
-            "batchProperties/batchScript", "var line = reader.readLine(); if (line == 'bad') throw new Error('bad line'); return line;");
-        m_pipeline->addDestination(QStringLiteral("Lab"), [this](const OutgoingMessage &message, std::stop_token) { return keep(message); });
-        useFileReader({"sourceConnectorProperties/processBatch=true", "errorReadingAction=MOVE", "errorMoveToDirectory=" + path(QStringLiteral("bad")).toUtf8()});
-        write(QStringLiteral("a.txt"), "one\ntwo\nbad\nthree\n");
+            "batchProperties/batchScript",
+            "var line = reader.readLine(); if (line == 'bad') throw new Error('bad line'); return "
+            "line;");
+        m_pipeline->addDestination(
+            u"Lab"_s,
+            [this](const OutgoingMessage &message, std::stop_token) { return keep(message); });
+        useFileReader({"sourceConnectorProperties/processBatch=true", "errorReadingAction=MOVE",
+                       "errorMoveToDirectory=" + path(u"bad"_s).toUtf8()});
+        write(u"a.txt"_s, "one\ntwo\nbad\nthree\n");
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE(filesIn(QStringLiteral("bad")), 1);
+        QTRY_COMPARE(filesIn(u"bad"_s), 1);
         QCOMPARE(sent(), (QByteArrayList{"one", "two"}));
-        QCOMPARE(m_pipeline->events().filter(QStringLiteral("bad line")).size(), 1);
+        QCOMPARE(m_pipeline->events().filter(u"bad line"_s).size(), 1);
     }
 
-    // cases/bugs.md 7: with the source queue in Raw mode the maps that the connector gives came back empty once the queue was
-    // read from disk, and custom columns with them.
+    // cases/bugs.md 7: with the source queue in Raw mode the maps that the connector gives came
+    // back empty once the queue was read from disk, and custom columns with them.
     void rawStorageWithASourceQueueKeepsSourceMaps()
     {
         constexpr int count = 20;
         Gate allStored;
         m_pipeline->config.storageMode = StorageMode::Raw;
-        m_pipeline->config.metaDataColumns = {{QStringLiteral("FILE"), MetaDataColumnType::String, QStringLiteral("originalFilename")}};
-        m_pipeline->config.source.transformer.steps = {PipelineHarness::script("msg = msg + ' ' + sourceMap.get('originalFilename');")};
-        m_pipeline->addDestination(QStringLiteral("Lab"), [&](const OutgoingMessage &message, std::stop_token) {
+        m_pipeline->config.metaDataColumns = {
+            {u"FILE"_s, MetaDataColumnType::String, u"originalFilename"_s}};
+        m_pipeline->config.source.transformer.steps = {
+            PipelineHarness::script("msg = msg + ' ' + sourceMap.get('originalFilename');")};
+        m_pipeline->addDestination(u"Lab"_s, [&](const OutgoingMessage &message, std::stop_token) {
             allStored.wait(); // the buffer is full by then, the rest is on disk only
             return keep(message);
         });
-        useFileReader({"sourceConnectorProperties/respondAfterProcessing=false", "sourceConnectorProperties/queueBufferSize=5"});
+        useFileReader({"sourceConnectorProperties/respondAfterProcessing=false",
+                       "sourceConnectorProperties/queueBufferSize=5"});
         QByteArrayList expected;
         for (int i = 1; i <= count; ++i) {
-            const QString name = QStringLiteral("%1.txt").arg(i, 2, 10, QLatin1Char('0'));
+            const QString name = u"%1.txt"_s.arg(i, 2, 10, QLatin1Char('0'));
             write(name, "content");
             expected.append("content " + name.toUtf8());
         }
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE_WITH_TIMEOUT(filesIn(QStringLiteral("done")), count, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"done"_s), count, 30'000);
         allStored.open();
         QTRY_COMPARE_WITH_TIMEOUT(sent(), expected, 30'000);
         m_pipeline->channel().stop();
         for (int i = 1; i <= count; ++i) {
             const Message message = m_pipeline->load(i);
             const ConnectorMessage *source = m_pipeline->connectorMessage(message, 0);
-            const QString name = QStringLiteral("%1.txt").arg(i, 2, 10, QLatin1Char('0'));
-            QCOMPARE(source->sourceMap.value(QStringLiteral("originalFilename")).toText(), name);
-            QCOMPARE(source->metaData.value(QStringLiteral("FILE")).toText(), name);
+            const QString name = u"%1.txt"_s.arg(i, 2, 10, QLatin1Char('0'));
+            QCOMPARE(source->sourceMap.value(u"originalFilename"_s).toText(), name);
+            QCOMPARE(source->metaData.value(u"FILE"_s).toText(), name);
             QVERIFY(source->status == MessageStatus::Transformed);
         }
     }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
+#include "tests/support/test_main.h"
 
 #include <QTemporaryDir>
 
@@ -33,16 +34,18 @@ private:
 
     QString path(const char *name) const { return m_dir.filePath(QString::fromUtf8(name)); }
 
-    static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties, ConnectorHost &host)
+    static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties,
+                                                              ConnectorHost &host)
     {
         const ConnectorRegistry registry = builtinConnectors();
-        return registry.find(QStringLiteral("File Writer"), ConnectorMode::Destination)
-            ->createDestination({}, destinationConfig(QStringLiteral("File Writer"), properties), host);
+        return registry.find(u"File Writer"_s, ConnectorMode::Destination)
+            ->createDestination({}, destinationConfig(u"File Writer"_s, properties), host);
     }
 
-    PropertyTree settings(const QByteArray &name, const QByteArray &content, const QByteArrayList &changes = {}) const
+    PropertyTree settings(const QByteArray &name, const QByteArray &content,
+                          const QByteArrayList &changes = {}) const
     {
-        PropertyTree properties = defaultProperties(QStringLiteral("FileDispatcherProperties"));
+        PropertyTree properties = defaultProperties(u"FileDispatcherProperties"_s);
         properties.set("host", m_dir.path().toUtf8());
         properties.set("outputPattern", name);
         properties.set("template", content);
@@ -71,7 +74,8 @@ private Q_SLOTS:
     {
         const Response response = send(settings("a.txt", "one\n"));
         QVERIFY(response.status == MessageStatus::Sent);
-        QCOMPARE(response.statusMessage, QStringLiteral("File successfully written: %1/a.txt").arg(m_dir.path()));
+        QCOMPARE(response.statusMessage,
+                 u"File successfully written: %1/a.txt"_s.arg(m_dir.path()));
         QCOMPARE(response.message, QByteArray());
         QCOMPARE(response.error, QString());
         send(settings("a.txt", "two\n"));
@@ -84,7 +88,8 @@ private Q_SLOTS:
         PropertyTree properties = settings("b.txt", "one", {"outputAppend=false"});
         properties.set("host", m_dir.path().toUtf8() + "/new/deep/");
         const Response response = send(properties);
-        QCOMPARE(response.statusMessage, QStringLiteral("File successfully written: %1/new/deep/b.txt").arg(m_dir.path()));
+        QCOMPARE(response.statusMessage,
+                 u"File successfully written: %1/new/deep/b.txt"_s.arg(m_dir.path()));
         properties.set("template", "2");
         send(properties);
         QCOMPARE(contentOf(path("new/deep/b.txt")), QByteArray("2"));
@@ -101,9 +106,12 @@ private Q_SLOTS:
         QTest::addColumn<QByteArrayList>("changes");
         QTest::addColumn<QByteArray>("content");
         QTest::addColumn<QByteArray>("written");
-        QTest::newRow("utf-8") << QByteArrayList{} << QByteArray("M\xc3\xbcller") << QByteArray("M\xc3\xbcller");
-        QTest::newRow("latin 1") << QByteArrayList{"charsetEncoding=ISO-8859-1"} << QByteArray("M\xc3\xbcller") << QByteArray("M\xfcller");
-        QTest::newRow("base64") << QByteArrayList{"binary=true"} << QByteArray("AAEC\r\n/w==\r\n") << QByteArray("\0\1\2\xff", 4);
+        QTest::newRow("utf-8") << QByteArrayList{} << QByteArray("M\xc3\xbcller")
+                               << QByteArray("M\xc3\xbcller");
+        QTest::newRow("latin 1") << QByteArrayList{"charsetEncoding=ISO-8859-1"}
+                                 << QByteArray("M\xc3\xbcller") << QByteArray("M\xfcller");
+        QTest::newRow("base64") << QByteArrayList{"binary=true"} << QByteArray("AAEC\r\n/w==\r\n")
+                                << QByteArray("\0\1\2\xff", 4);
     }
 
     void contentForms()
@@ -111,7 +119,8 @@ private Q_SLOTS:
         QFETCH(const QByteArrayList, changes);
         QFETCH(const QByteArray, content);
         QFETCH(const QByteArray, written);
-        const PropertyTree properties = settings("form.txt", content, changes + QByteArrayList{"outputAppend=false"});
+        const PropertyTree properties = settings("form.txt", content,
+                                                 changes + QByteArrayList{"outputAppend=false"});
         m_writer = make(properties, m_host).value();
         QVERIFY(send(properties).status == MessageStatus::Sent);
         QCOMPARE(contentOf(path("form.txt")), written);
@@ -119,12 +128,16 @@ private Q_SLOTS:
 
     void whatIsThereIsNotTouched()
     {
-        for (const QByteArrayList &changes : {QByteArrayList{"errorOnExists=true"}, QByteArrayList{"errorOnExists=true", "temporary=true"}}) {
+        for (const QByteArrayList &changes :
+             {QByteArrayList{"errorOnExists=true"},
+              QByteArrayList{"errorOnExists=true", "temporary=true"}}) {
             const QByteArray name = "there" + QByteArray::number(changes.size());
             QVERIFY(send(settings(name, "first", changes)).status == MessageStatus::Sent);
             const Response second = send(settings(name, "second", changes));
             QVERIFY(second.status == MessageStatus::Queued);
-            QVERIFY2(second.error.startsWith(QStringLiteral("File Writer error\nERROR MESSAGE: Error writing file: ")), qPrintable(second.error));
+            QVERIFY2(second.error.startsWith(
+                         u"File Writer error\nERROR MESSAGE: Error writing file: "_s),
+                     qPrintable(second.error));
             QCOMPARE(contentOf(path(name.constData())), QByteArray("first"));
         }
     }
@@ -132,7 +145,8 @@ private Q_SLOTS:
     void temporaryFilesAreGoneAfterwards()
     {
         QVERIFY(send(settings("t.txt", "first", {"temporary=true"})).status == MessageStatus::Sent);
-        QVERIFY(send(settings("t.txt", "second", {"temporary=true"})).status == MessageStatus::Sent);
+        QVERIFY(send(settings("t.txt", "second", {"temporary=true"})).status
+                == MessageStatus::Sent);
         QCOMPARE(contentOf(path("t.txt")), QByteArray("second"));
         QVERIFY(!QFile::exists(path("t.txt.tmp")));
     }
@@ -142,12 +156,16 @@ private Q_SLOTS:
         QTest::addColumn<QByteArrayList>("changes");
         QTest::addColumn<QString>("named");
         QTest::addColumn<bool>("mayHelpToTryAgain");
-        QTest::newRow("no folder name") << QByteArrayList{"host="} << QStringLiteral("host") << true;
-        QTest::newRow("no file name") << QByteArrayList{"outputPattern="} << QStringLiteral("outputPattern") << true;
-        QTest::newRow("folder is a file") << QByteArrayList{"host=/dev/null"} << QStringLiteral("/dev/null/f.txt") << true;
-        QTest::newRow("file is a folder") << QByteArrayList{"outputPattern=."} << QStringLiteral("/.") << true;
-        QTest::newRow("disk full") << QByteArrayList{"host=/dev", "outputPattern=full"} << QStringLiteral("/dev/full") << true;
-        QTest::newRow("not base64") << QByteArrayList{"binary=true", "template=?!"} << QStringLiteral("base64") << false;
+        QTest::newRow("no folder name") << QByteArrayList{"host="} << u"host"_s << true;
+        QTest::newRow("no file name")
+            << QByteArrayList{"outputPattern="} << u"outputPattern"_s << true;
+        QTest::newRow("folder is a file")
+            << QByteArrayList{"host=/dev/null"} << u"/dev/null/f.txt"_s << true;
+        QTest::newRow("file is a folder") << QByteArrayList{"outputPattern=."} << u"/."_s << true;
+        QTest::newRow("disk full")
+            << QByteArrayList{"host=/dev", "outputPattern=full"} << u"/dev/full"_s << true;
+        QTest::newRow("not base64")
+            << QByteArrayList{"binary=true", "template=?!"} << u"base64"_s << false;
     }
 
     void failuresAreQueued()
@@ -157,7 +175,8 @@ private Q_SLOTS:
         QFETCH(const bool, mayHelpToTryAgain);
         const Response response = send(settings("f.txt", "x", changes));
         QCOMPARE(response.status == MessageStatus::Queued, mayHelpToTryAgain);
-        QVERIFY(response.status == MessageStatus::Queued || response.status == MessageStatus::Error);
+        QVERIFY(response.status == MessageStatus::Queued
+                || response.status == MessageStatus::Error);
         QVERIFY2(response.statusMessage.contains(named), qPrintable(response.statusMessage));
         QVERIFY(response.error.contains(response.statusMessage));
     }
@@ -176,7 +195,7 @@ private Q_SLOTS:
 
     void stopClosesTheFile()
     {
-        const auto openFiles = [] { return QDir(QStringLiteral("/proc/self/fd")).count(); };
+        const auto openFiles = [] { return QDir(u"/proc/self/fd"_s).count(); };
         const auto before = openFiles();
         send(settings("s.txt", "one"));
         QCOMPARE(openFiles(), before + 1);
@@ -205,7 +224,8 @@ private Q_SLOTS:
             for (int t = 0; t < threads; ++t) {
                 running.emplace_back([&, t] {
                     // Long lines: more than a page, so that pieces would show.
-                    const PropertyTree properties = settings(name, QByteArray(6000 + t, char('a' + t)) + '\n');
+                    const PropertyTree properties = settings(
+                        name, QByteArray(6000 + t, char('a' + t)) + '\n');
                     ConnectorMessage message;
                     OutgoingMessage outgoing;
                     outgoing.properties = &properties;
@@ -228,7 +248,8 @@ private Q_SLOTS:
             std::vector<std::jthread> running;
             for (int t = 0; t < 8; ++t) {
                 running.emplace_back([&, t] {
-                    const QByteArrayList changes = t % 2 ? QByteArrayList{"outputAppend=false"} : QByteArrayList{"temporary=true"};
+                    const QByteArrayList changes = t % 2 ? QByteArrayList{"outputAppend=false"}
+                                                         : QByteArrayList{"temporary=true"};
                     for (int i = 0; i < 50; ++i)
                         send(settings("one.txt", QByteArray(5000 + t, char('a' + t)), changes));
                 });
@@ -240,12 +261,14 @@ private Q_SLOTS:
 
     void wrongSettingsAreNamed()
     {
-        const Result<std::unique_ptr<DestinationConnector>> sftp = make(settings("x", {}, {"scheme=SFTP"}), m_host);
+        const Result<std::unique_ptr<DestinationConnector>> sftp = make(
+            settings("x", {}, {"scheme=SFTP"}), m_host);
         QVERIFY(!sftp.ok());
-        QCOMPARE(sftp.error().message, QStringLiteral("scheme is SFTP, but only FILE is supported"));
-        const Result<std::unique_ptr<DestinationConnector>> charset = make(settings("x", {}, {"charsetEncoding=KLINGON"}), m_host);
+        QCOMPARE(sftp.error().message, u"scheme is SFTP, but only FILE is supported"_s);
+        const Result<std::unique_ptr<DestinationConnector>> charset = make(
+            settings("x", {}, {"charsetEncoding=KLINGON"}), m_host);
         QVERIFY(!charset.ok());
-        QVERIFY(charset.error().message.contains(QStringLiteral("KLINGON")));
+        QVERIFY(charset.error().message.contains(u"KLINGON"_s));
     }
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
 #include "engine/connectors/tcp/frame_codec.h"
+#include "tests/support/test_main.h"
 
 #include <QRandomGenerator>
 #include <QtTest>
@@ -39,21 +39,38 @@ private Q_SLOTS:
         QTest::addColumn<bool>("insideAfter");
         const QByteArray vt = "\x0b";
         const QByteArray fs = "\x1c\r";
-        QTest::newRow("one") << vt << fs << QByteArray("\013abc\x1c\r") << QByteArrayList{"abc"} << 0LL << false;
-        QTest::newRow("empty frame") << vt << fs << QByteArray("\x0b\x1c\r") << QByteArrayList{""} << 0LL << false;
-        QTest::newRow("three") << vt << fs << QByteArray("\013a\x1c\r\013b\x1c\r\013c\x1c\r") << QByteArrayList{"a", "b", "c"} << 0LL << false;
-        QTest::newRow("small then large") << vt << fs << QByteArray("\013a\x1c\r\x0b" + QByteArray(300, 'b') + "\x1c\r")
-                                          << QByteArrayList{"a", QByteArray(300, 'b')} << 0LL << false;
-        QTest::newRow("garbage around") << vt << fs << QByteArray("xx\013a\x1c\r\r\n\013b\x1c\rzzz") << QByteArrayList{"a", "b"} << 7LL << false;
-        QTest::newRow("only garbage") << vt << fs << QByteArray("hello") << QByteArrayList{} << 5LL << false;
-        QTest::newRow("unfinished") << vt << fs << QByteArray("\013abc") << QByteArrayList{} << 0LL << true;
-        QTest::newRow("half of the end is content") << vt << fs << QByteArray("\013a\034b\rc\x1c\x1c\r") << QByteArrayList{"a\034b\rc\x1c"} << 0LL << false;
-        QTest::newRow("start byte inside is content") << vt << fs << QByteArray("\013a\013b\x1c\r") << QByteArrayList{"a\013b"} << 0LL << false;
-        QTest::newRow("long delimiters") << QByteArray("<<[") << QByteArray("]>>") << QByteArray("<<<[a]]>>x<<[]>>") << QByteArrayList{"a]", ""} << 2LL << false;
-        QTest::newRow("no start bytes") << QByteArray() << QByteArray("\n") << QByteArray("a\n\nb\nc") << QByteArrayList{"a", "", "b"} << 0LL << true;
-        QTest::newRow("no end bytes") << vt << QByteArray() << QByteArray("x\013abc") << QByteArrayList{} << 1LL << true;
-        QTest::newRow("neither") << QByteArray() << QByteArray() << QByteArray("abc") << QByteArrayList{} << 0LL << true;
-        QTest::newRow("nothing came") << QByteArray() << QByteArray() << QByteArray() << QByteArrayList{} << 0LL << false;
+        QTest::newRow("one") << vt << fs << QByteArray("\013abc\x1c\r") << QByteArrayList{"abc"}
+                             << 0LL << false;
+        QTest::newRow("empty frame")
+            << vt << fs << QByteArray("\x0b\x1c\r") << QByteArrayList{""} << 0LL << false;
+        QTest::newRow("three") << vt << fs << QByteArray("\013a\x1c\r\013b\x1c\r\013c\x1c\r")
+                               << QByteArrayList{"a", "b", "c"} << 0LL << false;
+        QTest::newRow("small then large")
+            << vt << fs << QByteArray("\013a\x1c\r\x0b" + QByteArray(300, 'b') + "\x1c\r")
+            << QByteArrayList{"a", QByteArray(300, 'b')} << 0LL << false;
+        QTest::newRow("garbage around") << vt << fs << QByteArray("xx\013a\x1c\r\r\n\013b\x1c\rzzz")
+                                        << QByteArrayList{"a", "b"} << 7LL << false;
+        QTest::newRow("only garbage")
+            << vt << fs << QByteArray("hello") << QByteArrayList{} << 5LL << false;
+        QTest::newRow("unfinished")
+            << vt << fs << QByteArray("\013abc") << QByteArrayList{} << 0LL << true;
+        QTest::newRow("half of the end is content")
+            << vt << fs << QByteArray("\013a\034b\rc\x1c\x1c\r") << QByteArrayList{"a\034b\rc\x1c"}
+            << 0LL << false;
+        QTest::newRow("start byte inside is content") << vt << fs << QByteArray("\013a\013b\x1c\r")
+                                                      << QByteArrayList{"a\013b"} << 0LL << false;
+        QTest::newRow("long delimiters")
+            << QByteArray("<<[") << QByteArray("]>>") << QByteArray("<<<[a]]>>x<<[]>>")
+            << QByteArrayList{"a]", ""} << 2LL << false;
+        QTest::newRow("no start bytes")
+            << QByteArray() << QByteArray("\n") << QByteArray("a\n\nb\nc")
+            << QByteArrayList{"a", "", "b"} << 0LL << true;
+        QTest::newRow("no end bytes")
+            << vt << QByteArray() << QByteArray("x\013abc") << QByteArrayList{} << 1LL << true;
+        QTest::newRow("neither") << QByteArray() << QByteArray() << QByteArray("abc")
+                                 << QByteArrayList{} << 0LL << true;
+        QTest::newRow("nothing came")
+            << QByteArray() << QByteArray() << QByteArray() << QByteArrayList{} << 0LL << false;
     }
 
     void framesAreCutOut()
@@ -76,7 +93,8 @@ private Q_SLOTS:
         QCOMPARE(got, frames);
         QCOMPARE(byteByByte.isInFrame(), insideAfter);
         // What may be the beginning of start bytes is not counted yet.
-        QVERIFY(ignored - byteByByte.ignoredBytes() >= 0 && ignored - byteByByte.ignoredBytes() < std::max<qsizetype>(1, start.size()));
+        QVERIFY(ignored - byteByByte.ignoredBytes() >= 0
+                && ignored - byteByByte.ignoredBytes() < std::max<qsizetype>(1, start.size()));
         QCOMPARE(whole.ignoredBytes(), byteByByte.ignoredBytes());
     }
 
@@ -92,7 +110,8 @@ private Q_SLOTS:
                     QByteArray content;
                     for (int size = random.bounded(40); size > 0; --size)
                         content += "xyz\x1c\x02\n"[random.bounded(6)];
-                    if (content.contains(format.end) || (content + format.end).indexOf(format.end) != content.size())
+                    if (content.contains(format.end)
+                        || (content + format.end).indexOf(format.end) != content.size())
                         continue; // such content cannot travel in such frames
                     sent += content;
                     stream += format.frame(content);
@@ -145,11 +164,14 @@ private Q_SLOTS:
         QFETCH(const bool, tooLong);
         for (const int chunk : {1, 7, 100, 100000}) {
             FrameReader reader({}, 1000);
-            const QByteArray stream = '\x0b' + QByteArray(contentSize, 'x') + (ended ? "\x1c\r" : "");
+            const QByteArray stream = '\x0b' + QByteArray(contentSize, 'x')
+                + (ended ? "\x1c\r" : "");
             QByteArrayList got;
             qint64 mostPending = 0;
             for (qsizetype i = 0; i < stream.size(); i += chunk) {
-                got += readAll(reader, QByteArrayView(stream).sliced(i, std::min<qsizetype>(chunk, stream.size() - i)));
+                got += readAll(reader,
+                               QByteArrayView(stream).sliced(
+                                   i, std::min<qsizetype>(chunk, stream.size() - i)));
                 mostPending = std::max(mostPending, reader.pendingBytes());
             }
             QCOMPARE(reader.isTooLong(), tooLong);

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
-#include "engine/net/http_authentication.h"
 #include "engine/connectors/http/http_request_builder.h"
+#include "engine/net/http_authentication.h"
 #include "engine/script/script_array.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/http_peer.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/test_main.h"
 
 #include <thread>
 
@@ -52,16 +53,19 @@ private:
     PropertyTree m_properties;
     ConnectorMessage m_message;
 
-    static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties, ConnectorHost &host, const ConnectorOptions &options = {})
+    static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties,
+                                                              ConnectorHost &host,
+                                                              const ConnectorOptions &options = {})
     {
         const ConnectorRegistry registry = builtinConnectors(options);
-        return registry.find(QStringLiteral("HTTP Sender"), ConnectorMode::Destination)
-            ->createDestination({}, destinationConfig(QStringLiteral("HTTP Sender"), properties), host);
+        return registry.find(u"HTTP Sender"_s, ConnectorMode::Destination)
+            ->createDestination({}, destinationConfig(u"HTTP Sender"_s, properties), host);
     }
 
-    void use(const QByteArray &url, const QByteArrayList &changes = {}, const ConnectorOptions &options = {})
+    void use(const QByteArray &url, const QByteArrayList &changes = {},
+             const ConnectorOptions &options = {})
     {
-        m_properties = defaultProperties(QStringLiteral("HttpDispatcherProperties"));
+        m_properties = defaultProperties(u"HttpDispatcherProperties"_s);
         m_properties.set("host", url);
         m_properties.set("socketTimeout", "20000");
         for (const QByteArray &change : changes)
@@ -105,9 +109,12 @@ private Q_SLOTS:
         QCOMPARE(request.header("content-type"), QByteArray("text/plain; charset=UTF-8"));
         QCOMPARE(request.header("host"), "127.0.0.1:" + QByteArray::number(peer.port()));
         QVERIFY(request.header("expect").isEmpty());
-        QCOMPARE(m_message.connectorMap.value(QStringLiteral("responseStatusCode")).toText(), QStringLiteral("200"));
-        QCOMPARE(m_message.connectorMap.value(QStringLiteral("responseStatusLine")).toText(), QStringLiteral("HTTP/1.1 200 OK"));
-        QVERIFY(m_message.connectorMap.value(QStringLiteral("responseHeaders")).toText().contains(QLatin1String("\"Content-Length\":[\"4\"]")));
+        QCOMPARE(m_message.connectorMap.value(u"responseStatusCode"_s).toText(), u"200"_s);
+        QCOMPARE(m_message.connectorMap.value(u"responseStatusLine"_s).toText(),
+                 u"HTTP/1.1 200 OK"_s);
+        QVERIFY(m_message.connectorMap.value(u"responseHeaders"_s)
+                    .toText()
+                    .contains(QLatin1String("\"Content-Length\":[\"4\"]")));
     }
 
     void methods_data()
@@ -136,20 +143,29 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("statusLine");
         QTest::addColumn<bool>("isSent");
-        for (const auto &[line, isSent] : {std::pair("200 OK", true), {"204 No Content", true}, {"302 Found", true}, {"399 Odd", true},
-                                           {"400 Bad Request", false}, {"404 Not Found", false}, {"500 Broken", false}})
+        for (const auto &[line, isSent] : {std::pair("200 OK", true),
+                                           {"204 No Content", true},
+                                           {"302 Found", true},
+                                           {"399 Odd", true},
+                                           {"400 Bad Request", false},
+                                           {"404 Not Found", false},
+                                           {"500 Broken", false}})
             QTest::newRow(line) << QByteArray(line) << isSent;
     }
     void statusSaysWhatCameOfIt()
     {
         QFETCH(const QByteArray, statusLine);
         QFETCH(const bool, isSent);
-        HttpPeer peer(HttpPeer::always({"HTTP/1.1 " + statusLine + "\r\nLocation: /other\r\nContent-Length: " + (statusLine.startsWith("204") ? "0" : "4") + "\r\n\r\n"
-                                        + (statusLine.startsWith("204") ? "" : "text"), Answer::Then::GoOn}));
+        HttpPeer peer(
+            HttpPeer::always({"HTTP/1.1 " + statusLine + "\r\nLocation: /other\r\nContent-Length: "
+                                  + (statusLine.startsWith("204") ? "0" : "4") + "\r\n\r\n"
+                                  + (statusLine.startsWith("204") ? "" : "text"),
+                              Answer::Then::GoOn}));
         use(peer.url());
         const Response response = send("x");
         QCOMPARE(response.status, isSent ? MessageStatus::Sent : MessageStatus::Queued);
-        QCOMPARE(response.message, QByteArray(statusLine.startsWith("204") ? "" : "text")); // an error's body too
+        QCOMPARE(response.message,
+                 QByteArray(statusLine.startsWith("204") ? "" : "text")); // an error's body too
         QCOMPARE(response.error.isEmpty(), isSent);
         QCOMPARE(peer.requests().size(), qsizetype(1)); // a POST is not redirected
     }
@@ -158,9 +174,12 @@ private Q_SLOTS:
     {
         HttpPeer peer(HttpPeer::always(ok));
         use(peer.url("/p?a=1#fragment"));
-        m_properties.find("headers")->children = {entry("X-One", {"1", "two"}), entry("X-Evil", {"a\r\nX-Injected: 1"}), entry("X-Empty", {""}),
-                                                  entry("Content-Length", {"999"}), entry("User-Agent", {"mine"})};
-        m_properties.find("parameters")->children = {entry("q", {"a b&\xc3\xa9", "2"}), entry("n", {""})};
+        m_properties.find("headers")->children = {
+            entry("X-One", {"1", "two"}), entry("X-Evil", {"a\r\nX-Injected: 1"}),
+            entry("X-Empty", {""}), entry("Content-Length", {"999"}),
+            entry("User-Agent", {"mine"})};
+        m_properties.find("parameters")->children = {entry("q", {"a b&\xc3\xa9", "2"}),
+                                                     entry("n", {""})};
         QCOMPARE(send("x").status, MessageStatus::Sent);
         const HttpPeer::Request request = peer.requests().value(0);
         QCOMPARE(request.target, QByteArray("/p?a=1&q=a+b%26%C3%A9&q=2&n="));
@@ -175,10 +194,14 @@ private Q_SLOTS:
     void headersAndParametersFromVariables()
     {
         HttpPeer peer(HttpPeer::always(ok));
-        use(peer.url(), {"useHeadersVariable=true", "headersVariable=h", "useParametersVariable=true", "parametersVariable=p"});
+        use(peer.url(),
+            {"useHeadersVariable=true", "headersVariable=h", "useParametersVariable=true",
+             "parametersVariable=p"});
         m_message.channelMap = {
-            {QStringLiteral("h"), ValueObject{{QStringLiteral("X-A"), QStringLiteral("1")}, {QStringLiteral("X-B"), ValueList{QStringLiteral("2"), QStringLiteral("3")}}}},
-            {QStringLiteral("p"), Value(std::shared_ptr<const ScriptObject>(std::make_shared<ScriptRecord>(ValueObject{{QStringLiteral("k"), QStringLiteral("v")}})))}};
+            {u"h"_s, ValueObject{{u"X-A"_s, u"1"_s}, {u"X-B"_s, ValueList{u"2"_s, u"3"_s}}}},
+            {u"p"_s,
+             Value(std::shared_ptr<const ScriptObject>(
+                 std::make_shared<ScriptRecord>(ValueObject{{u"k"_s, u"v"_s}})))}};
         QCOMPARE(send("x").status, MessageStatus::Sent);
         const HttpPeer::Request request = peer.requests().value(0);
         QCOMPARE(request.target, QByteArray("/?k=v"));
@@ -220,16 +243,23 @@ private Q_SLOTS:
     void characterSets()
     {
         HttpPeer peer([](const HttpPeer::Request &request) {
-            return HttpPeer::reply("200 OK", {"Content-Type: text/plain" + QByteArray(request.target == "/own" ? "; charset=ISO-8859-15" : "")}, "\xa4\xe9");
+            return HttpPeer::reply(
+                "200 OK",
+                {"Content-Type: text/plain"
+                 + QByteArray(request.target == "/own" ? "; charset=ISO-8859-15" : "")},
+                "\xa4\xe9");
         });
         use(peer.url("/own"), {"charset=ISO-8859-1"});
-        QCOMPARE(send("\xc3\xa9").message, QByteArray("\xe2\x82\xac\xc3\xa9")); // the response says its own
+        QCOMPARE(send("\xc3\xa9").message,
+                 QByteArray("\xe2\x82\xac\xc3\xa9")); // the response says its own
         QCOMPARE(peer.requests().value(0).body, QByteArray("\xe9"));
-        QCOMPARE(peer.requests().value(0).header("content-type"), QByteArray("text/plain; charset=ISO-8859-1"));
+        QCOMPARE(peer.requests().value(0).header("content-type"),
+                 QByteArray("text/plain; charset=ISO-8859-1"));
         use(peer.url(), {"charset=ISO-8859-1", "contentType=text/plain; charset=utf-8"});
         QCOMPARE(send("\xc3\xa9").message, QByteArray("\xc2\xa4\xc3\xa9"));
         QCOMPARE(peer.requests().value(1).body, QByteArray("\xc3\xa9"));
-        QCOMPARE(peer.requests().value(1).header("content-type"), QByteArray("text/plain; charset=utf-8"));
+        QCOMPARE(peer.requests().value(1).header("content-type"),
+                 QByteArray("text/plain; charset=utf-8"));
         use(peer.url(), {"charset=NONE"});
         QCOMPARE(send("\xc3\xa9").status, MessageStatus::Sent);
         QCOMPARE(peer.requests().value(2).header("content-type"), QByteArray("text/plain"));
@@ -237,7 +267,9 @@ private Q_SLOTS:
 
     void compression()
     {
-        HttpPeer peer([](const HttpPeer::Request &request) { return HttpPeer::reply("200 OK", {"Content-Encoding: gzip"}, request.body); });
+        HttpPeer peer([](const HttpPeer::Request &request) {
+            return HttpPeer::reply("200 OK", {"Content-Encoding: gzip"}, request.body);
+        });
         use(peer.url());
         m_properties.find("headers")->children = {entry("Content-Encoding", {"gzip"})};
         const QByteArray content = QByteArray("compress me ").repeated(1000);
@@ -247,13 +279,17 @@ private Q_SLOTS:
 
     void binaryResponses()
     {
-        HttpPeer peer([](const HttpPeer::Request &request) { return HttpPeer::reply("200 OK", {"Content-Type: " + request.body}, QByteArray("\0\xff", 2)); });
+        HttpPeer peer([](const HttpPeer::Request &request) {
+            return HttpPeer::reply("200 OK", {"Content-Type: " + request.body},
+                                   QByteArray("\0\xff", 2));
+        });
         use(peer.url());
         QCOMPARE(send("application/pdf").message, QByteArray("AP8="));
         QCOMPARE(send("image/png; x=y").message, QByteArray("AP8="));
         QCOMPARE(send("application/fhir+json").message, QByteArray("\0\xff", 2));
         QCOMPARE(send("text/plain").message, QByteArray("\0\xff", 2));
-        use(peer.url(), {"responseBinaryMimeTypesRegex=false", "responseBinaryMimeTypes=text/, image/gif"});
+        use(peer.url(),
+            {"responseBinaryMimeTypesRegex=false", "responseBinaryMimeTypes=text/, image/gif"});
         QCOMPARE(send("text/plain").message, QByteArray("AP8="));
         QCOMPARE(send("image/png").message, QByteArray("\0\xff", 2));
     }
@@ -262,29 +298,49 @@ private Q_SLOTS:
     {
         HttpPeer peer([](const HttpPeer::Request &request) {
             if (request.target == "/multi") {
-                return HttpPeer::reply("200 OK", {"Content-Type: multipart/mixed; boundary=\"b b\""},
-                                       "--b b\r\nContent-Type: text/plain\r\n\r\none\r\n--b b\r\nContent-Type: image/png\r\nContent-Transfer-Encoding: base64\r\n\r\nAP8=\r\n--b b--\r\n");
+                return HttpPeer::reply(
+                    "200 OK", {"Content-Type: multipart/mixed; boundary=\"b b\""},
+                    "--b b\r\nContent-Type: text/plain\r\n\r\none\r\n--b b\r\nContent-Type: "
+                    "image/png\r\nContent-Transfer-Encoding: base64\r\n\r\nAP8=\r\n--b b--\r\n");
             }
             return HttpPeer::reply("200 OK", {"Content-Type: text/plain", "X-A: <1>"}, "a<b>&c");
         });
         use(peer.url(), {"responseXmlBody=true"});
-        QCOMPARE(send().message, QByteArray("<HttpResponse><Body>a&lt;b&gt;&amp;c</Body></HttpResponse>"));
+        QCOMPARE(send().message,
+                 QByteArray("<HttpResponse><Body>a&lt;b&gt;&amp;c</Body></HttpResponse>"));
         use(peer.url(), {"responseXmlBody=true", "responseIncludeMetadata=true"});
-        QCOMPARE(send().message, QByteArray("<HttpResponse><Status>HTTP/1.1 200 OK</Status><Header><Field><Name>Content-Type</Name><Value>text/plain</Value></Field>"
-                                            "<Field><Name>X-A</Name><Value>&lt;1&gt;</Value></Field><Field><Name>Content-Length</Name><Value>6</Value></Field></Header>"
-                                            "<Body>a&lt;b&gt;&amp;c</Body></HttpResponse>"));
+        QCOMPARE(
+            send().message,
+            QByteArray("<HttpResponse><Status>HTTP/1.1 200 "
+                       "OK</Status><Header><Field><Name>Content-Type</Name><Value>text/plain</"
+                       "Value></Field>"
+                       "<Field><Name>X-A</Name><Value>&lt;1&gt;</Value></"
+                       "Field><Field><Name>Content-Length</Name><Value>6</Value></Field></Header>"
+                       "<Body>a&lt;b&gt;&amp;c</Body></HttpResponse>"));
         use(peer.url("/multi"), {"responseXmlBody=true"});
-        QCOMPARE(send().message, QByteArray("<HttpResponse><Body><Multipart boundary=\"b b\"><Part><Headers><Content-Type>text/plain</Content-Type></Headers><Content>one</Content></Part>"
-                                            "<Part><Headers><Content-Type>image/png</Content-Type><Content-Transfer-Encoding>base64</Content-Transfer-Encoding></Headers>"
-                                            "<Content encoding=\"Base64\">AP8=</Content></Part></Multipart></Body></HttpResponse>"));
+        QCOMPARE(
+            send().message,
+            QByteArray(
+                "<HttpResponse><Body><Multipart boundary=\"b "
+                "b\"><Part><Headers><Content-Type>text/plain</Content-Type></Headers><Content>one</"
+                "Content></Part>"
+                "<Part><Headers><Content-Type>image/png</"
+                "Content-Type><Content-Transfer-Encoding>base64</Content-Transfer-Encoding></"
+                "Headers>"
+                "<Content "
+                "encoding=\"Base64\">AP8=</Content></Part></Multipart></Body></HttpResponse>"));
     }
 
     void chunkedResponses()
     {
-        HttpPeer peer(HttpPeer::always({"HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n2\r\nde\r\n0\r\n\r\n", Answer::Then::GoOn}));
+        HttpPeer peer(
+            HttpPeer::always({"HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: "
+                              "chunked\r\n\r\n3\r\nabc\r\n2\r\nde\r\n0\r\n\r\n",
+                              Answer::Then::GoOn}));
         use(peer.url());
         QCOMPARE(send("x").message, QByteArray("abcde"));
-        QCOMPARE(m_message.connectorMap.value(QStringLiteral("responseStatusLine")).toText(), QStringLiteral("HTTP/1.1 200 OK"));
+        QCOMPARE(m_message.connectorMap.value(u"responseStatusLine"_s).toText(),
+                 u"HTTP/1.1 200 OK"_s);
     }
 
     void connectionsStayOpen()
@@ -312,13 +368,18 @@ private Q_SLOTS:
     {
         const QByteArray expected = "Basic " + QByteArray("user:p\xc3\xa4ss").toBase64();
         HttpPeer peer([&expected](const HttpPeer::Request &request) {
-            return request.header("authorization") == expected ? ok : HttpPeer::reply("401 Unauthorized", {"WWW-Authenticate: Basic realm=\"r\""}, "who?");
+            return request.header("authorization") == expected
+                ? ok
+                : HttpPeer::reply("401 Unauthorized", {"WWW-Authenticate: Basic realm=\"r\""},
+                                  "who?");
         });
         use(peer.url(), {"useAuthentication=true", "username=user", "password=p\xc3\xa4ss"});
         QCOMPARE(send("content").message, QByteArray("done"));
         QCOMPARE(peer.requests().size(), qsizetype(2)); // asked first
         QCOMPARE(peer.requests().value(1).body, QByteArray("content"));
-        use(peer.url(), {"useAuthentication=true", "usePreemptiveAuthentication=true", "username=user", "password=p\xc3\xa4ss"});
+        use(peer.url(),
+            {"useAuthentication=true", "usePreemptiveAuthentication=true", "username=user",
+             "password=p\xc3\xa4ss"});
         QCOMPARE(send("content").message, QByteArray("done"));
         QCOMPARE(peer.requests().size(), qsizetype(3));
         use(peer.url(), {"useAuthentication=true", "username=user", "password=wrong"});
@@ -329,32 +390,47 @@ private Q_SLOTS:
     void digestAuthenticationByTheBook() // the examples of RFC 7616, 3.9.1
     {
         const HttpCredentials mufasa{"Mufasa", "Circle of Life"};
-        const QByteArray common = "Digest realm=\"http-auth@example.org\", qop=\"auth, auth-int\", nonce=\"7ypf/xlj9XXwfDPEoM4URrv/xwf94BcCAzFZH4GiTo0v\", "
-                                  "opaque=\"FQhe/qaU925kfnzjCev0ciny7QMkPqMAFRtzCUYo5tdS\", algorithm=";
+        const QByteArray common =
+            "Digest realm=\"http-auth@example.org\", qop=\"auth, auth-int\", "
+            "nonce=\"7ypf/xlj9XXwfDPEoM4URrv/xwf94BcCAzFZH4GiTo0v\", "
+            "opaque=\"FQhe/qaU925kfnzjCev0ciny7QMkPqMAFRtzCUYo5tdS\", algorithm=";
         const QByteArray nonce = "f2/wE4q74E6zIJEtWaHKaf5wv/H5QzzpXusqGemxURZJ";
         const auto answer = [&](const char *algorithm) {
-            return digestAuthorization({{"WWW-Authenticate", common + algorithm}}, mufasa, "GET", "/dir/index.html", nonce).value_or(QByteArray());
+            return digestAuthorization({{"WWW-Authenticate", common + algorithm}}, mufasa, "GET",
+                                       "/dir/index.html", nonce)
+                .value_or(QByteArray());
         };
         QVERIFY(answer("MD5").contains("response=\"8ca523f5e9506fed4657c9700eebdbec\""));
-        QVERIFY(answer("SHA-256").contains("response=\"753927fa0e85d155564e2e272a28d1802ca10daf4496794697cf8db5856cb6c1\""));
+        QVERIFY(answer("SHA-256").contains(
+            "response=\"753927fa0e85d155564e2e272a28d1802ca10daf4496794697cf8db5856cb6c1\""));
         QVERIFY(answer("UNKNOWN").isEmpty());
         // RFC 2069: without qop
-        const auto old = digestAuthorization({{"www-authenticate", "Basic realm=\"x\""}, {"www-authenticate", "Digest realm=\"testrealm@host.com\", nonce=\"dcd98b7102dd2f0e8b11d0f600bfb0c093\""}},
-                                             {"Mufasa", "CircleOfLife"}, "GET", "/dir/index.html", {});
+        const auto old = digestAuthorization(
+            {{"www-authenticate", "Basic realm=\"x\""},
+             {"www-authenticate",
+              "Digest realm=\"testrealm@host.com\", nonce=\"dcd98b7102dd2f0e8b11d0f600bfb0c093\""}},
+            {"Mufasa", "CircleOfLife"}, "GET", "/dir/index.html", {});
         QVERIFY(old && old->contains("response=\"1949323746fe6a43ef61f9606e7febea\""));
-        QVERIFY(!digestAuthorization({{"WWW-Authenticate", "Basic realm=\"x\""}}, mufasa, "GET", "/", {}));
+        QVERIFY(!digestAuthorization({{"WWW-Authenticate", "Basic realm=\"x\""}}, mufasa, "GET",
+                                     "/", {}));
     }
 
     void digestAuthentication()
     {
         HttpPeer peer([](const HttpPeer::Request &request) {
-            return request.header("authorization").startsWith("Digest ") && request.header("authorization").contains("uri=\"/d?x=1\"")
-                ? ok : HttpPeer::reply("401 Unauthorized", {"WWW-Authenticate: Digest realm=\"r\", nonce=\"n\", qop=\"auth\""}, {});
+            return request.header("authorization").startsWith("Digest ")
+                    && request.header("authorization").contains("uri=\"/d?x=1\"")
+                ? ok
+                : HttpPeer::reply(
+                      "401 Unauthorized",
+                      {"WWW-Authenticate: Digest realm=\"r\", nonce=\"n\", qop=\"auth\""}, {});
         });
-        use(peer.url("/d?x=1"), {"useAuthentication=true", "authenticationType=Digest", "username=u", "password=p"});
+        use(peer.url("/d?x=1"),
+            {"useAuthentication=true", "authenticationType=Digest", "username=u", "password=p"});
         QCOMPARE(send("content").status, MessageStatus::Sent);
         QCOMPARE(peer.requests().size(), qsizetype(2));
-        QCOMPARE(peer.requests().value(0).body, QByteArray("content")); // never an empty one in its place
+        QCOMPARE(peer.requests().value(0).body,
+                 QByteArray("content")); // never an empty one in its place
         QCOMPARE(peer.requests().value(1).body, QByteArray("content"));
     }
 
@@ -370,7 +446,9 @@ private Q_SLOTS:
                 return HttpPeer::reply("302 Found", {"Location: /circle"}, {});
             return HttpPeer::reply("303 See Other", {"Location: " + other.url("/seen")}, {});
         });
-        use(peer.url("/start"), {"method=get", "useAuthentication=true", "usePreemptiveAuthentication=true", "username=u", "password=p"});
+        use(peer.url("/start"),
+            {"method=get", "useAuthentication=true", "usePreemptiveAuthentication=true",
+             "username=u", "password=p"});
         QCOMPARE(send().message, QByteArray("done"));
         QCOMPARE(other.requests().value(0).target, QByteArray("/away"));
         QVERIFY(!peer.requests().value(0).header("authorization").isEmpty());
@@ -386,7 +464,9 @@ private Q_SLOTS:
     void proxies()
     {
         HttpPeer proxy(HttpPeer::always(ok));
-        use("http://far.test:8080/path", {"useProxyServer=true", "proxyAddress=127.0.0.1", "proxyPort=" + QByteArray::number(proxy.port())});
+        use("http://far.test:8080/path",
+            {"useProxyServer=true", "proxyAddress=127.0.0.1",
+             "proxyPort=" + QByteArray::number(proxy.port())});
         QCOMPARE(send("x").status, MessageStatus::Sent);
         QCOMPARE(proxy.requests().value(0).target, QByteArray("http://far.test:8080/path"));
     }
@@ -396,25 +476,34 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<bool>("closes");
         QTest::addColumn<QString>("says");
-        QTest::newRow("no answer") << QByteArray() << false << QStringLiteral("silent");
-        QTest::newRow("half a header") << QByteArray("HTTP/1.1 200 O") << false << QStringLiteral("silent");
-        QTest::newRow("half a body") << QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf") << false << QStringLiteral("silent");
+        QTest::newRow("no answer") << QByteArray() << false << u"silent"_s;
+        QTest::newRow("half a header") << QByteArray("HTTP/1.1 200 O") << false << u"silent"_s;
+        QTest::newRow("half a body")
+            << QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf") << false
+            << u"silent"_s;
         QTest::newRow("closed at once") << QByteArray() << true << QString();
-        QTest::newRow("cut body") << QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf") << true << QString();
-        QTest::newRow("cut chunk") << QByteArray("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nff\r\nhalf") << true << QString();
+        QTest::newRow("cut body") << QByteArray(
+            "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf")
+                                  << true << QString();
+        QTest::newRow("cut chunk")
+            << QByteArray("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nff\r\nhalf") << true
+            << QString();
         QTest::newRow("no HTTP") << QByteArray("MSH|^~\\&|\r\n\r\n") << true << QString();
-        QTest::newRow("too long") << HttpPeer::reply("200 OK", {}, "twelve bytes").bytes << true << QStringLiteral("longer than 10 bytes");
+        QTest::newRow("too long") << HttpPeer::reply("200 OK", {}, "twelve bytes").bytes << true
+                                  << u"longer than 10 bytes"_s;
     }
     void failuresAreQueued()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const bool, closes);
         QFETCH(const QString, says);
-        HttpPeer peer(HttpPeer::always({bytes, closes ? Answer::Then::Close : Answer::Then::Stall}));
+        HttpPeer peer(
+            HttpPeer::always({bytes, closes ? Answer::Then::Close : Answer::Then::Stall}));
         use(peer.url(), {"socketTimeout=300"}, {.maxFrameBytes = 10});
         const Response response = send("x");
         QCOMPARE(response.status, MessageStatus::Queued);
-        QVERIFY(response.statusMessage.startsWith(QLatin1String("Error connecting to HTTP server: ")));
+        QVERIFY(
+            response.statusMessage.startsWith(QLatin1String("Error connecting to HTTP server: ")));
         QVERIFY2(response.statusMessage.contains(says), qPrintable(response.statusMessage));
         QVERIFY(response.error.startsWith(QLatin1String("HTTP Sender error\nERROR MESSAGE: ")));
         QVERIFY(response.message.isEmpty());
@@ -424,8 +513,9 @@ private Q_SLOTS:
     {
         use("http://127.0.0.1:" + QByteArray::number(freePort()) + "/");
         QCOMPARE(send("x").status, MessageStatus::Queued);
-        QVERIFY(m_host.hasEvent(ConnectionState::Failure, QStringLiteral("127.0.0.1")));
-        for (const char *url : {"ftp://127.0.0.1/", "http://", "file:///etc/passwd", "http://127.0.0.1:99999/"}) {
+        QVERIFY(m_host.hasEvent(ConnectionState::Failure, u"127.0.0.1"_s));
+        for (const char *url :
+             {"ftp://127.0.0.1/", "http://", "file:///etc/passwd", "http://127.0.0.1:99999/"}) {
             use(url);
             QCOMPARE(send("x").status, MessageStatus::Queued);
         }
@@ -451,7 +541,9 @@ private Q_SLOTS:
 
     void threadsHaveConnectionsOfTheirOwn()
     {
-        HttpPeer peer([](const HttpPeer::Request &request) { return HttpPeer::reply("200 OK", {}, request.body); });
+        HttpPeer peer([](const HttpPeer::Request &request) {
+            return HttpPeer::reply("200 OK", {}, request.body);
+        });
         use(peer.url());
         std::atomic<int> wrong = 0;
         {
@@ -477,12 +569,15 @@ private Q_SLOTS:
 
     void refusesWrongSettings()
     {
-        for (const QByteArray &change : {QByteArray("method=trace"), QByteArray("charset=klingon"), QByteArray("responseBinaryMimeTypes=(")}) {
-            PropertyTree properties = defaultProperties(QStringLiteral("HttpDispatcherProperties"));
+        for (const QByteArray &change : {QByteArray("method=trace"), QByteArray("charset=klingon"),
+                                         QByteArray("responseBinaryMimeTypes=(")}) {
+            PropertyTree properties = defaultProperties(u"HttpDispatcherProperties"_s);
             properties.set(change.left(change.indexOf('=')), change.mid(change.indexOf('=') + 1));
             const auto made = make(properties, m_host);
             QVERIFY2(!made, change.constData());
-            QVERIFY2(made.error().message.contains(QString::fromLatin1(change.left(change.indexOf('=')))), qPrintable(made.error().message));
+            QVERIFY2(made.error().message.contains(
+                         QString::fromLatin1(change.left(change.indexOf('=')))),
+                     qPrintable(made.error().message));
         }
     }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
+#include "tests/support/test_main.h"
 
 #include <QSet>
 
@@ -15,10 +16,13 @@ namespace {
 // A list of values is one setting.
 bool isList(const PropertyTree &tree)
 {
-    return tree.children.size() > 1 && std::all_of(tree.children.begin(), tree.children.end(), [&](const PropertyTree &c) { return c.name == tree.children.front().name; });
+    return tree.children.size() > 1
+        && std::all_of(tree.children.begin(), tree.children.end(),
+                       [&](const PropertyTree &c) { return c.name == tree.children.front().name; });
 }
 
-// The paths of all elements without child elements, in the file's order; what is no setting of a form is left out.
+// The paths of all elements without child elements, in the file's order; what is no setting of a
+// form is left out.
 void collectLeaves(const PropertyTree &tree, const QByteArray &path, QByteArrayList &leaves)
 {
     for (const PropertyTree &child : tree.children) {
@@ -59,7 +63,8 @@ private Q_SLOTS:
         QCOMPARE(bool(type->createDestination), type->mode == ConnectorMode::Destination);
         QVERIFY(!type->threadWord.isEmpty());
 
-        const PropertyTree defaults = defaultProperties(QString::fromLatin1(type->propertiesClass.mid(type->propertiesClass.lastIndexOf('.') + 1)));
+        const PropertyTree defaults = defaultProperties(QString::fromLatin1(
+            type->propertiesClass.mid(type->propertiesClass.lastIndexOf('.') + 1)));
         QCOMPARE(type->propertiesClass, defaults.name);
         QByteArrayList expected;
         collectLeaves(defaults, {}, expected);
@@ -70,16 +75,22 @@ private Q_SLOTS:
 
         for (const PropertySpec &spec : type->properties) {
             QCOMPARE(spec.defaultValue, defaults.value(spec.key));
-            QVERIFY2(!spec.label.isEmpty() && !spec.label.endsWith(QLatin1Char(':')), spec.key.constData());
+            QVERIFY2(!spec.label.isEmpty() && !spec.label.endsWith(QLatin1Char(':')),
+                     spec.key.constData());
             QVERIFY2(spec.help.endsWith(QLatin1Char('.')), spec.key.constData());
-            QVERIFY2(spec.shownWhenKey.isEmpty() || keys.contains(spec.shownWhenKey), spec.key.constData());
+            QVERIFY2(spec.shownWhenKey.isEmpty() || keys.contains(spec.shownWhenKey),
+                     spec.key.constData());
             QCOMPARE(spec.shownWhenKey.isEmpty(), spec.shownWhenValues.empty());
             if (spec.validate && !spec.defaultValue.isEmpty())
                 QVERIFY2(!spec.validate(spec.defaultValue), spec.key.constData());
             if (spec.kind == PropertyKind::Flag)
-                QVERIFY2(spec.defaultValue == "true" || spec.defaultValue == "false", spec.key.constData());
+                QVERIFY2(spec.defaultValue == "true" || spec.defaultValue == "false",
+                         spec.key.constData());
             if (spec.kind == PropertyKind::Choice)
-                QVERIFY2(std::any_of(spec.choices.begin(), spec.choices.end(), [&](const PropertyChoice &c) { return c.value == spec.defaultValue; }), spec.key.constData());
+                QVERIFY2(std::any_of(
+                             spec.choices.begin(), spec.choices.end(),
+                             [&](const PropertyChoice &c) { return c.value == spec.defaultValue; }),
+                         spec.key.constData());
         }
     }
 
@@ -87,13 +98,29 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QByteArrayList>("keys");
-        QTest::newRow("File Writer") << QStringLiteral("File Writer") << QByteArrayList{"host", "outputPattern", "username", "password", "template"};
-        QTest::newRow("Channel Writer") << QStringLiteral("Channel Writer") << QByteArrayList{"channelId", "channelTemplate"};
-        QTest::newRow("TCP Sender") << QStringLiteral("TCP Sender") << QByteArrayList{"remoteAddress", "remotePort", "localAddress", "localPort", "template"};
-        QTest::newRow("HTTP Sender") << QStringLiteral("HTTP Sender")
-                                     << QByteArrayList{"host", "proxyAddress", "proxyPort", "headers", "parameters", "headersVariable", "parametersVariable",
-                                                       "responseBinaryMimeTypes", "username", "password", "content", "contentType", "socketTimeout"};
-        QTest::newRow("JavaScript Writer") << QStringLiteral("JavaScript Writer") << QByteArrayList{};
+        QTest::newRow("File Writer")
+            << u"File Writer"_s
+            << QByteArrayList{"host", "outputPattern", "username", "password", "template"};
+        QTest::newRow("Channel Writer")
+            << u"Channel Writer"_s << QByteArrayList{"channelId", "channelTemplate"};
+        QTest::newRow("TCP Sender") << u"TCP Sender"_s
+                                    << QByteArrayList{"remoteAddress", "remotePort", "localAddress",
+                                                      "localPort", "template"};
+        QTest::newRow("HTTP Sender") << u"HTTP Sender"_s
+                                     << QByteArrayList{"host",
+                                                       "proxyAddress",
+                                                       "proxyPort",
+                                                       "headers",
+                                                       "parameters",
+                                                       "headersVariable",
+                                                       "parametersVariable",
+                                                       "responseBinaryMimeTypes",
+                                                       "username",
+                                                       "password",
+                                                       "content",
+                                                       "contentType",
+                                                       "socketTimeout"};
+        QTest::newRow("JavaScript Writer") << u"JavaScript Writer"_s << QByteArrayList{};
     }
 
     void templates()
@@ -114,12 +141,17 @@ private Q_SLOTS:
     void validatorsSayWhatIsAllowed()
     {
         const ConnectorRegistry registry = builtinConnectors();
-        const ConnectorType *const type = registry.find(QStringLiteral("TCP Listener"), ConnectorMode::Source);
-        const auto port = std::find_if(type->properties.begin(), type->properties.end(), [](const PropertySpec &s) { return s.key == "listenerConnectorProperties/port"; });
+        const ConnectorType *const type = registry.find(u"TCP Listener"_s, ConnectorMode::Source);
+        const auto port = std::find_if(
+            type->properties.begin(), type->properties.end(),
+            [](const PropertySpec &s) { return s.key == "listenerConnectorProperties/port"; });
         QVERIFY(!port->validate("6661"));
         for (const char *const wrong : {"", "0", "65536", "abc", "1.5"})
-            QCOMPARE(port->validate(wrong), QStringLiteral("This must be a whole number from 1 to 65535."));
-        const auto end = std::find_if(type->properties.begin(), type->properties.end(), [](const PropertySpec &s) { return s.key == "transmissionModeProperties/endOfMessageBytes"; });
+            QCOMPARE(port->validate(wrong), u"This must be a whole number from 1 to 65535."_s);
+        const auto end = std::find_if(
+            type->properties.begin(), type->properties.end(), [](const PropertySpec &s) {
+                return s.key == "transmissionModeProperties/endOfMessageBytes";
+            });
         for (const char *const right : {"", "1C0D", "1c0d", " 0A "})
             QVERIFY(!end->validate(right));
         for (const char *const wrong : {"1C0", "0x1C", "zz", "1C 0D"})
@@ -129,8 +161,8 @@ private Q_SLOTS:
     void unknownNamesAreNotFound()
     {
         const ConnectorRegistry registry = builtinConnectors();
-        QVERIFY(!registry.find(QStringLiteral("Carrier Pigeon"), ConnectorMode::Source));
-        QVERIFY(!registry.find(QStringLiteral("TCP Listener"), ConnectorMode::Destination));
+        QVERIFY(!registry.find(u"Carrier Pigeon"_s, ConnectorMode::Source));
+        QVERIFY(!registry.find(u"TCP Listener"_s, ConnectorMode::Destination));
     }
 };
 

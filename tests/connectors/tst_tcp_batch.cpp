@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/datatype/data_type.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/test_main.h"
 
 namespace tst_tcp_batch {
 
@@ -18,25 +19,30 @@ class BatchListener
 public:
     enum class Answer { First, Last };
 
-    explicit BatchListener(Answer answer = Answer::Last, const QByteArrayList &changes = {}, const ConnectorOptions &options = {})
+    explicit BatchListener(Answer answer = Answer::Last, const QByteArrayList &changes = {},
+                           const ConnectorOptions &options = {})
     {
-        PropertyTree properties = defaultProperties(QStringLiteral("TcpReceiverProperties"));
+        PropertyTree properties = defaultProperties(u"TcpReceiverProperties"_s);
         properties.set("listenerConnectorProperties/host", "127.0.0.1");
         properties.set("listenerConnectorProperties/port", QByteArray::number(port));
         properties.set("sourceConnectorProperties/processBatch", "true");
         for (const QByteArray &change : changes)
             properties.set(change.left(change.indexOf('=')), change.mid(change.indexOf('=') + 1));
         const ConnectorRegistry registry = builtinConnectors(options);
-        const ChannelConfig channel = channelWithSource(QStringLiteral("TCP Listener"), properties);
-        auto created = registry.find(channel.source.transportName, ConnectorMode::Source)->createSource(channel, host);
+        const ChannelConfig channel = channelWithSource(u"TCP Listener"_s, properties);
+        auto created = registry.find(channel.source.transportName, ConnectorMode::Source)
+                           ->createSource(channel, host);
         if (!created) {
             error = created.error();
             return;
         }
         connector = std::move(created).value();
-        connector->setDispatchStream([this, answer](const RawMessage &envelope, ByteSource &payload, const StreamOptions &stream) {
-            return split(envelope, payload, stream, answer);
-        }, SourceConnector::Splitting::Connections);
+        connector->setDispatchStream(
+            [this, answer](const RawMessage &envelope, ByteSource &payload,
+                           const StreamOptions &stream) {
+                return split(envelope, payload, stream, answer);
+            },
+            SourceConnector::Splitting::Connections);
         if (const Result<void> started = connector->start(); !started)
             error = started.error();
     }
@@ -50,17 +56,20 @@ public:
     const quint16 port = freePort();
     RecordingHost host;
     std::mutex mutex;
-    QByteArrayList messages;   // guarded by mutex
-    ValueMap sourceMap;        // guarded by mutex
+    QByteArrayList messages; // guarded by mutex
+    ValueMap sourceMap; // guarded by mutex
     std::atomic<int> delivered = 0;
     std::optional<Error> error;
-    std::unique_ptr<SourceConnector> connector; // last: goes first, and ends the threads that use the rest
+    std::unique_ptr<SourceConnector>
+        connector; // last: goes first, and ends the threads that use the rest
 
 private:
-    Result<DispatchResult> split(const RawMessage &envelope, ByteSource &payload, const StreamOptions &stream, Answer answer)
+    Result<DispatchResult> split(const RawMessage &envelope, ByteSource &payload,
+                                 const StreamOptions &stream, Answer answer)
     {
-        const auto format = DataTypeRegistry().find(QStringLiteral("HL7V2"))->batchFormat({});
-        const auto splitter = format->createSplitter({payload, stream.origin, stream.maxMessageBytes});
+        const auto format = DataTypeRegistry().find(u"HL7V2"_s)->batchFormat({});
+        const auto splitter = format->createSplitter(
+            {payload, stream.origin, stream.maxMessageBytes});
         std::optional<QByteArray> last;
         for (;;) {
             auto next = splitter->next();
@@ -81,7 +90,9 @@ private:
         DispatchResult result;
         result.response.emplace();
         result.response->message = "to " + message;
-        result.delivered = [this](const QString &problem) { delivered += problem.isEmpty() ? 1 : 1000; };
+        result.delivered = [this](const QString &problem) {
+            delivered += problem.isEmpty() ? 1 : 1000;
+        };
         stream.reply(result);
     }
 };
@@ -105,10 +116,12 @@ private Q_SLOTS:
         QCOMPARE(listener.received(), QByteArrayList({"MSH|1\rPID|1\r", "MSH|2\r", "MSH|3\n"}));
         QTRY_COMPARE(listener.delivered, 2);
         const std::lock_guard lock(listener.mutex);
-        QCOMPARE(*listener.sourceMap.value(QStringLiteral("remotePort")).get<qint32>(), qint32(client.localPort()));
+        QCOMPARE(*listener.sourceMap.value(u"remotePort"_s).get<qint32>(),
+                 qint32(client.localPort()));
     }
 
-    // The frame is still open: the reply waits for the message that is looked ahead, not for its end.
+    // The frame is still open: the reply waits for the message that is looked ahead, not for its
+    // end.
     void theFirstMessageIsAnsweredWhileTheRestComesIn()
     {
         BatchListener listener(Answer::First);
@@ -125,7 +138,8 @@ private Q_SLOTS:
     {
         BatchListener listener;
         MllpClient client(listener.port);
-        QVERIFY(client.sendRaw(QByteArray("\0\0", 2) + mllpFrame("MSH|1\rMSH|2\r") + QByteArray("\0\0\0", 3) + mllpFrame("MSH|3\r") + '\0'));
+        QVERIFY(client.sendRaw(QByteArray("\0\0", 2) + mllpFrame("MSH|1\rMSH|2\r")
+                               + QByteArray("\0\0\0", 3) + mllpFrame("MSH|3\r") + '\0'));
         QCOMPARE(client.receive(), QByteArray("to MSH|2\r"));
         QCOMPARE(client.receive(), QByteArray("to MSH|3\r"));
         QCOMPARE(listener.received(), QByteArrayList({"MSH|1\r", "MSH|2\r", "MSH|3\r"}));
@@ -133,7 +147,8 @@ private Q_SLOTS:
 
     void whereverTheBytesAreCut()
     {
-        const QByteArray frames = "xx" + mllpFrame("FHS|\r\nMSH|1\r\nPID|\x1c 1\r\nMSH|2\r\n") + mllpFrame("") + mllpFrame("MSH|3\r");
+        const QByteArray frames = "xx" + mllpFrame("FHS|\r\nMSH|1\r\nPID|\x1c 1\r\nMSH|2\r\n")
+            + mllpFrame("") + mllpFrame("MSH|3\r");
         for (qsizetype cut = 1; cut < frames.size(); ++cut) {
             BatchListener listener;
             MllpClient client(listener.port);
@@ -141,7 +156,8 @@ private Q_SLOTS:
             QVERIFY(client.sendRaw(frames.sliced(cut)));
             QCOMPARE(client.receive(), QByteArray("to MSH|2\r\n"));
             QCOMPARE(client.receive(), QByteArray("to MSH|3\r"));
-            QCOMPARE(listener.received(), QByteArrayList({"MSH|1\r\nPID| 1\r\n", "MSH|2\r\n", "MSH|3\r"}));
+            QCOMPARE(listener.received(),
+                     QByteArrayList({"MSH|1\r\nPID| 1\r\n", "MSH|2\r\n", "MSH|3\r"}));
         }
     }
 
@@ -162,14 +178,18 @@ private Q_SLOTS:
         QVERIFY(client.sendRaw("\x0bMSH|1\rMSH|2\rPID|cut"));
         QTRY_COMPARE(listener.received(), QByteArrayList{"MSH|1\r"});
         client.close();
-        QVERIFY(listener.host.waitFor(ConnectionState::Failure, QStringLiteral("the peer closed the connection in the middle of a frame")));
+        QVERIFY(
+            listener.host.waitFor(ConnectionState::Failure,
+                                  u"the peer closed the connection in the middle of a frame"_s));
         QCOMPARE(listener.received(), QByteArrayList{"MSH|1\r"});
         QCOMPARE(listener.delivered, 0);
     }
 
     void withoutEndBytesTheConnectionEndsTheBatch()
     {
-        BatchListener listener(Answer::Last, {"transmissionModeProperties/startOfMessageBytes=", "transmissionModeProperties/endOfMessageBytes="});
+        BatchListener listener(Answer::Last,
+                               {"transmissionModeProperties/startOfMessageBytes=",
+                                "transmissionModeProperties/endOfMessageBytes="});
         MllpClient client(listener.port);
         QVERIFY(client.sendRaw("MSH|1\rMSH|2\r"));
         client.finishSending();
@@ -189,7 +209,7 @@ private Q_SLOTS:
         QCOMPARE(client.ask(message.repeated(10)), "to " + message);
         QVERIFY(client.send("MSH|2\rOBX|" + QByteArray(500000, 'x') + '\r'));
         QVERIFY(client.waitForClose());
-        QVERIFY(listener.host.waitFor(ConnectionState::Failure, QStringLiteral("more than 200000 bytes")));
+        QVERIFY(listener.host.waitFor(ConnectionState::Failure, u"more than 200000 bytes"_s));
         QCOMPARE(listener.received().size(), 10);
     }
 
@@ -214,7 +234,8 @@ private Q_SLOTS:
         QCOMPARE(client.receive(), QByteArray("to MSH|3\r"));
         QVERIFY(client.waitForClose());
         stopper.join();
-        QCOMPARE(listener.received(), QByteArrayList({"MSH|1\r", "MSH|2\r", "MSH|3\r"})); // the next batch was not taken
+        QCOMPARE(listener.received(),
+                 QByteArrayList({"MSH|1\r", "MSH|2\r", "MSH|3\r"})); // the next batch was not taken
     }
 
     void haltCutsABatch()
@@ -232,7 +253,9 @@ private Q_SLOTS:
     {
         BatchListener listener(Answer::Last, {"dataTypeBinary=true"});
         QVERIFY(listener.error);
-        QCOMPARE(listener.error->message, QStringLiteral("dataTypeBinary is true, but only text can be split into messages (processBatch is true)"));
+        QCOMPARE(listener.error->message,
+                 u"dataTypeBinary is true, but only text can be split into messages "
+                 "(processBatch is true)"_s);
     }
 };
 

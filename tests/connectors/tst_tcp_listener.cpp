@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/test_main.h"
 
 #include <latch>
 
@@ -26,14 +27,16 @@ class Listener
 public:
     explicit Listener(QByteArrayList changes = {}, const ConnectorOptions &options = {})
     {
-        properties = defaultProperties(QStringLiteral("TcpReceiverProperties"));
+        properties = defaultProperties(u"TcpReceiverProperties"_s);
         properties.set("listenerConnectorProperties/host", "127.0.0.1");
         properties.set("listenerConnectorProperties/port", QByteArray::number(port));
         for (const QByteArray &change : changes)
             properties.set(change.left(change.indexOf('=')), change.mid(change.indexOf('=') + 1));
         const ConnectorRegistry registry = builtinConnectors(options);
-        const ChannelConfig channel = channelWithSource(QStringLiteral("TCP Listener"), properties);
-        Result<std::unique_ptr<SourceConnector>> created = registry.find(channel.source.transportName, ConnectorMode::Source)->createSource(channel, host);
+        const ChannelConfig channel = channelWithSource(u"TCP Listener"_s, properties);
+        Result<std::unique_ptr<SourceConnector>> created =
+            registry.find(channel.source.transportName, ConnectorMode::Source)
+                ->createSource(channel, host);
         if (!created) {
             error = created.error();
             return;
@@ -59,7 +62,10 @@ public:
         result.response->message = content;
         return result;
     }
-    static Result<DispatchResult> echo(const RawMessage &message) { return answerWith(message.content); }
+    static Result<DispatchResult> echo(const RawMessage &message)
+    {
+        return answerWith(message.content);
+    }
 
     std::vector<RawMessage> received()
     {
@@ -72,10 +78,11 @@ public:
     RecordingHost host;
     std::mutex mutex;
     std::vector<RawMessage> messages; // guarded by mutex
-    std::vector<QString> threads;     // guarded by mutex
+    std::vector<QString> threads; // guarded by mutex
     std::function<Result<DispatchResult>(const RawMessage &)> answer = echo;
     std::optional<Error> error;
-    std::unique_ptr<SourceConnector> connector; // last: goes first, and ends the threads that use the rest
+    std::unique_ptr<SourceConnector>
+        connector; // last: goes first, and ends the threads that use the rest
 };
 
 } // namespace
@@ -89,7 +96,7 @@ private Q_SLOTS:
     {
         Listener listener;
         QVERIFY2(!listener.error, qPrintable(listener.error ? listener.error->message : QString()));
-        QCOMPARE(listener.connector->endpoint(), QStringLiteral("127.0.0.1:%1").arg(listener.port));
+        QCOMPARE(listener.connector->endpoint(), u"127.0.0.1:%1"_s.arg(listener.port));
         MllpClient client(listener.port);
         QCOMPARE(client.ask("MSH|one"), QByteArray("MSH|one"));
         QCOMPARE(client.ask("MSH|two\r"), QByteArray("MSH|two\r"));
@@ -100,17 +107,19 @@ private Q_SLOTS:
         const std::vector<RawMessage> received = listener.received();
         QCOMPARE(received.size(), 3u);
         const ValueMap map = received[0].sourceMap;
-        QCOMPARE(map.keys(), QStringList({QStringLiteral("localAddress"), QStringLiteral("localPort"), QStringLiteral("remoteAddress"), QStringLiteral("remotePort")}));
-        QCOMPARE(map.value(QStringLiteral("localAddress")).toText(), QStringLiteral("127.0.0.1"));
-        QCOMPARE(*map.value(QStringLiteral("localPort")).get<qint32>(), qint32(listener.port));
-        QCOMPARE(map.value(QStringLiteral("remoteAddress")).toText(), QStringLiteral("127.0.0.1"));
-        QCOMPARE(*map.value(QStringLiteral("remotePort")).get<qint32>(), qint32(client.localPort()));
-        QCOMPARE(listener.threads[0], QStringLiteral("TCP Receiver Thread on test (c1)"));
+        QCOMPARE(
+            map.keys(),
+            QStringList({u"localAddress"_s, u"localPort"_s, u"remoteAddress"_s, u"remotePort"_s}));
+        QCOMPARE(map.value(u"localAddress"_s).toText(), u"127.0.0.1"_s);
+        QCOMPARE(*map.value(u"localPort"_s).get<qint32>(), qint32(listener.port));
+        QCOMPARE(map.value(u"remoteAddress"_s).toText(), u"127.0.0.1"_s);
+        QCOMPARE(*map.value(u"remotePort"_s).get<qint32>(), qint32(client.localPort()));
+        QCOMPARE(listener.threads[0], u"TCP Receiver Thread on test (c1)"_s);
         QCOMPARE(received[2].content, QByteArray());
         QVERIFY(received[2].form == ContentForm::Text);
 
         client.close();
-        QVERIFY(listener.host.waitFor(ConnectionState::Disconnected, QStringLiteral("127.0.0.1")));
+        QVERIFY(listener.host.waitFor(ConnectionState::Disconnected, u"127.0.0.1"_s));
         QVERIFY(!listener.host.hasEvent(ConnectionState::Failure, {}));
     }
 
@@ -125,7 +134,7 @@ private Q_SLOTS:
             result->permit = std::move(*permits.acquire());
             result->delivered = [&](const QString &error) {
                 const std::lock_guard lock(mutex);
-                delivered += error.isEmpty() && !permits.tryAcquire() ? QStringLiteral("held") : QStringLiteral("wrong");
+                delivered += error.isEmpty() && !permits.tryAcquire() ? u"held"_s : u"wrong"_s;
             };
             return result;
         };
@@ -133,7 +142,7 @@ private Q_SLOTS:
         for (int i = 0; i < 20; ++i)
             QCOMPARE(client.ask("x"), QByteArray("x"));
         listener.connector->stop();
-        QCOMPARE(delivered, QStringList(20, QStringLiteral("held")));
+        QCOMPARE(delivered, QStringList(20, u"held"_s));
         QVERIFY(permits.tryAcquire());
     }
 
@@ -154,10 +163,12 @@ private Q_SLOTS:
     void aMessageThatWasNotStoredIsNotAnswered()
     {
         Listener listener;
-        listener.answer = [](const RawMessage &) -> Result<DispatchResult> { return Error{ErrorCode::Io, QStringLiteral("disk full")}; };
+        listener.answer = [](const RawMessage &) -> Result<DispatchResult> {
+            return Error{ErrorCode::Io, u"disk full"_s};
+        };
         MllpClient client(listener.port);
         QCOMPARE(client.ask("x"), std::nullopt);
-        QVERIFY(listener.host.waitFor(ConnectionState::Failure, QStringLiteral("disk full")));
+        QVERIFY(listener.host.waitFor(ConnectionState::Failure, u"disk full"_s));
     }
 
     void aReplyThatCannotBeSentIsToldOnce()
@@ -169,7 +180,8 @@ private Q_SLOTS:
         listener.answer = [&](const RawMessage &message) -> Result<DispatchResult> {
             gone.wait();
             Result<DispatchResult> result = Listener::echo(message);
-            result->response->message = QByteArray(64 << 20, 'x'); // more than the system takes on its own
+            result->response->message = QByteArray(64 << 20,
+                                                   'x'); // more than the system takes on its own
             result->delivered = [&](const QString &error) {
                 why = error;
                 told.open();
@@ -181,8 +193,8 @@ private Q_SLOTS:
         client.close();
         gone.open();
         QVERIFY(told.wait());
-        QVERIFY2(why.contains(QStringLiteral("could not be sent")), qPrintable(why));
-        QVERIFY(listener.host.waitFor(ConnectionState::Failure, QStringLiteral("could not be sent")));
+        QVERIFY2(why.contains(u"could not be sent"_s), qPrintable(why));
+        QVERIFY(listener.host.waitFor(ConnectionState::Failure, u"could not be sent"_s));
     }
 
     void connectionsRunAtTheSameTime()
@@ -212,7 +224,7 @@ private Q_SLOTS:
         QCOMPARE(two.ask("2"), QByteArray("2"));
         MllpClient three(listener.port);
         QVERIFY(three.waitForClose());
-        QVERIFY(listener.host.waitFor(ConnectionState::Failure, QStringLiteral("2 connections already")));
+        QVERIFY(listener.host.waitFor(ConnectionState::Failure, u"2 connections already"_s));
         QCOMPARE(one.ask("1"), QByteArray("1"));
         one.close();
         QTRY_COMPARE(listener.connector->connectionCount(), 1);
@@ -223,8 +235,10 @@ private Q_SLOTS:
     void manyShortConnectionsLeakNothing()
     {
         Listener listener({"maxConnections=1000"});
-        const auto openFiles = [] { return QDir(QStringLiteral("/proc/self/fd")).count(); };
-        const auto threads = [] { return QDir(QStringLiteral("/proc/self/task")).entryList(QDir::Dirs | QDir::NoDotAndDotDot).size(); };
+        const auto openFiles = [] { return QDir(u"/proc/self/fd"_s).count(); };
+        const auto threads = [] {
+            return QDir(u"/proc/self/task"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot).size();
+        };
         MllpClient(listener.port).ask("x");
         QTRY_COMPARE(listener.connector->connectionCount(), 0);
         const auto filesBefore = openFiles();
@@ -235,7 +249,8 @@ private Q_SLOTS:
             client.close();
             QTRY_COMPARE(listener.connector->connectionCount(), 0);
         }
-        QVERIFY(threads() <= threadsBefore + 1); // the next connection may come before its thread is seen to be idle
+        QVERIFY(threads() <= threadsBefore
+                    + 1); // the next connection may come before its thread is seen to be idle
         for (int i = 0; i < 300; ++i)
             MllpClient(listener.port).close();
         MllpClient last(listener.port);
@@ -254,7 +269,8 @@ private Q_SLOTS:
         QCOMPARE(client.receive(), QByteArray("b"));
         int warnings = 0;
         for (const LogEntry &entry : Log::after(0))
-            warnings += entry.text.contains(QStringLiteral("outside a frame")) && entry.field(u"peer").endsWith(QLatin1Char(':') + decimal(client.localPort()));
+            warnings += entry.text.contains(u"outside a frame"_s)
+                && entry.field(u"peer").endsWith(QLatin1Char(':') + decimal(client.localPort()));
         QCOMPARE(warnings, 1);
     }
 
@@ -284,9 +300,12 @@ private Q_SLOTS:
         QCOMPARE(other.ask("before"), QByteArray("before"));
         MllpClient client(listener.port);
         const QByteArray content(200000, 'x');
-        client.sendRaw(ended ? mllpFrame(content) : mllpFrame(content).chopped(2)); // may fail: the other side does not read it all
+        client.sendRaw(
+            ended ? mllpFrame(content)
+                  : mllpFrame(content).chopped(2)); // may fail: the other side does not read it all
         QVERIFY(client.waitForClose());
-        QVERIFY(listener.host.waitFor(ConnectionState::Failure, QStringLiteral("a frame of more than 100000 bytes")));
+        QVERIFY(listener.host.waitFor(ConnectionState::Failure,
+                                      u"a frame of more than 100000 bytes"_s));
         QCOMPARE(other.ask("after"), QByteArray("after"));
         QCOMPARE(listener.received().size(), 2u);
         MllpClient again(listener.port);
@@ -302,7 +321,8 @@ private Q_SLOTS:
         for (int sent = 0; taken && sent < (256 << 20); sent += int(part.size()))
             taken = client.sendRaw(part);
         QVERIFY(!taken);
-        QVERIFY(listener.host.waitFor(ConnectionState::Failure, QStringLiteral("a frame of more than 100000 bytes")));
+        QVERIFY(listener.host.waitFor(ConnectionState::Failure,
+                                      u"a frame of more than 100000 bytes"_s));
         QVERIFY(listener.received().empty());
     }
 
@@ -310,7 +330,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("sent");
         QTest::addColumn<QString>("event");
-        QTest::newRow("in a frame") << QByteArray("\013abc") << QStringLiteral("in the middle of a frame, after 3 bytes");
+        QTest::newRow("in a frame")
+            << QByteArray("\013abc") << u"in the middle of a frame, after 3 bytes"_s;
         QTest::newRow("between frames") << QByteArray() << QString();
     }
 
@@ -334,13 +355,15 @@ private Q_SLOTS:
         QVERIFY(client.sendRaw("\013abcde"));
         client.finishSending();
         QVERIFY(client.waitForClose());
-        QVERIFY(listener.host.waitFor(ConnectionState::Failure, QStringLiteral("in the middle of a frame, after 5 bytes")));
+        QVERIFY(listener.host.waitFor(ConnectionState::Failure,
+                                      u"in the middle of a frame, after 5 bytes"_s));
         QVERIFY(listener.received().empty());
     }
 
     void withoutEndBytesTheMessageEndsWithTheConnection()
     {
-        Listener listener({"transmissionModeProperties/pluginPointName=Basic", "transmissionModeProperties/startOfMessageBytes=",
+        Listener listener({"transmissionModeProperties/pluginPointName=Basic",
+                           "transmissionModeProperties/startOfMessageBytes=",
                            "transmissionModeProperties/endOfMessageBytes="});
         MllpClient client(listener.port);
         QVERIFY(client.sendRaw("plain text"));
@@ -353,7 +376,9 @@ private Q_SLOTS:
     void withoutEndBytesTheMessageEndsWithSilence()
     {
         Listener listener({"transmissionModeProperties/endOfMessageBytes=", "receiveTimeout=100"});
-        listener.answer = [](const RawMessage &message) { return Listener::answerWith(message.content + "\x1c\r"); };
+        listener.answer = [](const RawMessage &message) {
+            return Listener::answerWith(message.content + "\x1c\r");
+        };
         MllpClient client(listener.port);
         QVERIFY(client.sendRaw("\013one"));
         QCOMPARE(client.receive(), QByteArray("one"));
@@ -388,7 +413,9 @@ private Q_SLOTS:
     void binaryData()
     {
         Listener listener({"dataTypeBinary=true"});
-        listener.answer = [](const RawMessage &message) { return Listener::answerWith(message.content.toBase64()); };
+        listener.answer = [](const RawMessage &message) {
+            return Listener::answerWith(message.content.toBase64());
+        };
         MllpClient client(listener.port);
         const QByteArray bytes = QByteArray::fromHex("00ff0b1c80");
         QCOMPARE(client.ask(bytes), bytes);
@@ -399,9 +426,11 @@ private Q_SLOTS:
     void repliesOnANewConnection()
     {
         MllpResponder responder([](const QByteArray &) { return MllpResponder::Answer(); });
-        Listener listener({"respondOnNewConnection=1", "responseAddress=127.0.0.1", "responsePort=" + QByteArray::number(responder.port())});
+        Listener listener({"respondOnNewConnection=1", "responseAddress=127.0.0.1",
+                           "responsePort=" + QByteArray::number(responder.port())});
         MllpClient client(listener.port);
-        // One after the other: two connections are read by two threads of the responder, in either order.
+        // One after the other: two connections are read by two threads of the responder, in either
+        // order.
         QVERIFY(client.send("a"));
         QTRY_COMPARE(responder.received(), std::vector<QByteArray>{"a"});
         QVERIFY(client.send("b"));
@@ -412,7 +441,8 @@ private Q_SLOTS:
     void recoveredRepliesGoOnANewConnectionWhereTheyMay()
     {
         MllpResponder responder([](const QByteArray &) { return MllpResponder::Answer(); });
-        const QByteArrayList address{"responseAddress=127.0.0.1", "responsePort=" + QByteArray::number(responder.port())};
+        const QByteArrayList address{"responseAddress=127.0.0.1",
+                                     "responsePort=" + QByteArray::number(responder.port())};
         const Response late{MessageStatus::Sent, "late", {}, {}, ResponseCheck::None};
         Listener listener(QByteArrayList{"respondOnNewConnection=2"} + address);
         MllpClient client(listener.port);
@@ -431,19 +461,25 @@ private Q_SLOTS:
         Listener sameConnection;
         const Delivery refused = sameConnection.connector->respondToRecovered(late, {}, {});
         QVERIFY(!refused.attempted);
-        QVERIFY(refused.error.contains(QStringLiteral("recovered")));
+        QVERIFY(refused.error.contains(u"recovered"_s));
     }
 
     void clientModeConnectsAndConnectsAgain()
     {
-        Listener nobody({"serverMode=false", "remoteAddress=127.0.0.1", "remotePort=" + QByteArray::number(freePort()), "reconnectInterval=1"});
-        QVERIFY(nobody.host.waitFor(ConnectionState::Failure, QStringLiteral("could not connect")));
+        Listener nobody({"serverMode=false", "remoteAddress=127.0.0.1",
+                         "remotePort=" + QByteArray::number(freePort()), "reconnectInterval=1"});
+        QVERIFY(nobody.host.waitFor(ConnectionState::Failure, u"could not connect"_s));
 
         // The peer sends a message when the listener comes, and hangs up when it has its answer.
-        MllpResponder peer([](const QByteArray &) { return MllpResponder::Answer{{}, MllpResponder::Answer::Then::Close}; }, mllpFrame("hello"));
-        Listener listener({"serverMode=false", "remoteAddress=127.0.0.1", "remotePort=" + QByteArray::number(peer.port()), "reconnectInterval=1"});
+        MllpResponder peer(
+            [](const QByteArray &) {
+                return MllpResponder::Answer{{}, MllpResponder::Answer::Then::Close};
+            },
+            mllpFrame("hello"));
+        Listener listener({"serverMode=false", "remoteAddress=127.0.0.1",
+                           "remotePort=" + QByteArray::number(peer.port()), "reconnectInterval=1"});
         QVERIFY2(!listener.error, qPrintable(listener.error ? listener.error->message : QString()));
-        QCOMPARE(listener.connector->endpoint(), QStringLiteral("127.0.0.1:%1").arg(peer.port()));
+        QCOMPARE(listener.connector->endpoint(), u"127.0.0.1:%1"_s.arg(peer.port()));
         QTRY_VERIFY(peer.received().size() >= 3);
         QCOMPARE(peer.received()[2], QByteArray("hello"));
         listener.connector->stop();
@@ -495,7 +531,7 @@ private Q_SLOTS:
             Result<DispatchResult> result = Listener::echo(message);
             result->response->message = QByteArray(64 << 20, 'x'); // the client does not read it
             result->delivered = [&](const QString &error) {
-                if (error.contains(QStringLiteral("halted")))
+                if (error.contains(u"halted"_s))
                     told.open();
             };
             return result;
@@ -516,7 +552,8 @@ private Q_SLOTS:
         Listener second({"listenerConnectorProperties/port=" + QByteArray::number(first.port)});
         QVERIFY(second.error);
         QVERIFY(second.error->code == ErrorCode::Busy);
-        QCOMPARE(second.error->message, QStringLiteral("port %1 on 127.0.0.1 is already in use").arg(first.port));
+        QCOMPARE(second.error->message,
+                 u"port %1 on 127.0.0.1 is already in use"_s.arg(first.port));
         MllpClient client(first.port);
         QCOMPARE(client.ask("x"), QByteArray("x"));
     }
@@ -525,21 +562,38 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArrayList>("changes");
         QTest::addColumn<QString>("named");
-        QTest::newRow("port is text") << QByteArrayList{"listenerConnectorProperties/port=abc"} << QStringLiteral("listenerConnectorProperties/port is \"abc\"");
-        QTest::newRow("port is empty") << QByteArrayList{"listenerConnectorProperties/port="} << QStringLiteral("listenerConnectorProperties/port is empty");
-        QTest::newRow("port too large") << QByteArrayList{"listenerConnectorProperties/port=70000"} << QStringLiteral("from 1 to 65535");
-        QTest::newRow("charset") << QByteArrayList{"charsetEncoding=KLINGON"} << QStringLiteral("charsetEncoding: unknown character set \"KLINGON\"");
-        QTest::newRow("start bytes") << QByteArrayList{"transmissionModeProperties/startOfMessageBytes=0x0B"} << QStringLiteral("startOfMessageBytes is \"0x0B\"");
-        QTest::newRow("end bytes") << QByteArrayList{"transmissionModeProperties/endOfMessageBytes=1C0"} << QStringLiteral("endOfMessageBytes is \"1C0\"");
-        QTest::newRow("mode") << QByteArrayList{"transmissionModeProperties/pluginPointName=ASTM"} << QStringLiteral("pluginPointName is \"ASTM\"");
-        QTest::newRow("MLLP 2") << QByteArrayList{"transmissionModeProperties/useMLLPv2=true"} << QStringLiteral("useMLLPv2");
-        QTest::newRow("connections") << QByteArrayList{"maxConnections=0"} << QStringLiteral("maxConnections is \"0\"");
-        QTest::newRow("timeout") << QByteArrayList{"receiveTimeout=-1"} << QStringLiteral("receiveTimeout is \"-1\"");
-        QTest::newRow("where to reply") << QByteArrayList{"respondOnNewConnection=3"} << QStringLiteral("respondOnNewConnection is 3");
-        QTest::newRow("address of recovered replies") << QByteArrayList{"respondOnNewConnection=2"} << QStringLiteral("responseAddress is empty");
-        QTest::newRow("reply address") << QByteArrayList{"respondOnNewConnection=1"} << QStringLiteral("responseAddress is empty");
-        QTest::newRow("client without a peer") << QByteArrayList{"serverMode=false"} << QStringLiteral("remoteAddress is empty");
-        QTest::newRow("address") << QByteArrayList{"listenerConnectorProperties/host=192.0.2.1"} << QStringLiteral("192.0.2.1");
+        QTest::newRow("port is text") << QByteArrayList{"listenerConnectorProperties/port=abc"}
+                                      << u"listenerConnectorProperties/port is \"abc\""_s;
+        QTest::newRow("port is empty") << QByteArrayList{"listenerConnectorProperties/port="}
+                                       << u"listenerConnectorProperties/port is empty"_s;
+        QTest::newRow("port too large")
+            << QByteArrayList{"listenerConnectorProperties/port=70000"} << u"from 1 to 65535"_s;
+        QTest::newRow("charset") << QByteArrayList{"charsetEncoding=KLINGON"}
+                                 << u"charsetEncoding: unknown character set \"KLINGON\""_s;
+        QTest::newRow("start bytes")
+            << QByteArrayList{"transmissionModeProperties/startOfMessageBytes=0x0B"}
+            << u"startOfMessageBytes is \"0x0B\""_s;
+        QTest::newRow("end bytes")
+            << QByteArrayList{"transmissionModeProperties/endOfMessageBytes=1C0"}
+            << u"endOfMessageBytes is \"1C0\""_s;
+        QTest::newRow("mode") << QByteArrayList{"transmissionModeProperties/pluginPointName=ASTM"}
+                              << u"pluginPointName is \"ASTM\""_s;
+        QTest::newRow("MLLP 2") << QByteArrayList{"transmissionModeProperties/useMLLPv2=true"}
+                                << u"useMLLPv2"_s;
+        QTest::newRow("connections")
+            << QByteArrayList{"maxConnections=0"} << u"maxConnections is \"0\""_s;
+        QTest::newRow("timeout") << QByteArrayList{"receiveTimeout=-1"}
+                                 << u"receiveTimeout is \"-1\""_s;
+        QTest::newRow("where to reply")
+            << QByteArrayList{"respondOnNewConnection=3"} << u"respondOnNewConnection is 3"_s;
+        QTest::newRow("address of recovered replies")
+            << QByteArrayList{"respondOnNewConnection=2"} << u"responseAddress is empty"_s;
+        QTest::newRow("reply address")
+            << QByteArrayList{"respondOnNewConnection=1"} << u"responseAddress is empty"_s;
+        QTest::newRow("client without a peer")
+            << QByteArrayList{"serverMode=false"} << u"remoteAddress is empty"_s;
+        QTest::newRow("address") << QByteArrayList{"listenerConnectorProperties/host=192.0.2.1"}
+                                 << u"192.0.2.1"_s;
     }
 
     void wrongSettingsAreNamed()

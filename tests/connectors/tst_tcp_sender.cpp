@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/test_main.h"
 
 #include <latch>
 #include <thread>
@@ -32,16 +33,18 @@ private:
     std::unique_ptr<DestinationConnector> m_sender;
     PropertyTree m_properties;
 
-    static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties, ConnectorHost &host, const ConnectorOptions &options = {})
+    static Result<std::unique_ptr<DestinationConnector>> make(const PropertyTree &properties,
+                                                              ConnectorHost &host,
+                                                              const ConnectorOptions &options = {})
     {
         const ConnectorRegistry registry = builtinConnectors(options);
-        return registry.find(QStringLiteral("TCP Sender"), ConnectorMode::Destination)
-            ->createDestination({}, destinationConfig(QStringLiteral("TCP Sender"), properties), host);
+        return registry.find(u"TCP Sender"_s, ConnectorMode::Destination)
+            ->createDestination({}, destinationConfig(u"TCP Sender"_s, properties), host);
     }
 
     static PropertyTree settings(quint16 port, const QByteArrayList &changes = {})
     {
-        PropertyTree properties = defaultProperties(QStringLiteral("TcpDispatcherProperties"));
+        PropertyTree properties = defaultProperties(u"TcpDispatcherProperties"_s);
         properties.set("remotePort", QByteArray::number(port));
         properties.set("responseTimeout", "20000");
         for (const QByteArray &change : changes)
@@ -79,11 +82,11 @@ private Q_SLOTS:
     {
         MllpResponder peer(MllpResponder::always("MSA|AA|1"));
         use(peer.port());
-        QCOMPARE(m_sender->endpoint(), QStringLiteral("127.0.0.1:%1").arg(peer.port()));
+        QCOMPARE(m_sender->endpoint(), u"127.0.0.1:%1"_s.arg(peer.port()));
         const Response response = send("MSH|one");
         QVERIFY(response.status == MessageStatus::Sent);
         QCOMPARE(response.message, QByteArray("MSA|AA|1"));
-        QCOMPARE(response.statusMessage, QStringLiteral("Message successfully sent."));
+        QCOMPARE(response.statusMessage, u"Message successfully sent."_s);
         QCOMPARE(response.error, QString());
         QVERIFY(response.check == ResponseCheck::Validate);
         QCOMPARE(peer.received(), std::vector<QByteArray>{"MSH|one"});
@@ -114,17 +117,27 @@ private Q_SLOTS:
         QTest::addColumn<bool>("closes");
         QTest::addColumn<QString>("status");
         QTest::addColumn<QString>("told");
-        const QString queued = QStringLiteral("QUEUED");
+        const QString queued = u"QUEUED"_s;
         const QByteArray shortWait = "responseTimeout=50";
-        QTest::newRow("stalls, queue") << QByteArrayList{shortWait} << QByteArray() << false << queued << QStringLiteral("Timeout waiting for response");
-        QTest::newRow("stalls, error") << QByteArrayList{shortWait, "queueOnResponseTimeout=false"} << QByteArray() << false << QStringLiteral("ERROR")
-                                       << QStringLiteral("Timeout waiting for response");
-        QTest::newRow("stalls in its answer") << QByteArrayList{shortWait} << QByteArray("\x0bMSA|A") << false << queued << QStringLiteral("Timeout waiting for response");
-        QTest::newRow("junk, then stalls") << QByteArrayList{shortWait} << QByteArray("what?") << false << queued << QStringLiteral("Timeout waiting for response");
-        QTest::newRow("junk, then drops") << QByteArrayList{} << QByteArray("what?") << true << queued << QStringLiteral("without a response");
-        QTest::newRow("drops") << QByteArrayList{} << QByteArray() << true << queued << QStringLiteral("without a response");
-        QTest::newRow("drops in its answer") << QByteArrayList{} << QByteArray("\x0bMSA|A") << true << queued << QStringLiteral("in the middle of its response");
-        QTest::newRow("endless answer") << QByteArrayList{} << QByteArray('\x0b' + QByteArray(5000, 'x')) << false << queued << QStringLiteral("a frame of more than 1000 bytes");
+        QTest::newRow("stalls, queue") << QByteArrayList{shortWait} << QByteArray() << false
+                                       << queued << u"Timeout waiting for response"_s;
+        QTest::newRow("stalls, error")
+            << QByteArrayList{shortWait, "queueOnResponseTimeout=false"} << QByteArray() << false
+            << u"ERROR"_s << u"Timeout waiting for response"_s;
+        QTest::newRow("stalls in its answer")
+            << QByteArrayList{shortWait} << QByteArray("\x0bMSA|A") << false << queued
+            << u"Timeout waiting for response"_s;
+        QTest::newRow("junk, then stalls") << QByteArrayList{shortWait} << QByteArray("what?")
+                                           << false << queued << u"Timeout waiting for response"_s;
+        QTest::newRow("junk, then drops")
+            << QByteArrayList{} << QByteArray("what?") << true << queued << u"without a response"_s;
+        QTest::newRow("drops") << QByteArrayList{} << QByteArray() << true << queued
+                               << u"without a response"_s;
+        QTest::newRow("drops in its answer") << QByteArrayList{} << QByteArray("\x0bMSA|A") << true
+                                             << queued << u"in the middle of its response"_s;
+        QTest::newRow("endless answer")
+            << QByteArrayList{} << QByteArray('\x0b' + QByteArray(5000, 'x')) << false << queued
+            << u"a frame of more than 1000 bytes"_s;
     }
 
     void peersThatDoNotAnswerRight()
@@ -134,12 +147,17 @@ private Q_SLOTS:
         QFETCH(const bool, closes);
         QFETCH(const QString, status);
         QFETCH(const QString, told);
-        MllpResponder peer([&](const QByteArray &) { return Answer{answer, closes ? Answer::Then::Close : Answer::Then::GoOn}; });
-        use(peer.port(), changes + QByteArrayList{"keepConnectionOpen=true"}, {.maxFrameBytes = 1000});
+        MllpResponder peer([&](const QByteArray &) {
+            return Answer{answer, closes ? Answer::Then::Close : Answer::Then::GoOn};
+        });
+        use(peer.port(), changes + QByteArrayList{"keepConnectionOpen=true"},
+            {.maxFrameBytes = 1000});
         const Response response = send("x");
         QCOMPARE(statusName(response.status), status);
         QVERIFY2(response.statusMessage.contains(told), qPrintable(response.statusMessage));
-        QVERIFY2(response.error.startsWith(QStringLiteral("TCP Sender error\nERROR MESSAGE: ") + response.statusMessage), qPrintable(response.error));
+        QVERIFY2(response.error.startsWith(u"TCP Sender error\nERROR MESSAGE: "_s
+                                           + response.statusMessage),
+                 qPrintable(response.error));
         QCOMPARE(response.message, QByteArray());
         QVERIFY(response.check == ResponseCheck::None);
         QVERIFY(m_host.hasEvent(ConnectionState::Failure, told));
@@ -155,7 +173,7 @@ private Q_SLOTS:
         use(peer.port(), {"responseTimeout=100"});
         const Response response = send("x");
         QVERIFY(response.status == MessageStatus::Queued);
-        QCOMPARE(response.statusMessage, QStringLiteral("Timeout waiting for response"));
+        QCOMPARE(response.statusMessage, u"Timeout waiting for response"_s);
     }
 
     void nobodyListens()
@@ -164,8 +182,9 @@ private Q_SLOTS:
         use(port);
         const Response response = send("x");
         QVERIFY(response.status == MessageStatus::Queued);
-        QCOMPARE(response.statusMessage, QStringLiteral("Error connecting to 127.0.0.1:%1: Connection refused").arg(port));
-        QVERIFY(m_host.hasEvent(ConnectionState::Failure, QStringLiteral("Connection refused")));
+        QCOMPARE(response.statusMessage,
+                 u"Error connecting to 127.0.0.1:%1: Connection refused"_s.arg(port));
+        QVERIFY(m_host.hasEvent(ConnectionState::Failure, u"Connection refused"_s));
     }
 
     void whereToIsTakenFromTheMessage_data()
@@ -173,10 +192,15 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("key");
         QTest::addColumn<QByteArray>("value");
         QTest::addColumn<QString>("told");
-        QTest::newRow("address") << QByteArray("remoteAddress") << QByteArray() << QStringLiteral("remoteAddress is empty");
-        QTest::newRow("unknown address") << QByteArray("remoteAddress") << QByteArray("no.such.host.invalid") << QStringLiteral("no.such.host.invalid");
-        QTest::newRow("port") << QByteArray("remotePort") << QByteArray("${port}") << QStringLiteral("remotePort is \"${port}\"");
-        QTest::newRow("no port") << QByteArray("remotePort") << QByteArray() << QStringLiteral("remotePort is empty");
+        QTest::newRow("address") << QByteArray("remoteAddress") << QByteArray()
+                                 << u"remoteAddress is empty"_s;
+        QTest::newRow("unknown address")
+            << QByteArray("remoteAddress") << QByteArray("no.such.host.invalid")
+            << u"no.such.host.invalid"_s;
+        QTest::newRow("port") << QByteArray("remotePort") << QByteArray("${port}")
+                              << u"remotePort is \"${port}\""_s;
+        QTest::newRow("no port") << QByteArray("remotePort") << QByteArray()
+                                 << u"remotePort is empty"_s;
     }
 
     void whereToIsTakenFromTheMessage()
@@ -197,7 +221,7 @@ private Q_SLOTS:
         use(peer.port(), {"ignoreResponse=true"});
         const Response response = send("x");
         QVERIFY(response.status == MessageStatus::Sent);
-        QCOMPARE(response.statusMessage, QStringLiteral("Message successfully sent."));
+        QCOMPARE(response.statusMessage, u"Message successfully sent."_s);
         QCOMPARE(response.message, QByteArray());
         QVERIFY(response.check == ResponseCheck::None);
         QTRY_COMPARE(peer.received().size(), 1u);
@@ -209,8 +233,10 @@ private Q_SLOTS:
         QTest::addColumn<int>("connections");
         QTest::newRow("one per message") << QByteArrayList{} << 5;
         QTest::newRow("kept") << QByteArrayList{"keepConnectionOpen=true"} << 1;
-        QTest::newRow("kept for ever") << QByteArrayList{"keepConnectionOpen=true", "sendTimeout=0"} << 1;
-        QTest::newRow("kept, ignoring responses") << QByteArrayList{"keepConnectionOpen=true", "ignoreResponse=true"} << 1;
+        QTest::newRow("kept for ever")
+            << QByteArrayList{"keepConnectionOpen=true", "sendTimeout=0"} << 1;
+        QTest::newRow("kept, ignoring responses")
+            << QByteArrayList{"keepConnectionOpen=true", "ignoreResponse=true"} << 1;
     }
 
     void connectionsAreKeptWhereThatIsSet()
@@ -220,7 +246,9 @@ private Q_SLOTS:
         MllpResponder peer(MllpResponder::always("ok"));
         use(peer.port(), changes);
         for (int i = 0; i < 5; ++i) // receiving threads come and go: each from a thread of its own
-            std::thread([&] { QVERIFY(send(QByteArray::number(i)).status == MessageStatus::Sent); }).join();
+            std::thread([&] {
+                QVERIFY(send(QByteArray::number(i)).status == MessageStatus::Sent);
+            }).join();
         QTRY_COMPARE(peer.received().size(), 5u);
         QCOMPARE(peer.connectionCount(), connections);
     }
@@ -228,14 +256,17 @@ private Q_SLOTS:
     void severalQueueThreadsDoNotShareConnections()
     {
         MllpResponder peer(MllpResponder::always("ok"));
-        use(peer.port(), {"keepConnectionOpen=true", "destinationConnectorProperties/queueEnabled=true", "destinationConnectorProperties/threadCount=2"});
+        use(peer.port(),
+            {"keepConnectionOpen=true", "destinationConnectorProperties/queueEnabled=true",
+             "destinationConnectorProperties/threadCount=2"});
         std::latch both(2);
         {
             std::vector<std::jthread> running;
             for (int t = 0; t < 2; ++t) {
                 running.emplace_back([&] {
                     send("a");
-                    both.arrive_and_wait(); // now there are two idle connections, or one that both would take
+                    both.arrive_and_wait(); // now there are two idle connections, or one that both
+                                            // would take
                     for (int i = 0; i < 20; ++i)
                         send("b");
                 });
@@ -247,7 +278,8 @@ private Q_SLOTS:
 
     void aConnectionThatThePeerClosedIsNotUsedAgain()
     {
-        MllpResponder peer([](const QByteArray &) { return Answer{mllpFrame("ok"), Answer::Then::Close}; });
+        MllpResponder peer(
+            [](const QByteArray &) { return Answer{mllpFrame("ok"), Answer::Then::Close}; });
         use(peer.port(), {"keepConnectionOpen=true"});
         for (int i = 0; i < 20; ++i) {
             QVERIFY(send("x").status == MessageStatus::Sent);
@@ -258,7 +290,9 @@ private Q_SLOTS:
 
     void whatCameUnaskedIsNotTheNextResponse()
     {
-        MllpResponder peer([](const QByteArray &content) { return Answer{mllpFrame("reply to " + content) + mllpFrame("late")}; });
+        MllpResponder peer([](const QByteArray &content) {
+            return Answer{mllpFrame("reply to " + content) + mllpFrame("late")};
+        });
         use(peer.port(), {"keepConnectionOpen=true"});
         QCOMPARE(send("1").message, QByteArray("reply to 1"));
         QCOMPARE(send("2").message, QByteArray("reply to 2"));
@@ -303,7 +337,8 @@ private Q_SLOTS:
             for (int t = 0; t < threads; ++t) {
                 running.emplace_back([&, t] {
                     for (int i = 0; i < 50; ++i) {
-                        const QByteArray content = (i == 0 ? "first " : "next ") + QByteArray::number(t * 1000 + i);
+                        const QByteArray content = (i == 0 ? "first " : "next ")
+                            + QByteArray::number(t * 1000 + i);
                         right += send(content).message == "re " + content;
                     }
                 });
@@ -328,7 +363,7 @@ private Q_SLOTS:
         stop.request_stop();
         sender.join();
         QVERIFY(response.status == MessageStatus::Queued);
-        QVERIFY2(response.error.contains(QStringLiteral("halted")), qPrintable(response.error));
+        QVERIFY2(response.error.contains(u"halted"_s), qPrintable(response.error));
         QVERIFY(send("y", stop.get_token()).status == MessageStatus::Queued);
     }
 
@@ -355,13 +390,20 @@ private Q_SLOTS:
 
     void ownFrames()
     {
-        MllpResponder peer([](const QByteArray &asked) { return Answer{"<<" + asked + ">>", Answer::Then::Close}; });
-        use(peer.port(), {"transmissionModeProperties/pluginPointName=Basic", "transmissionModeProperties/startOfMessageBytes=0B",
-                          "transmissionModeProperties/endOfMessageBytes=1C0D"});
+        MllpResponder peer([](const QByteArray &asked) {
+            return Answer{"<<" + asked + ">>", Answer::Then::Close};
+        });
+        use(peer.port(),
+            {"transmissionModeProperties/pluginPointName=Basic",
+             "transmissionModeProperties/startOfMessageBytes=0B",
+             "transmissionModeProperties/endOfMessageBytes=1C0D"});
         QVERIFY(send("x").status == MessageStatus::Queued); // the reply is in another frame
         m_sender->stop();
-        MllpResponder plain([](const QByteArray &asked) { return Answer{"plain " + asked, Answer::Then::Close}; });
-        use(plain.port(), {"transmissionModeProperties/startOfMessageBytes=", "transmissionModeProperties/endOfMessageBytes="});
+        MllpResponder plain(
+            [](const QByteArray &asked) { return Answer{"plain " + asked, Answer::Then::Close}; });
+        use(plain.port(),
+            {"transmissionModeProperties/startOfMessageBytes=",
+             "transmissionModeProperties/endOfMessageBytes="});
         const Response response = send(mllpFrame("x")); // so that the responder knows where it ends
         QCOMPARE(response.message, QByteArray("plain x"));
     }
@@ -374,19 +416,22 @@ private Q_SLOTS:
         m_properties.set("localAddress", "192.0.2.1");
         const Response response = send("x");
         QVERIFY(response.status == MessageStatus::Queued);
-        QVERIFY2(response.statusMessage.contains(QStringLiteral("192.0.2.1")), qPrintable(response.statusMessage));
+        QVERIFY2(response.statusMessage.contains(u"192.0.2.1"_s),
+                 qPrintable(response.statusMessage));
     }
 
     void wrongSettingsAreNamed_data()
     {
         QTest::addColumn<QByteArray>("change");
         QTest::addColumn<QString>("named");
-        QTest::newRow("server mode") << QByteArray("serverMode=true") << QStringLiteral("serverMode");
-        QTest::newRow("charset") << QByteArray("charsetEncoding=KLINGON") << QStringLiteral("KLINGON");
-        QTest::newRow("frame") << QByteArray("transmissionModeProperties/endOfMessageBytes=1") << QStringLiteral("endOfMessageBytes");
-        QTest::newRow("response timeout") << QByteArray("responseTimeout=soon") << QStringLiteral("responseTimeout is \"soon\"");
-        QTest::newRow("send timeout") << QByteArray("sendTimeout=-1") << QStringLiteral("sendTimeout");
-        QTest::newRow("buffer size") << QByteArray("bufferSize=0") << QStringLiteral("bufferSize");
+        QTest::newRow("server mode") << QByteArray("serverMode=true") << u"serverMode"_s;
+        QTest::newRow("charset") << QByteArray("charsetEncoding=KLINGON") << u"KLINGON"_s;
+        QTest::newRow("frame") << QByteArray("transmissionModeProperties/endOfMessageBytes=1")
+                               << u"endOfMessageBytes"_s;
+        QTest::newRow("response timeout")
+            << QByteArray("responseTimeout=soon") << u"responseTimeout is \"soon\""_s;
+        QTest::newRow("send timeout") << QByteArray("sendTimeout=-1") << u"sendTimeout"_s;
+        QTest::newRow("buffer size") << QByteArray("bufferSize=0") << u"bufferSize"_s;
     }
 
     void wrongSettingsAreNamed()

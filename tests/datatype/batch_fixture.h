@@ -26,9 +26,11 @@ inline Result<BatchFormat> formatOf(const QString &type, const Properties &prope
 }
 
 // The messages; where it fails, the error comes last in angle brackets.
-inline QByteArrayList split(const BatchFormat &format, ByteSource &source, BatchOrigin origin, qint64 maxMessageBytes = 0)
+inline QByteArrayList split(const BatchFormat &format, ByteSource &source, BatchOrigin origin,
+                            qint64 maxMessageBytes = 0)
 {
-    const std::unique_ptr<BatchSplitter> splitter = format.createSplitter({source, origin, maxMessageBytes});
+    const std::unique_ptr<BatchSplitter> splitter = format.createSplitter(
+        {source, origin, maxMessageBytes});
     QByteArrayList messages;
     for (;;) {
         const auto message = splitter->next();
@@ -41,7 +43,8 @@ inline QByteArrayList split(const BatchFormat &format, ByteSource &source, Batch
 }
 
 // Whole, a byte at a time and in random pieces: all must give the same.
-inline void compareSplit(const BatchFormat &format, const QByteArray &payload, BatchOrigin origin, const QByteArrayList &expected)
+inline void compareSplit(const BatchFormat &format, const QByteArray &payload, BatchOrigin origin,
+                         const QByteArrayList &expected)
 {
     MemorySource whole(payload);
     QCOMPARE(split(format, whole, origin), expected);

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// Runs files of test vectors, one JSON object a line, and prints each that fails and "N passed, N failed":
+// Runs files of test vectors, one JSON object a line, and prints each that fails and "N passed, N
+// failed":
 //   datatype_vectors [FILE…]      without arguments those in datatype/data
-// A vector is a message on its way to XML and back (type, serialization, deserialization, in, xml, out, error, meta), or an
-// acknowledgement (in, code, text, error, dateFormat, out with <TS> for its times).
+// A vector is a message on its way to XML and back (type, serialization, deserialization, in, xml,
+// out, error, meta), or an acknowledgement (in, code, text, error, dateFormat, out with <TS> for
+// its times).
 
-#include "engine/text/java_date_format.h"
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
+#include "engine/text/java_date_format.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -33,7 +36,8 @@ void setProperty(PropertyTree &tree, const QByteArray &path, const QJsonValue &v
 {
     tree.set(path, value.isArray() ? QByteArray() : value.toVariant().toString().toUtf8());
     for (const QJsonValue &entry : value.toArray())
-        tree.find(path)->children.push_back({entry.isString() ? "string" : "int", {}, entry.toVariant().toString().toUtf8(), {}});
+        tree.find(path)->children.push_back(
+            {entry.isString() ? "string" : "int", {}, entry.toVariant().toString().toUtf8(), {}});
 }
 
 void setProperties(PropertyTree &tree, const QByteArray &group, const QJsonObject &values)
@@ -44,24 +48,32 @@ void setProperties(PropertyTree &tree, const QByteArray &group, const QJsonObjec
 
 QString difference(const char *what, const QByteArray &found, const QByteArray &wanted)
 {
-    return QStringLiteral("%1\n    is     %2\n    wanted %3").arg(QLatin1String(what), QString::fromUtf8(found), QString::fromUtf8(wanted));
+    return u"%1\n    is     %2\n    wanted %3"_s.arg(QLatin1String(what), QString::fromUtf8(found),
+                                                     QString::fromUtf8(wanted));
 }
 
 QString checkMetaData(const DataType &type, const QByteArray &content, const QJsonObject &wanted)
 {
     const MessageMetaData meta = type.describe(content);
-    const QJsonObject found{{QStringLiteral("mirth_source"), meta.source ? QJsonValue(*meta.source) : QJsonValue(QJsonValue::Undefined)},
-                            {QStringLiteral("mirth_type"), meta.type ? QJsonValue(*meta.type) : QJsonValue(QJsonValue::Undefined)},
-                            {QStringLiteral("mirth_version"), meta.version ? QJsonValue(*meta.version) : QJsonValue(QJsonValue::Undefined)}};
-    return found == wanted ? QString() : difference("metadata", QJsonDocument(found).toJson(), QJsonDocument(wanted).toJson());
+    const QJsonObject found{
+        {u"mirth_source"_s,
+         meta.source ? QJsonValue(*meta.source) : QJsonValue(QJsonValue::Undefined)},
+        {u"mirth_type"_s, meta.type ? QJsonValue(*meta.type) : QJsonValue(QJsonValue::Undefined)},
+        {u"mirth_version"_s,
+         meta.version ? QJsonValue(*meta.version) : QJsonValue(QJsonValue::Undefined)}};
+    return found == wanted
+        ? QString()
+        : difference("metadata", QJsonDocument(found).toJson(), QJsonDocument(wanted).toJson());
 }
 
 // What went wrong; empty when nothing did.
 QString runRoundTrip(const DataTypeRegistry &types, const QJsonObject &vector)
 {
     PropertyTree properties{"properties", {}, {}, {}};
-    setProperties(properties, "serializationProperties", vector.value(QLatin1String("serialization")).toObject());
-    setProperties(properties, "deserializationProperties", vector.value(QLatin1String("deserialization")).toObject());
+    setProperties(properties, "serializationProperties",
+                  vector.value(QLatin1String("serialization")).toObject());
+    setProperties(properties, "deserializationProperties",
+                  vector.value(QLatin1String("deserialization")).toObject());
     const auto type = types.create(vector.value(QLatin1String("type")).toString(), properties);
     if (!type)
         return type.error().message;
@@ -86,7 +98,8 @@ QString runRoundTrip(const DataTypeRegistry &types, const QJsonObject &vector)
     if (*read != bytes(vector, "out"))
         return difference("text", *read, bytes(vector, "out"));
     const QJsonValue meta = vector.value(QLatin1String("meta"));
-    return meta.isObject() ? checkMetaData(**type, bytes(vector, "in"), meta.toObject()) : QString();
+    return meta.isObject() ? checkMetaData(**type, bytes(vector, "in"), meta.toObject())
+                           : QString();
 }
 
 QString runAcknowledgement(const QJsonObject &vector)
@@ -128,16 +141,19 @@ void runFile(const DataTypeRegistry &types, const QString &path, Tally &tally)
     }
     const QList<QByteArray> lines = file.readAll().split('\n');
     for (qsizetype number = 1; const QByteArray &line : lines) {
-        const QString at = QStringLiteral("%1:%2").arg(path).arg(number++);
+        const QString at = u"%1:%2"_s.arg(path).arg(number++);
         if (line.trimmed().isEmpty())
             continue;
         QJsonParseError parseError;
         const QJsonObject vector = QJsonDocument::fromJson(line, &parseError).object();
-        const QString where = at + QLatin1Char(' ') + vector.value(QLatin1String("title")).toString();
+        const QString where = at + QLatin1Char(' ')
+            + vector.value(QLatin1String("title")).toString();
         if (parseError.error != QJsonParseError::NoError)
             tally.count(where, parseError.errorString());
         else
-            tally.count(where, vector.contains(QLatin1String("type")) ? runRoundTrip(types, vector) : runAcknowledgement(vector));
+            tally.count(where,
+                        vector.contains(QLatin1String("type")) ? runRoundTrip(types, vector)
+                                                               : runAcknowledgement(vector));
     }
 }
 
@@ -150,7 +166,8 @@ int main(int argc, char **argv)
         files += QString::fromLocal8Bit(argv[i]);
     if (files.isEmpty()) {
         const QString folder = QStringLiteral(MILLRACE_TEST_DATA "/datatype/data/");
-        files = {folder + QLatin1String("vectors.jsonl"), folder + QLatin1String("acknowledgements.jsonl")};
+        files = {folder + QLatin1String("vectors.jsonl"),
+                 folder + QLatin1String("acknowledgements.jsonl")};
     }
     const DataTypeRegistry types;
     Tally tally;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// What must hold for any message of a kind, tried on random ones. The seed is fixed and printed with what fails;
-// MILLRACE_ROUNDS says how many are tried (2000).
+// What must hold for any message of a kind, tried on random ones. The seed is fixed and printed
+// with what fails; MILLRACE_ROUNDS says how many are tried (2000).
 
-#include "tests/support/test_main.h"
-#include "engine/xml/xml_reader.h"
 #include "engine/datatype/data_type.h"
+#include "engine/xml/xml_reader.h"
+#include "tests/support/test_main.h"
 
 #include <QTest>
 
@@ -33,8 +33,8 @@ QByteArray valueOf(const Result<QByteArray> &result)
     return result ? *result : "error: " + result.error().message.toUtf8();
 }
 
-// The texts of the leaves that have one, by "segment/repetition/name"; parts that the text form can't tell apart, as a lone
-// component from a field's text, have the same path.
+// The texts of the leaves that have one, by "segment/repetition/name"; parts that the text form
+// can't tell apart, as a lone component from a field's text, have the same path.
 std::map<QByteArray, QByteArray> leavesOf(const QByteArray &xml, int deepest)
 {
     std::map<QByteArray, QByteArray> leaves;
@@ -58,7 +58,9 @@ std::map<QByteArray, QByteArray> leavesOf(const QByteArray &xml, int deepest)
             QByteArray name = path.back();
             while (name.count('.') < deepest)
                 name += ".1";
-            leaves[QByteArray::number(segment) + '/' + QByteArray::number(path.size() > 2 ? seen[path[2]] : 0) + '/' + name] += reader.text();
+            leaves[QByteArray::number(segment) + '/'
+                   + QByteArray::number(path.size() > 2 ? seen[path[2]] : 0) + '/' + name] +=
+                reader.text();
         } else {
             return leaves;
         }
@@ -82,7 +84,12 @@ public:
     }
 
     // As it stands in XML.
-    QByteArray value() { return some({"x", "O&apos;Brien", " a ", "&lt;b&gt;", "é", "&#128512;", "\\F\\", "&#1;", "&quot;&quot;", "0", "&#10;"}, 1, 3); }
+    QByteArray value()
+    {
+        return some({"x", "O&apos;Brien", " a ", "&lt;b&gt;", "é", "&#128512;", "\\F\\", "&#1;",
+                     "&quot;&quot;", "0", "&#10;"},
+                    1, 3);
+    }
 
 private:
     std::mt19937 m_random;
@@ -96,19 +103,24 @@ public:
 
     QByteArray tree()
     {
-        QByteArray xml = "<HL7Message><MSH><MSH.1>|</MSH.1><MSH.2>^~\\&amp;</MSH.2>" + fields("MSH", 3) + "</MSH>";
+        QByteArray xml = "<HL7Message><MSH><MSH.1>|</MSH.1><MSH.2>^~\\&amp;</MSH.2>"
+            + fields("MSH", 3) + "</MSH>";
         for (int i = below(5); i >= 0; --i) {
             const QByteArray id = QByteArrayList{"PID", "OBX", "NTE", "ZZ1"}[below(4)];
             xml += '<' + id + '>' + fields(id, 1) + "</" + id + '>';
         }
-        return xml + "<ZZ9><ZZ9.1>end</ZZ9.1></ZZ9></HL7Message>"; // blanks at the end of a message are trimmed
+        return xml + "<ZZ9><ZZ9.1>end</ZZ9.1></ZZ9></HL7Message>"; // blanks at the end of a message
+                                                                   // are trimmed
     }
 
     QByteArray text()
     {
         QByteArray er7 = "MSH|^~\\&|A\r";
         for (int segment = 0; segment < 4; ++segment)
-            er7 += "ZZ" + QByteArray::number(segment) + '|' + some({"|", "|", "|", "^", "^", "~", "&", "\\", "a", "b", " ", "😀", "\x01"}, 0, 30) + "éx\r";
+            er7 += "ZZ" + QByteArray::number(segment) + '|'
+                + some({"|", "|", "|", "^", "^", "~", "&", "\\", "a", "b", " ", "😀", "\x01"}, 0,
+                       30)
+                + "éx\r";
         return er7;
     }
 
@@ -149,8 +161,10 @@ public:
             const QByteArray id = QByteArrayList{"ST", "NM1", "HL", "SV1"}[below(4)];
             xml += '<' + id + '>';
             for (int number = 1 + below(3); number < 14; number += 1 + below(5)) {
-                const QByteArray name = id + '.' + QByteArray::number(number).rightJustified(2, '0');
-                xml += '<' + name + '>' + (below(3) == 0 ? value() : subelements(name)) + "</" + name + '>';
+                const QByteArray name = id + '.'
+                    + QByteArray::number(number).rightJustified(2, '0');
+                xml += '<' + name + '>' + (below(3) == 0 ? value() : subelements(name)) + "</"
+                    + name + '>';
             }
             xml += "</" + id + '>';
         }
@@ -163,9 +177,13 @@ public:
         const QByteArray segment = QByteArrayList{"~", "\n", "~\n", "\r", "\x1e", "§"}[below(6)];
         const char element = "*|+\x1d"[below(4)];
         const char subelement = ":>^\x1f"[below(4)];
-        QByteArray edi = "ISA*00*          *00*          *ZZ*SENDER         *ZZ*RECEIVER       *240102*1253*U*00501*000000905*0*T*:" + segment;
+        QByteArray edi = "ISA*00*          *00*          *ZZ*SENDER         *ZZ*RECEIVER       "
+                         "*240102*1253*U*00501*000000905*0*T*:"
+            + segment;
         for (int i = below(6); i >= 0; --i)
-            edi += "ZZ" + QByteArray::number(i) + '*' + some({"*", "*", "*", ":", ":", "a", " ", "é", "😀", "\x01", "<&"}, 0, 20) + segment;
+            edi += "ZZ" + QByteArray::number(i) + '*'
+                + some({"*", "*", "*", ":", ":", "a", " ", "é", "😀", "\x01", "<&"}, 0, 20)
+                + segment;
         edi += "IEA*1" + segment;
         return edi.replace('*', element).replace(':', subelement);
     }
@@ -187,7 +205,8 @@ class RandomDelimited : public RandomText
 public:
     using RandomText::RandomText;
 
-    // Values that begin with a quote are left out: the spec has them written without quotes around them (4.3).
+    // Values that begin with a quote are left out: the spec has them written without quotes around
+    // them (4.3).
     QByteArray tree(const QByteArrayList &pieces)
     {
         QByteArray xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?><delimited>";
@@ -196,14 +215,18 @@ public:
             for (int column = 1, columns = 1 + below(5); column <= columns; ++column) {
                 const QByteArray name = "column" + QByteArray::number(column);
                 const QByteArray inner = some(pieces, 0, 4);
-                xml += '<' + name + '>' + (inner.startsWith("&quot;") ? "x" + inner : inner) + "</" + name + '>';
+                xml += '<' + name + '>' + (inner.startsWith("&quot;") ? "x" + inner : inner) + "</"
+                    + name + '>';
             }
             xml += "</row>";
         }
         return xml + "</delimited>";
     }
 
-    QByteArray text() { return some({",", ",", "\n", "\"", "\"", "\"\"", "a", " ", "é", "😀", "\x01", "<&"}, 0, 40); }
+    QByteArray text()
+    {
+        return some({",", ",", "\n", "\"", "\"", "\"\"", "a", " ", "é", "😀", "\x01", "<&"}, 0, 40);
+    }
 };
 
 class RandomNcpdp : public RandomText
@@ -213,15 +236,22 @@ public:
 
     QByteArray text()
     {
-        QByteArray message = below(2) ? QByteArray("999999D0B1TESTPCN   1011234567890     20260102TESTVENDOR") : QByteArray("51B11A011234567890     20260102");
+        QByteArray message = below(2)
+            ? QByteArray("999999D0B1TESTPCN   1011234567890     20260102TESTVENDOR")
+            : QByteArray("51B11A011234567890     20260102");
         for (int segments = 1 + below(5); segments > 0; --segments) {
             if (below(3) == 0)
                 message += '\x1d';
-            message += "\x1e\x1c" + QByteArrayList{"AM01", "AM07", "AM10", "AM08", "AM99"}[below(5)];
+            message += "\x1e\x1c"
+                + QByteArrayList{"AM01", "AM07", "AM10", "AM08", "AM99"}[below(5)];
             for (int fields = below(8); fields > 0; --fields)
-                message += '\x1c' + QByteArrayList{"C2", "EC", "RE", "TE", "7E", "E4", "FA", "FB", "ZZ", "D6"}[below(10)] + some({"a", "1", "<&>", "é", "😀", "\"'"}, 0, 3);
+                message += '\x1c' + QByteArrayList{"C2", "EC", "RE", "TE", "7E",
+                                                   "E4", "FA", "FB", "ZZ", "D6"}[below(10)]
+                    + some({"a", "1", "<&>", "é", "😀", "\"'"}, 0, 3);
         }
-        return message + "\x1c" "D6x"; // white space at the end is trimmed, and the delimiters count as that
+        return message
+            + "\x1c"
+              "D6x"; // white space at the end is trimmed, and the delimiters count as that
     }
 };
 
@@ -249,12 +279,20 @@ private Q_SLOTS:
     void x12TextSurvives() { textSurvives<RandomEdi>("EDI/X12"); }
     void ncpdpTextSurvives() { textSurvives<RandomNcpdp>("NCPDP"); }
 
-    // A quote escape token is doubled in quotes though nothing reads that back (4.3): no backslash in these.
-    void delimitedTreesSurvive() { delimitedTreesSurvive(make("DELIMITED"), {"a", ",", "&#10;", "&quot;", " ", "&#233;", "&#128512;", "&lt;"}); }
+    // A quote escape token is doubled in quotes though nothing reads that back (4.3): no backslash
+    // in these.
+    void delimitedTreesSurvive()
+    {
+        delimitedTreesSurvive(make("DELIMITED"),
+                              {"a", ",", "&#10;", "&quot;", " ", "&#233;", "&#128512;", "&lt;"});
+    }
     void delimitedTreesSurviveWithEscapes()
     {
-        delimitedTreesSurvive(make("DELIMITED", {{"serializationProperties/escapeWithDoubleQuote", "false"}, {"deserializationProperties/escapeWithDoubleQuote", "false"}}),
-                              {"a", ",", "&#10;", "&quot;", "\\", " ", "&#233;", "&#128512;", "&lt;"});
+        delimitedTreesSurvive(
+            make("DELIMITED",
+                 {{"serializationProperties/escapeWithDoubleQuote", "false"},
+                  {"deserializationProperties/escapeWithDoubleQuote", "false"}}),
+            {"a", ",", "&#10;", "&quot;", "\\", " ", "&#233;", "&#128512;", "&lt;"});
     }
 
     // Once read, it is read the same again after being written.
@@ -266,16 +304,21 @@ private Q_SLOTS:
             const QByteArray xml = valueOf(type->serialize(text));
             const QByteArray written = valueOf(type->deserialize(xml));
             if (!xml.contains(">&quot;")) // a value that begins with a quote, see above
-                QVERIFY2(valueOf(type->serialize(written)) == xml, report(seed, {text, xml, written}));
+                QVERIFY2(valueOf(type->serialize(written)) == xml,
+                         report(seed, {text, xml, written}));
             QVERIFY2(!written.startsWith("error"), report(seed, {text, xml, written}));
         }
     }
 
-    // Whatever the bytes are, both directions end with a value or an error. Meant for the sanitizers.
+    // Whatever the bytes are, both directions end with a value or an error. Meant for the
+    // sanitizers.
     void takeAnyBytes()
     {
-        const QByteArrayList samples{RandomHl7(1).text(), RandomEdi(1).text(), RandomNcpdp(1).text(), RandomDelimited(1).text(), "<a b=\"1\"><c>d</c></a>", "{\"a\":[1]}"};
-        const QByteArray spice = QByteArrayLiteral("<>&;#x/!?-[]'\"=|^~\\\r\n \0\xff\xed\x80.9*:,\x1c\x1d\x1e");
+        const QByteArrayList samples{RandomHl7(1).text(),       RandomEdi(1).text(),
+                                     RandomNcpdp(1).text(),     RandomDelimited(1).text(),
+                                     "<a b=\"1\"><c>d</c></a>", "{\"a\":[1]}"};
+        const QByteArray spice = QByteArrayLiteral(
+            "<>&;#x/!?-[]'\"=|^~\\\r\n \0\xff\xed\x80.9*:,\x1c\x1d\x1e");
         const DataTypeRegistry registry;
         std::vector<std::unique_ptr<DataType>> types;
         for (const DataTypeInfo &info : registry.all())
@@ -314,7 +357,8 @@ private:
             const QByteArray xml = Random(seed).tree();
             const QByteArray text = valueOf(type->deserialize(xml));
             const QByteArray back = valueOf(type->serialize(text));
-            QVERIFY2(leavesOf(xml, deepest) == leavesOf(back, deepest), report(seed, {xml, text, back}));
+            QVERIFY2(leavesOf(xml, deepest) == leavesOf(back, deepest),
+                     report(seed, {xml, text, back}));
         }
     }
 

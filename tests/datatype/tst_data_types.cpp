@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
-#include "engine/text/java_date_format.h"
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/xml/xml_data_type.h"
+#include "engine/text/java_date_format.h"
+#include "tests/support/test_main.h"
 
 #include <QTest>
 
@@ -23,7 +24,8 @@ std::unique_ptr<DataType> make(const char *name, const Properties &properties = 
     PropertyTree tree{"properties", {}, {}, {}};
     for (const auto &[path, value] : properties)
         tree.set(path, value);
-    Result<std::unique_ptr<DataType>> type = DataTypeRegistry().create(QString::fromLatin1(name), tree);
+    Result<std::unique_ptr<DataType>> type = DataTypeRegistry().create(QString::fromLatin1(name),
+                                                                       tree);
     return type ? std::move(*type) : nullptr;
 }
 
@@ -41,7 +43,7 @@ Response replyOf(const QByteArray &message)
 {
     Response response;
     response.message = message;
-    response.statusMessage = QStringLiteral("as it was");
+    response.statusMessage = u"as it was"_s;
     return response;
 }
 
@@ -106,15 +108,15 @@ private Q_SLOTS:
 void TestDataTypes::registry()
 {
     const DataTypeRegistry registry;
-    QVERIFY(registry.find(QStringLiteral("HL7V2")));
-    QCOMPARE(registry.find(QStringLiteral("RAW"))->label, QStringLiteral("Raw"));
-    QCOMPARE(registry.find(QStringLiteral("EDI")), registry.find(QStringLiteral("EDI/X12")));
-    QVERIFY(!registry.find(QStringLiteral("FHIR")));
-    const auto unknown = registry.create(QStringLiteral("FHIR"), {});
+    QVERIFY(registry.find(u"HL7V2"_s));
+    QCOMPARE(registry.find(u"RAW"_s)->label, u"Raw"_s);
+    QCOMPARE(registry.find(u"EDI"_s), registry.find(u"EDI/X12"_s));
+    QVERIFY(!registry.find(u"FHIR"_s));
+    const auto unknown = registry.create(u"FHIR"_s, {});
     QVERIFY(!unknown.ok());
     QVERIFY(unknown.error().message.contains(QLatin1String("FHIR")));
     QCOMPARE(make("HL7V2")->serializationKind(), SerializationKind::Xml);
-    QCOMPARE(serializationKindName(make("RAW")->serializationKind()), QStringLiteral("RAW"));
+    QCOMPARE(serializationKindName(make("RAW")->serializationKind()), u"RAW"_s);
     QVERIFY(!make("HL7V2")->needsSerialization() && !make("XML")->needsDeserialization());
 }
 
@@ -128,17 +130,20 @@ void TestDataTypes::specsHaveTheReferencesDefaults()
         }
         return QByteArray("(none)");
     };
-    QCOMPARE(registry.find(QStringLiteral("HL7V2"))->properties.size(), size_t(27));
+    QCOMPARE(registry.find(u"HL7V2"_s)->properties.size(), size_t(27));
     QCOMPARE(defaultValue("HL7V2", "serializationProperties/segmentDelimiter"), "\\r");
     QCOMPARE(defaultValue("HL7V2", "serializationProperties/handleRepetitions"), "true");
-    QCOMPARE(defaultValue("HL7V2", "responseGenerationProperties/errorACKMessage"), "An Error Occurred Processing Message.");
-    QCOMPARE(defaultValue("HL7V2", "responseGenerationProperties/dateFormat"), "yyyyMMddHHmmss.SSS");
+    QCOMPARE(defaultValue("HL7V2", "responseGenerationProperties/errorACKMessage"),
+             "An Error Occurred Processing Message.");
+    QCOMPARE(defaultValue("HL7V2", "responseGenerationProperties/dateFormat"),
+             "yyyyMMddHHmmss.SSS");
     QCOMPARE(defaultValue("HL7V2", "responseValidationProperties/rejectedACKCode"), "AR,CR");
     QCOMPARE(defaultValue("XML", "batchProperties/splitType"), "Element_Name");
     QCOMPARE(defaultValue("XML", "batchProperties/level"), "1");
     for (const DataTypeInfo &info : registry.all()) {
         for (const PropertySpec &spec : info.properties)
-            QVERIFY2(!spec.label.isEmpty() && spec.help.endsWith(QLatin1Char('.')), spec.key.constData());
+            QVERIFY2(!spec.label.isEmpty() && spec.help.endsWith(QLatin1Char('.')),
+                     spec.key.constData());
     }
 }
 
@@ -146,9 +151,10 @@ void TestDataTypes::refusesStrictParser_data()
 {
     QTest::addColumn<QString>("key");
     QTest::addColumn<QByteArray>("value");
-    QTest::newRow("in") << QStringLiteral("serializationProperties/useStrictParser") << QByteArray("true");
-    QTest::newRow("out") << QStringLiteral("deserializationProperties/useStrictParser") << QByteArray("\n true\n");
-    QTest::newRow("date") << QStringLiteral("responseGenerationProperties/dateFormat") << QByteArray("yyyy-bb");
+    QTest::newRow("in") << u"serializationProperties/useStrictParser"_s << QByteArray("true");
+    QTest::newRow("out") << u"deserializationProperties/useStrictParser"_s
+                         << QByteArray("\n true\n");
+    QTest::newRow("date") << u"responseGenerationProperties/dateFormat"_s << QByteArray("yyyy-bb");
 }
 
 void TestDataTypes::refusesStrictParser()
@@ -157,7 +163,7 @@ void TestDataTypes::refusesStrictParser()
     QFETCH(const QByteArray, value);
     PropertyTree tree;
     tree.set(key.toUtf8(), value);
-    const auto type = DataTypeRegistry().create(QStringLiteral("HL7V2"), tree);
+    const auto type = DataTypeRegistry().create(u"HL7V2"_s, tree);
     QVERIFY(!type.ok());
     QVERIFY2(type.error().message.contains(key), qPrintable(type.error().message));
 }
@@ -174,7 +180,8 @@ void TestDataTypes::unescapesDelimiters_data()
     QTest::newRow("hex beyond ASCII") << QByteArray("0xA7") << QByteArray("§");
     QTest::newRow("bad hex") << QByteArray("a0xZZb") << QByteArray("ab");
     QTest::newRow("cut hex") << QByteArray("0x1") << QByteArray("0x1");
-    QTest::newRow("other escapes stay") << QByteArray("\\\\ \\\" \\x \\") << QByteArray("\\\\ \\\" \\x \\");
+    QTest::newRow("other escapes stay")
+        << QByteArray("\\\\ \\\" \\x \\") << QByteArray("\\\\ \\\" \\x \\");
     QTest::newRow("empty") << QByteArray() << QByteArray();
 }
 
@@ -192,12 +199,18 @@ void TestDataTypes::adjustsWithoutSerializing_data()
     QTest::addColumn<QByteArray>("out");
     QTest::addColumn<QByteArray>("adjusted"); // "(none)": as it was
     const QByteArray text = "A\r\nB\nC\rD";
-    QTest::newRow("to CR") << QByteArray("true") << QByteArray("\\r") << QByteArray("\\r") << QByteArray("A\rB\rC\rD");
-    QTest::newRow("straight to LF") << QByteArray("true") << QByteArray("\\r") << QByteArray("\\n") << QByteArray("A\nB\nC\nD");
-    QTest::newRow("straight to CRLF") << QByteArray("true") << QByteArray("\\r") << QByteArray("\\r\\n") << QByteArray("A\r\nB\r\nC\r\nD");
-    QTest::newRow("other delimiter") << QByteArray("true") << QByteArray("!") << QByteArray("?") << QByteArray("A?B?C?D");
-    QTest::newRow("replace only") << QByteArray("false") << QByteArray("B") << QByteArray("x") << QByteArray("A\r\nx\nC\rD");
-    QTest::newRow("nothing") << QByteArray("false") << QByteArray("\\r") << QByteArray("\\r") << QByteArray("(none)");
+    QTest::newRow("to CR") << QByteArray("true") << QByteArray("\\r") << QByteArray("\\r")
+                           << QByteArray("A\rB\rC\rD");
+    QTest::newRow("straight to LF")
+        << QByteArray("true") << QByteArray("\\r") << QByteArray("\\n") << QByteArray("A\nB\nC\nD");
+    QTest::newRow("straight to CRLF") << QByteArray("true") << QByteArray("\\r")
+                                      << QByteArray("\\r\\n") << QByteArray("A\r\nB\r\nC\r\nD");
+    QTest::newRow("other delimiter")
+        << QByteArray("true") << QByteArray("!") << QByteArray("?") << QByteArray("A?B?C?D");
+    QTest::newRow("replace only") << QByteArray("false") << QByteArray("B") << QByteArray("x")
+                                  << QByteArray("A\r\nx\nC\rD");
+    QTest::newRow("nothing") << QByteArray("false") << QByteArray("\\r") << QByteArray("\\r")
+                             << QByteArray("(none)");
 }
 
 void TestDataTypes::adjustsWithoutSerializing()
@@ -206,9 +219,12 @@ void TestDataTypes::adjustsWithoutSerializing()
     QFETCH(const QByteArray, in);
     QFETCH(const QByteArray, out);
     QFETCH(const QByteArray, adjusted);
-    const auto inbound = make("HL7V2", {{"serializationProperties/convertLineBreaks", convert}, {"serializationProperties/segmentDelimiter", in}});
+    const auto inbound = make("HL7V2",
+                              {{"serializationProperties/convertLineBreaks", convert},
+                               {"serializationProperties/segmentDelimiter", in}});
     const auto outbound = make("HL7V2", {{"deserializationProperties/segmentDelimiter", out}});
-    QCOMPARE(inbound->adjustWithoutSerializing("A\r\nB\nC\rD", *outbound).value_or("(none)"), adjusted);
+    QCOMPARE(inbound->adjustWithoutSerializing("A\r\nB\nC\rD", *outbound).value_or("(none)"),
+             adjusted);
 }
 
 void TestDataTypes::metaData_data()
@@ -217,14 +233,20 @@ void TestDataTypes::metaData_data()
     QTest::addColumn<QString>("source"); // "-": not set
     QTest::addColumn<QString>("type");
     QTest::addColumn<QString>("version");
-    const QString none = QStringLiteral("-");
-    QTest::newRow("usual") << adt << QStringLiteral("FAC") << QStringLiteral("ADT-A01") << QStringLiteral("2.5");
-    QTest::newRow("white space before") << "\r\n  " + adt << QStringLiteral("FAC") << QStringLiteral("ADT-A01") << QStringLiteral("2.5");
-    QTest::newRow("first parts") << QByteArray("MSH|^~\\&||F&x^G~H|||||ADT^A01^ADT_A01|7|P|2.5.1^USA") << QStringLiteral("F") << QStringLiteral("ADT-A01") << QStringLiteral("2.5.1");
-    QTest::newRow("no event") << QByteArray("MSH|^~\\&||F|||||ACK|7|P|2.3\rMSA|AA|7") << QStringLiteral("F") << QStringLiteral("ACK") << QStringLiteral("2.3");
-    QTest::newRow("ends early") << QByteArray("MSH|^~\\&|A|F|\rPID|1|2|3|4|5|6|7|8|9|10|11|12") << QStringLiteral("F") << none << none;
-    QTest::newRow("file header") << QByteArray("FHS|^~\\&|A|F|||||n^e|7|8|9") << QStringLiteral("F") << QStringLiteral("n-e") << none;
-    QTest::newRow("no header") << QByteArray("PID|1|2|3|4|5|6|7|8|9|10|11|12") << none << none << none;
+    const QString none = u"-"_s;
+    QTest::newRow("usual") << adt << u"FAC"_s << u"ADT-A01"_s << u"2.5"_s;
+    QTest::newRow("white space before") << "\r\n  " + adt << u"FAC"_s << u"ADT-A01"_s << u"2.5"_s;
+    QTest::newRow("first parts") << QByteArray(
+        "MSH|^~\\&||F&x^G~H|||||ADT^A01^ADT_A01|7|P|2.5.1^USA")
+                                 << u"F"_s << u"ADT-A01"_s << u"2.5.1"_s;
+    QTest::newRow("no event") << QByteArray("MSH|^~\\&||F|||||ACK|7|P|2.3\rMSA|AA|7") << u"F"_s
+                              << u"ACK"_s << u"2.3"_s;
+    QTest::newRow("ends early") << QByteArray("MSH|^~\\&|A|F|\rPID|1|2|3|4|5|6|7|8|9|10|11|12")
+                                << u"F"_s << none << none;
+    QTest::newRow("file header") << QByteArray("FHS|^~\\&|A|F|||||n^e|7|8|9") << u"F"_s << u"n-e"_s
+                                 << none;
+    QTest::newRow("no header") << QByteArray("PID|1|2|3|4|5|6|7|8|9|10|11|12") << none << none
+                               << none;
     QTest::newRow("lower case") << QByteArray("msh|^~\\&|A|F") << none << none << none;
     QTest::newRow("empty") << QByteArray() << none << none << none;
 }
@@ -236,9 +258,9 @@ void TestDataTypes::metaData()
     QFETCH(const QString, type);
     QFETCH(const QString, version);
     const MessageMetaData meta = make("HL7V2")->metaData(content);
-    QCOMPARE(meta.source.value_or(QStringLiteral("-")), source);
-    QCOMPARE(meta.type.value_or(QStringLiteral("-")), type);
-    QCOMPARE(meta.version.value_or(QStringLiteral("-")), version);
+    QCOMPARE(meta.source.value_or(u"-"_s), source);
+    QCOMPARE(meta.type.value_or(u"-"_s), type);
+    QCOMPARE(meta.version.value_or(u"-"_s), version);
 }
 
 void TestDataTypes::acknowledges_data()
@@ -252,21 +274,35 @@ void TestDataTypes::acknowledges_data()
     QTest::newRow("received") << adt << MessageStatus::Received << head + "MSA|AA|7\r";
     QTest::newRow("queued") << adt << MessageStatus::Queued << head + "MSA|AA|7\r";
     QTest::newRow("error") << adt << MessageStatus::Error << head + "MSA|AE|7|" + error;
-    QTest::newRow("filtered") << adt << MessageStatus::Filtered << head + "MSA|AR|7|Message Rejected.\r";
-    QTest::newRow("2.3.1") << QByteArray(adt).replace("2.5", "2.3.1") << MessageStatus::Sent << QByteArray("MSH|^~\\&|RAPP|RFAC|APP|FAC|<TS>||ACK|<TS>|P^T|2.3.1\rMSA|AA|7\r");
-    QTest::newRow("unreadable version") << QByteArray(adt).replace("2.5", "2.x") << MessageStatus::Sent << QByteArray(head).replace("2.5", "2.x") + "MSA|AA|7\r";
-    QTest::newRow("version without a dot") << QByteArray(adt).replace("2.5", "25") << MessageStatus::Sent << QByteArray("MSH|^~\\&|RAPP|RFAC|APP|FAC|<TS>||ACK|<TS>|P^T|25\rMSA|AA|7\r");
-    QTest::newRow("LF") << QByteArray(adt).replace('\r', '\n') << MessageStatus::Sent << head + "MSA|AA|7\r";
-    QTest::newRow("own delimiters") << QByteArray("MSH$%~\\&$A$B$C$D$2026$$ADT%A01$MSG11$P$2.5\r") << MessageStatus::Sent
-                                    << QByteArray("MSH$%~\\&$C$D$A$B$<TS>$$ACK%A01%ACK$<TS>$P$2.5\rMSA$AA$MSG11\r").replace("<TS>", "x");
+    QTest::newRow("filtered") << adt << MessageStatus::Filtered
+                              << head + "MSA|AR|7|Message Rejected.\r";
+    QTest::newRow("2.3.1")
+        << QByteArray(adt).replace("2.5", "2.3.1") << MessageStatus::Sent
+        << QByteArray("MSH|^~\\&|RAPP|RFAC|APP|FAC|<TS>||ACK|<TS>|P^T|2.3.1\rMSA|AA|7\r");
+    QTest::newRow("unreadable version")
+        << QByteArray(adt).replace("2.5", "2.x") << MessageStatus::Sent
+        << QByteArray(head).replace("2.5", "2.x") + "MSA|AA|7\r";
+    QTest::newRow("version without a dot")
+        << QByteArray(adt).replace("2.5", "25") << MessageStatus::Sent
+        << QByteArray("MSH|^~\\&|RAPP|RFAC|APP|FAC|<TS>||ACK|<TS>|P^T|25\rMSA|AA|7\r");
+    QTest::newRow("LF") << QByteArray(adt).replace('\r', '\n') << MessageStatus::Sent
+                        << head + "MSA|AA|7\r";
+    QTest::newRow("own delimiters")
+        << QByteArray("MSH$%~\\&$A$B$C$D$2026$$ADT%A01$MSG11$P$2.5\r") << MessageStatus::Sent
+        << QByteArray("MSH$%~\\&$C$D$A$B$<TS>$$ACK%A01%ACK$<TS>$P$2.5\rMSA$AA$MSG11\r")
+               .replace("<TS>", "x");
     QTest::newRow("junk") << QByteArray("this is not HL7 at all") << MessageStatus::Error
-                          << QByteArray("MSHs i\\&sMIRTHssssxssACK  ACKsxsPs2.4\rMSAsAEs1sAn Error Occurred Processing Message.\r");
-    QTest::newRow("attachment token") << QByteArray("${ATTACH:0000}") << MessageStatus::Received
-                                      << QByteArray("MSHTTACHTMIRTHTTACH:0000}TTxTTACKTTACKTxTPT2.4\rMSATAAT1\r");
-    QTest::newRow("no encoding characters") << QByteArray("MSH||A|B|C|D") << MessageStatus::Received
-                                            << QByteArray("MSH|^~\\&|C|D|A|B|<TS>||ACK^^ACK|<TS>|P|2.4\rMSA|AA|1\r");
+                          << QByteArray("MSHs i\\&sMIRTHssssxssACK  ACKsxsPs2.4\rMSAsAEs1sAn Error "
+                                        "Occurred Processing Message.\r");
+    QTest::newRow("attachment token")
+        << QByteArray("${ATTACH:0000}") << MessageStatus::Received
+        << QByteArray("MSHTTACHTMIRTHTTACH:0000}TTxTTACKTTACKTxTPT2.4\rMSATAAT1\r");
+    QTest::newRow("no encoding characters")
+        << QByteArray("MSH||A|B|C|D") << MessageStatus::Received
+        << QByteArray("MSH|^~\\&|C|D|A|B|<TS>||ACK^^ACK|<TS>|P|2.4\rMSA|AA|1\r");
     QTest::newRow("short") << QByteArray("MSH|\r") << MessageStatus::Error
-                           << QByteArray("error: Error generating HL7v2 ACK. Unable to parse, message is null or too short: MSH|\r");
+                           << QByteArray("error: Error generating HL7v2 ACK. Unable to parse, "
+                                         "message is null or too short: MSH|\r");
 }
 
 void TestDataTypes::acknowledges()
@@ -275,26 +311,35 @@ void TestDataTypes::acknowledges()
     QFETCH(const MessageStatus, status);
     QFETCH(const QByteArray, ack);
     const bool fieldsAreCut = ack.contains("<TS>") || ack.startsWith("error");
-    const auto type = make("HL7V2", {{"responseGenerationProperties/dateFormat", fieldsAreCut ? "yyyyMMddHHmmss.SSS" : "'x'"}});
+    const auto type = make(
+        "HL7V2",
+        {{"responseGenerationProperties/dateFormat", fieldsAreCut ? "yyyyMMddHHmmss.SSS" : "'x'"}});
     QCOMPARE(acknowledgement(*type, content, status), ack);
     if (const auto response = type->acknowledge(content, status, unchanged); response.ok()) {
         QCOMPARE((*response)->status, status);
         const bool good = status != MessageStatus::Error && status != MessageStatus::Filtered;
-        QCOMPARE((*response)->statusMessage, good ? QStringLiteral("HL7v2 ACK successfully generated.") : QStringLiteral("HL7v2 NACK successfully generated."));
+        QCOMPARE((*response)->statusMessage,
+                 good ? u"HL7v2 ACK successfully generated."_s
+                      : u"HL7v2 NACK successfully generated."_s);
         QVERIFY((*response)->error.isEmpty());
     }
 }
 
 void TestDataTypes::acknowledgementSettings()
 {
-    const auto type = make("HL7V2", {{"responseGenerationProperties/segmentDelimiter", "\\n"},
-                                     {"responseGenerationProperties/successfulACKCode", "${code}"},
-                                     {"responseGenerationProperties/successfulACKMessage", "for ${who}"},
-                                     {"responseGenerationProperties/errorACKMessage", ""},
-                                     {"responseGenerationProperties/dateFormat", "'T'"}});
-    const auto replace = [](QString text) { return text.replace(QLatin1String("${code}"), QLatin1String("CA")).replace(QLatin1String("${who}"), QLatin1String("Ann")); };
+    const auto type = make("HL7V2",
+                           {{"responseGenerationProperties/segmentDelimiter", "\\n"},
+                            {"responseGenerationProperties/successfulACKCode", "${code}"},
+                            {"responseGenerationProperties/successfulACKMessage", "for ${who}"},
+                            {"responseGenerationProperties/errorACKMessage", ""},
+                            {"responseGenerationProperties/dateFormat", "'T'"}});
+    const auto replace = [](QString text) {
+        return text.replace(QLatin1String("${code}"), QLatin1String("CA"))
+            .replace(QLatin1String("${who}"), QLatin1String("Ann"));
+    };
     const auto good = type->acknowledge(adt, MessageStatus::Sent, replace);
-    QCOMPARE((*good)->message, "MSH|^~\\&|RAPP|RFAC|APP|FAC|T||ACK^A01^ACK|T|P^T|2.5\nMSA|CA|7|for Ann\n");
+    QCOMPARE((*good)->message,
+             "MSH|^~\\&|RAPP|RFAC|APP|FAC|T||ACK^A01^ACK|T|P^T|2.5\nMSA|CA|7|for Ann\n");
     const auto bad = type->acknowledge(adt, MessageStatus::Error, replace);
     QVERIFY((*bad)->message.endsWith("\nMSA|AE|7\n"));
 }
@@ -303,16 +348,22 @@ void TestDataTypes::acknowledgesInXml()
 {
     const auto type = make("HL7V2", {{"responseGenerationProperties/dateFormat", "'T'"}});
     const QByteArray own = *type->serialize(adt);
-    const QByteArray standard = "<ADT_A01 xmlns=\"urn:hl7-org:v2xml\">\n <MSH>\n <MSH.1>|</MSH.1>\n <MSH.3><HD.1>APP</HD.1></MSH.3><MSH.4><HD.1>FAC</HD.1></MSH.4>"
-                                "<MSH.5><HD.1>RAPP</HD.1></MSH.5><MSH.6><HD.1>RFAC</HD.1></MSH.6><MSH.9><MSG.1>ADT</MSG.1><MSG.2>A01</MSG.2></MSH.9>"
-                                "<MSH.10>7</MSH.10><MSH.11><PT.1>P</PT.1><PT.2>T</PT.2></MSH.11><MSH.12><VID.1>2.5</VID.1></MSH.12></MSH></ADT_A01>";
+    const QByteArray standard =
+        "<ADT_A01 xmlns=\"urn:hl7-org:v2xml\">\n <MSH>\n <MSH.1>|</MSH.1>\n "
+        "<MSH.3><HD.1>APP</HD.1></MSH.3><MSH.4><HD.1>FAC</HD.1></MSH.4>"
+        "<MSH.5><HD.1>RAPP</HD.1></MSH.5><MSH.6><HD.1>RFAC</HD.1></MSH.6><MSH.9><MSG.1>ADT</"
+        "MSG.1><MSG.2>A01</MSG.2></MSH.9>"
+        "<MSH.10>7</MSH.10><MSH.11><PT.1>P</PT.1><PT.2>T</PT.2></MSH.11><MSH.12><VID.1>2.5</"
+        "VID.1></MSH.12></MSH></ADT_A01>";
     for (const QByteArray &content : {own, standard}) {
         const auto response = type->acknowledge(content, MessageStatus::Sent, unchanged);
         QVERIFY(response.ok());
         // In HL7's own XML: components have the names of their types.
         const QByteArray xml = QByteArray((*response)->message).replace("\n", "").replace("  ", "");
-        for (const char *part : {"<ACK", "urn:hl7-org:v2xml", "<HD.1>RAPP</HD.1>", "<HD.1>APP</HD.1>", "<MSG.1>ACK</MSG.1>", "<MSG.2>A01</MSG.2>",
-                                 "<PT.1>P</PT.1>", "<PT.2>T</PT.2>", "<VID.1>2.5</VID.1>", "<MSA.1>AA</MSA.1>", "<MSA.2>7</MSA.2>"})
+        for (const char *part :
+             {"<ACK", "urn:hl7-org:v2xml", "<HD.1>RAPP</HD.1>", "<HD.1>APP</HD.1>",
+              "<MSG.1>ACK</MSG.1>", "<MSG.2>A01</MSG.2>", "<PT.1>P</PT.1>", "<PT.2>T</PT.2>",
+              "<VID.1>2.5</VID.1>", "<MSA.1>AA</MSA.1>", "<MSA.2>7</MSA.2>"})
             QVERIFY2(xml.contains(part), (QByteArray(part) + " in " + xml).constData());
     }
 }
@@ -321,10 +372,15 @@ void TestDataTypes::acknowledgementTime()
 {
     using namespace std::chrono;
     const auto before = floor<seconds>(system_clock::now());
-    const auto response = make("HL7V2", {{"responseGenerationProperties/dateFormat", "yyyyMMddHHmmss"}})->acknowledge(adt, MessageStatus::Sent, unchanged);
+    const auto response = make("HL7V2",
+                               {{"responseGenerationProperties/dateFormat", "yyyyMMddHHmmss"}})
+                              ->acknowledge(adt, MessageStatus::Sent, unchanged);
     const QByteArrayList fields = (*response)->message.split('|');
     QCOMPARE(fields[6], fields[9]);
-    const auto text = [](auto time) { return formatJavaDate(QStringLiteral("yyyyMMddHHmmss"), time.time_since_epoch() / milliseconds(1))->toUtf8(); };
+    const auto text = [](auto time) {
+        return formatJavaDate(u"yyyyMMddHHmmss"_s, time.time_since_epoch() / milliseconds(1))
+            ->toUtf8();
+    };
     QVERIFY(fields[6] >= text(before) && fields[6] <= text(system_clock::now()));
 }
 
@@ -351,7 +407,8 @@ void TestDataTypes::obeysMsh15()
     QCOMPARE(acknowledgement(*type, content, MessageStatus::Sent) != "-", onSuccess);
     QCOMPARE(acknowledgement(*type, content, MessageStatus::Error) != "-", onFailure);
     QCOMPARE(acknowledgement(*type, content, MessageStatus::Filtered) != "-", onFailure);
-    QVERIFY(acknowledgement(*make("HL7V2"), content, MessageStatus::Sent) != "-"); // the option is off
+    QVERIFY(acknowledgement(*make("HL7V2"), content, MessageStatus::Sent)
+            != "-"); // the option is off
 }
 
 void TestDataTypes::othersAnswerWithTheStatus()
@@ -368,22 +425,30 @@ void TestDataTypes::validates_data() // among them bugs.md no. 8 and decision O1
     QTest::addColumn<QByteArray>("reply");
     QTest::addColumn<MessageStatus>("status");
     QTest::addColumn<QString>("statusMessage");
-    const QString as = QStringLiteral("as it was");
-    const QString invalid = QStringLiteral("Invalid HL7 v2.x acknowledgement received.");
-    const QString blank = QStringLiteral("Empty or blank response received.");
-    const QString ids = QStringLiteral("Message control Ids do not match. Expected: 1 Actual: ");
-    const auto row = [](const char *title, const QByteArray &reply, MessageStatus status, const QString &message) {
+    const QString as = u"as it was"_s;
+    const QString invalid = u"Invalid HL7 v2.x acknowledgement received."_s;
+    const QString blank = u"Empty or blank response received."_s;
+    const QString ids = u"Message control Ids do not match. Expected: 1 Actual: "_s;
+    const auto row = [](const char *title, const QByteArray &reply, MessageStatus status,
+                        const QString &message) {
         QTest::newRow(title) << reply << status << message;
     };
-    constexpr auto sent = MessageStatus::Sent, queued = MessageStatus::Queued, error = MessageStatus::Error;
-    const auto er7 = [](const QByteArray &rest) { return "MSH|^~\\&|P|T|O|T|2024||ACK|x|P|2.5\r" + rest; };
-    const auto xml = [](const QByteArray &msa) { return "<?xml version=\"1.0\"?><ACK xmlns=\"urn:hl7-org:v2xml\">\n<MSA>" + msa + "</MSA></ACK>"; };
+    constexpr auto sent = MessageStatus::Sent, queued = MessageStatus::Queued,
+                   error = MessageStatus::Error;
+    const auto er7 = [](const QByteArray &rest) {
+        return "MSH|^~\\&|P|T|O|T|2024||ACK|x|P|2.5\r" + rest;
+    };
+    const auto xml = [](const QByteArray &msa) {
+        return "<?xml version=\"1.0\"?><ACK xmlns=\"urn:hl7-org:v2xml\">\n<MSA>" + msa
+            + "</MSA></ACK>";
+    };
     row("AA", er7("MSA|AA|1"), sent, as);
     row("CA with text", er7("MSA|CA|1|fine\r"), sent, as);
     row("LF", er7("MSA|AA|1\n").replace('\r', '\n'), sent, as);
-    row("AE", er7("MSA|AE|1|why\rERR|PID^1\r"), error, QStringLiteral("NACK sent from receiver. (Error)\nwhy\nPID^1"));
-    row("AR", er7("MSA|AR|1\r"), error, QStringLiteral("NACK sent from receiver. (Rejected)"));
-    row("other id", er7("MSA|AA|999"), error, ids + QStringLiteral("999"));
+    row("AE", er7("MSA|AE|1|why\rERR|PID^1\r"), error,
+        u"NACK sent from receiver. (Error)\nwhy\nPID^1"_s);
+    row("AR", er7("MSA|AR|1\r"), error, u"NACK sent from receiver. (Rejected)"_s);
+    row("other id", er7("MSA|AA|999"), error, ids + u"999"_s);
     row("no id", er7("MSA|AA"), error, ids);
     row("unknown code", er7("MSA|XX|1"), queued, invalid);
     row("MSA at the end", er7("MSA"), queued, invalid);
@@ -392,13 +457,17 @@ void TestDataTypes::validates_data() // among them bugs.md no. 8 and decision O1
     row("junk", "fail", queued, invalid);
     row("MSA alone", "MSA", queued, invalid);
     row("bare MSA", "MSA|AA|1", sent, as);
-    row("bare NACK", "MSA|AE|1|why", error, QStringLiteral("NACK sent from receiver. (Error)\nwhy"));
+    row("bare NACK", "MSA|AE|1|why", error, u"NACK sent from receiver. (Error)\nwhy"_s);
     row("empty", "", queued, blank);
     row("blank", " \r\n", queued, blank);
     row("XML AA", xml("<MSA.1>AA</MSA.1><MSA.2>1</MSA.2>"), sent, as);
-    row("own XML", "<HL7Message><MSA><MSA.1><MSA.1.1>AA</MSA.1.1></MSA.1><MSA.2><MSA.2.1>1</MSA.2.1></MSA.2></MSA></HL7Message>", sent, as);
-    row("XML AE", xml("<MSA.1>AE</MSA.1><MSA.2>1</MSA.2><MSA.3>why</MSA.3>"), error, QStringLiteral("NACK sent from receiver. (Error)\nwhy"));
-    row("XML other id", xml("<MSA.1>AA</MSA.1><MSA.2>2</MSA.2>"), error, ids + QStringLiteral("2"));
+    row("own XML",
+        "<HL7Message><MSA><MSA.1><MSA.1.1>AA</MSA.1.1></MSA.1><MSA.2><MSA.2.1>1</MSA.2.1></MSA.2></"
+        "MSA></HL7Message>",
+        sent, as);
+    row("XML AE", xml("<MSA.1>AE</MSA.1><MSA.2>1</MSA.2><MSA.3>why</MSA.3>"), error,
+        u"NACK sent from receiver. (Error)\nwhy"_s);
+    row("XML other id", xml("<MSA.1>AA</MSA.1><MSA.2>2</MSA.2>"), error, ids + u"2"_s);
     row("XML unknown code", xml("<MSA.1>XX</MSA.1><MSA.2>1</MSA.2>"), queued, invalid);
     row("XML without MSA", "<ACK/>", queued, invalid);
     row("XML cut", "<ACK><MSA><MSA.1>A", queued, invalid);
@@ -412,19 +481,27 @@ void TestDataTypes::validates()
     const auto type = make("HL7V2");
     const QByteArray er7 = "MSH|^~\\&|A|B|C|D|2024||ADT^A01|1|P|2.5\rPID|1";
     for (const QByteArray &encoded : {er7, *type->serialize(er7)}) {
-        const Response response = type->validateResponse(replyOf(reply), encoded, noVariable, unchanged);
+        const Response response = type->validateResponse(replyOf(reply), encoded, noVariable,
+                                                         unchanged);
         QCOMPARE(response.status, status);
         QCOMPARE(response.statusMessage, statusMessage);
         QCOMPARE(response.message, reply);
-        QCOMPARE(response.error, status == MessageStatus::Sent ? QString() : statusMessage + QStringLiteral("\n\n") + QString::fromUtf8(reply));
+        QCOMPARE(response.error,
+                 status == MessageStatus::Sent
+                     ? QString()
+                     : statusMessage + u"\n\n"_s + QString::fromUtf8(reply));
     }
 }
 
 void TestDataTypes::validatesAgainstAVariable()
 {
-    const auto type = make("HL7V2", {{"responseValidationProperties/originalMessageControlId", "Map_Variable"},
-                                     {"responseValidationProperties/originalIdMapVariable", "id"}});
-    const auto variable = [](const QString &name) { return name == QLatin1String("id") ? Value(qint32(42)) : Value(); };
+    const auto type = make(
+        "HL7V2",
+        {{"responseValidationProperties/originalMessageControlId", "Map_Variable"},
+         {"responseValidationProperties/originalIdMapVariable", "id"}});
+    const auto variable = [](const QString &name) {
+        return name == QLatin1String("id") ? Value(qint32(42)) : Value();
+    };
     const Response reply = replyOf("MSH|^~\\&|P\rMSA|AA|42\r");
     QCOMPARE(type->validateResponse(reply, "", variable, unchanged).status, MessageStatus::Sent);
     QCOMPARE(type->validateResponse(reply, "", noVariable, unchanged).status, MessageStatus::Error);
@@ -432,12 +509,17 @@ void TestDataTypes::validatesAgainstAVariable()
 
 void TestDataTypes::validatesWithOwnCodes()
 {
-    const auto type = make("HL7V2", {{"responseValidationProperties/successfulACKCode", "${good},OK"},
-                                     {"responseValidationProperties/errorACKCode", ""},
-                                     {"responseValidationProperties/validateMessageControlId", "false"}});
-    const auto replace = [](QString text) { return text.replace(QLatin1String("${good}"), QLatin1String("YES")); };
+    const auto type = make("HL7V2",
+                           {{"responseValidationProperties/successfulACKCode", "${good},OK"},
+                            {"responseValidationProperties/errorACKCode", ""},
+                            {"responseValidationProperties/validateMessageControlId", "false"}});
+    const auto replace = [](QString text) {
+        return text.replace(QLatin1String("${good}"), QLatin1String("YES"));
+    };
     const auto statusOf = [&](const QByteArray &code) {
-        return type->validateResponse(replyOf("MSH|^~\\&|P\rMSA|" + code + "\r"), "", noVariable, replace).status;
+        return type
+            ->validateResponse(replyOf("MSH|^~\\&|P\rMSA|" + code + "\r"), "", noVariable, replace)
+            .status;
     };
     QCOMPARE(statusOf("YES|other"), MessageStatus::Sent);
     QCOMPARE(statusOf("OKAY"), MessageStatus::Sent); // codes are compared as beginnings
@@ -449,10 +531,14 @@ void TestDataTypes::stripsNamespaces_data()
 {
     QTest::addColumn<QByteArray>("xml");
     QTest::addColumn<QByteArray>("stripped");
-    QTest::newRow("default") << QByteArray("<a xmlns=\"urn:x\" b=\"1\"/>") << QByteArray("<a  b=\"1\"/>");
-    QTest::newRow("prefix") << QByteArray("<p:a xmlns:p=\"urn:x\"><p:b/></p:a>") << QByteArray("<p:a ><p:b/></p:a>");
-    QTest::newRow("single quotes") << QByteArray("<a xmlns='urn:x'/>") << QByteArray("<a xmlns='urn:x'/>");
-    QTest::newRow("single, then double") << QByteArray("<a xmlns='u' xmlns:b=\"v\"/>") << QByteArray("<a xmlns='u' />");
+    QTest::newRow("default") << QByteArray("<a xmlns=\"urn:x\" b=\"1\"/>")
+                             << QByteArray("<a  b=\"1\"/>");
+    QTest::newRow("prefix") << QByteArray("<p:a xmlns:p=\"urn:x\"><p:b/></p:a>")
+                            << QByteArray("<p:a ><p:b/></p:a>");
+    QTest::newRow("single quotes")
+        << QByteArray("<a xmlns='urn:x'/>") << QByteArray("<a xmlns='urn:x'/>");
+    QTest::newRow("single, then double")
+        << QByteArray("<a xmlns='u' xmlns:b=\"v\"/>") << QByteArray("<a xmlns='u' />");
     QTest::newRow("in text") << QByteArray("<a>xmlns=\"no\"</a>") << QByteArray("<a></a>");
     QTest::newRow("two") << QByteArray("<a xmlns=\"1\" xmlns:b=\"2\"/>") << QByteArray("<a  />");
     QTest::newRow("not closed") << QByteArray("<a xmlns=\"1/>") << QByteArray("<a xmlns=\"1/>");
@@ -484,7 +570,9 @@ void TestDataTypes::rawIsUntouched()
 // Whatever comes in, there is an answer. Meant for the sanitizers.
 void TestDataTypes::takesAnyBytes()
 {
-    const auto type = make("HL7V2", {{"responseGenerationProperties/msh15ACKAccept", "true"}, {"serializationProperties/segmentDelimiter", "\\r!"}});
+    const auto type = make("HL7V2",
+                           {{"responseGenerationProperties/msh15ACKAccept", "true"},
+                            {"serializationProperties/segmentDelimiter", "\\r!"}});
     const auto strip = make("XML", {{"serializationProperties/stripNamespaces", "true"}});
     const QByteArray nack = adt + "\rMSA|AE|7|why\rERR|a^b\r";
     const QByteArray xml = *type->serialize(nack);
@@ -497,7 +585,9 @@ void TestDataTypes::takesAnyBytes()
             switch (random() % 4) {
             case 0: text[at] = spice[qsizetype(random() % uint32_t(spice.size()))]; break;
             case 1: text.remove(at, qsizetype(random() % 30)); break;
-            case 2: text.insert(at, spice.mid(qsizetype(random() % uint32_t(spice.size())), 6)); break;
+            case 2:
+                text.insert(at, spice.mid(qsizetype(random() % uint32_t(spice.size())), 6));
+                break;
             default: text.truncate(at);
             }
         }

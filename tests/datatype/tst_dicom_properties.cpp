@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// Random data sets go to XML and back, and no element is lost. The seed is fixed and printed with what fails; MILLRACE_ROUNDS
-// says how many are tried (300).
+// Random data sets go to XML and back, and no element is lost. The seed is fixed and printed with
+// what fails; MILLRACE_ROUNDS says how many are tried (300).
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/dicom/dicom_deflate.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "tests/support/dicom_samples.h"
+#include "tests/support/test_main.h"
 
 #include <QTest>
 
@@ -30,7 +31,8 @@ const std::map<DicomVr, std::vector<quint32>> &knownTags()
 {
     static const std::map<DicomVr, std::vector<quint32>> known = [] {
         std::map<DicomVr, std::vector<quint32>> tags;
-        for (const quint32 group : {0x0008u, 0x0010u, 0x0018u, 0x0020u, 0x0028u, 0x0040u, 0x0066u, 0x3006u}) {
+        for (const quint32 group :
+             {0x0008u, 0x0010u, 0x0018u, 0x0020u, 0x0028u, 0x0040u, 0x0066u, 0x3006u}) {
             for (quint32 element = 1; element <= 0xffff; ++element) {
                 const quint32 tag = group << 16 | element;
                 const auto vr = dicomDictionaryVr(tag);
@@ -54,7 +56,8 @@ public:
     {
         std::map<quint32, DicomElement> made;
         for (int left = 1 + below(8); left > 0; --left) {
-            const auto &[vr, tags] = *std::next(knownTags().begin(), below(int(knownTags().size())));
+            const auto &[vr, tags] = *std::next(knownTags().begin(),
+                                                below(int(knownTags().size())));
             const quint32 tag = tags[size_t(below(int(tags.size())))];
             if (vr != DicomVr::SQ || depth < 4)
                 made[tag] = element(tag, vr, depth, withPrivate);
@@ -83,11 +86,13 @@ private:
 
     DicomElement element(quint32 tag, DicomVr vr, int depth, bool withPrivate)
     {
-        DicomElement element = text(tag, vr, vr == DicomVr::SQ ? QByteArray() : value(traitsOf(vr)));
+        DicomElement element = text(tag, vr,
+                                    vr == DicomVr::SQ ? QByteArray() : value(traitsOf(vr)));
         if (vr == DicomVr::SQ) {
             element.items.resize(size_t(below(3)));
             for (DicomItem &item : element.items)
-                item.elements = below(4) ? elements(depth + 1, withPrivate) : std::vector<DicomElement>();
+                item.elements = below(4) ? elements(depth + 1, withPrivate)
+                                         : std::vector<DicomElement>();
         }
         return element;
     }
@@ -111,7 +116,8 @@ private:
         for (qsizetype i = 0; i + unit <= bytes.size(); i += unit) {
             double wide = 0;
             float narrow = 0;
-            std::memcpy(unit == 8 ? static_cast<void *>(&wide) : &narrow, bytes.constData() + i, size_t(unit));
+            std::memcpy(unit == 8 ? static_cast<void *>(&wide) : &narrow, bytes.constData() + i,
+                        size_t(unit));
             if (std::isnan(wide) || std::isnan(narrow))
                 bytes.replace(i, unit, QByteArray(unit, '\0'));
         }
@@ -119,7 +125,8 @@ private:
 
     QByteArray words(const DicomVrTraits &traits)
     {
-        static const QByteArrayList plain = {"A", "1.5", "\\", " ", "^", "=", "<b>", "&amp;", "'", "\""};
+        static const QByteArrayList plain = {"A", "1.5", "\\",    " ", "^",
+                                             "=", "<b>", "&amp;", "'", "\""};
         static const QByteArrayList more = {"é", "山", "😀", "\r\n", "\t", "\n", "]]>"};
         if (traits.padding == '\0') // DCMTK puts UIDs right
             return padded(below(2) ? "1.2.840" : "1.2.8", '\0');
@@ -142,10 +149,12 @@ private:
 void list(const std::vector<DicomElement> &elements, const QByteArray &path, QByteArrayList &into)
 {
     for (const DicomElement &element : elements) {
-        const QByteArray own = path + '/' + QByteArray::number(element.tag, 16) + traitsOf(element.vr).letters;
+        const QByteArray own = path + '/' + QByteArray::number(element.tag, 16)
+            + traitsOf(element.vr).letters;
         into << own + '=' + element.value.toHex();
         for (size_t i = 0; i < element.items.size(); ++i)
-            list(element.items[i].elements, own + '[' + QByteArray::number(i) + ']', into << own + '[' + QByteArray::number(i) + ']');
+            list(element.items[i].elements, own + '[' + QByteArray::number(i) + ']',
+                 into << own + '[' + QByteArray::number(i) + ']');
     }
 }
 
@@ -175,28 +184,47 @@ private Q_SLOTS:
     void everyElementComesBack()
     {
         QFETCH(const QByteArray, syntax);
-        const auto type = DataTypeRegistry().create(QStringLiteral("DICOM"), {}).value();
-        const int rounds = qEnvironmentVariableIsSet("MILLRACE_ROUNDS") ? qEnvironmentVariableIntValue("MILLRACE_ROUNDS") : 300;
+        const auto type = DataTypeRegistry().create(u"DICOM"_s, {}).value();
+        const int rounds = qEnvironmentVariableIsSet("MILLRACE_ROUNDS")
+            ? qEnvironmentVariableIntValue("MILLRACE_ROUNDS")
+            : 300;
         for (int round = 0; round < rounds; ++round) {
             RandomSet random(uint32_t(round) * 7919 + 17);
             DicomFile made;
-            made.meta = readDicom(dicomFile(syntax, syntax == DicomUid::deflated ? deflateDicom({}) : QByteArray())).value().meta;
+            made.meta =
+                readDicom(dicomFile(syntax,
+                                    syntax == DicomUid::deflated ? deflateDicom({}) : QByteArray()))
+                    .value()
+                    .meta;
             made.data = random.elements(0, syntax != DicomUid::implicit);
             DicomElement charset;
             charset.tag = DicomTag::characterSet;
             charset.vr = DicomVr::CS;
             charset.value = "ISO_IR 192";
-            made.data.insert(std::upper_bound(made.data.begin(), made.data.end(), charset, [](const auto &a, const auto &b) { return a.tag < b.tag; }), charset);
+            made.data.insert(
+                std::upper_bound(made.data.begin(), made.data.end(), charset,
+                                 [](const auto &a, const auto &b) { return a.tag < b.tag; }),
+                charset);
             const auto file = writeDicom(made);
-            QVERIFY2(file.ok(), file.ok() ? "" : qPrintable(QStringLiteral("round %1: %2").arg(round).arg(file.error().message)));
+            QVERIFY2(file.ok(),
+                     file.ok()
+                         ? ""
+                         : qPrintable(u"round %1: %2"_s.arg(round).arg(file.error().message)));
             const auto read = readDicom(*file);
-            QVERIFY2(read.ok(), read.ok() ? "" : qPrintable(QStringLiteral("round %1: %2").arg(round).arg(read.error().message)));
+            QVERIFY2(read.ok(),
+                     read.ok()
+                         ? ""
+                         : qPrintable(u"round %1: %2"_s.arg(round).arg(read.error().message)));
             QCOMPARE(listed(read->data), listed(made.data));
             const auto xml = type->serialize(file->toBase64());
             QVERIFY(xml.ok());
             const auto again = type->deserialize(*xml);
-            QVERIFY2(again.ok(), again.ok() ? "" : qPrintable(QStringLiteral("round %1: %2\n%3").arg(round).arg(again.error().message, QString::fromUtf8(*xml))));
-            QVERIFY2(QByteArray::fromBase64(*again) == *file, qPrintable(QStringLiteral("round %1\n%2").arg(round).arg(QString::fromUtf8(*xml))));
+            QVERIFY2(again.ok(),
+                     again.ok() ? ""
+                                : qPrintable(u"round %1: %2\n%3"_s.arg(round).arg(
+                                      again.error().message, QString::fromUtf8(*xml))));
+            QVERIFY2(QByteArray::fromBase64(*again) == *file,
+                     qPrintable(u"round %1\n%2"_s.arg(round).arg(QString::fromUtf8(*xml))));
         }
     }
 
@@ -206,9 +234,12 @@ private Q_SLOTS:
         for (int round = 0; round < 3000; ++round) {
             RandomSet random(uint32_t(round) + 1);
             const bool isImplicit = random.below(2);
-            QByteArray file = dicomFile(isImplicit ? DicomUid::implicit : DicomUid::explicitLittle, sampleDataSet(isImplicit ? DicomForm::Implicit : DicomForm::Explicit));
+            QByteArray file = dicomFile(
+                isImplicit ? DicomUid::implicit : DicomUid::explicitLittle,
+                sampleDataSet(isImplicit ? DicomForm::Implicit : DicomForm::Explicit));
             for (int left = 1 + random.below(4); left > 0; --left)
-                file[128 + random.below(int(file.size()) - 128)] = char(random.below(4) ? random.below(256) : 0xff);
+                file[128 + random.below(int(file.size()) - 128)] = char(
+                    random.below(4) ? random.below(256) : 0xff);
             if (const auto read = readDicom(file))
                 (void)writeDicom(*read).ok();
         }

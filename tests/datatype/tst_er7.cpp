@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
 #include "engine/datatype/hl7v2/er7.h"
+#include "tests/support/test_main.h"
 
 #include <QTest>
 
@@ -28,7 +28,8 @@ QByteArray toEr7(const QByteArray &xml)
 
 QByteArray message(const QByteArray &segments)
 {
-    return "<HL7Message><MSH><MSH.1>|</MSH.1><MSH.2>^~\\&amp;</MSH.2></MSH>" + segments + "</HL7Message>";
+    return "<HL7Message><MSH><MSH.1>|</MSH.1><MSH.2>^~\\&amp;</MSH.2></MSH>" + segments
+        + "</HL7Message>";
 }
 
 } // namespace
@@ -71,7 +72,8 @@ void TestEr7::readsDelimiters()
     QFETCH(const QByteArray, message);
     QFETCH(const QByteArray, encoding);
     const QByteArray id = message.left(3);
-    QVERIFY2(toXml(message).contains('<' + id + ".2>" + encoding + "</" + id + ".2>"), toXml(message).constData());
+    QVERIFY2(toXml(message).contains('<' + id + ".2>" + encoding + "</" + id + ".2>"),
+             toXml(message).constData());
 }
 
 void TestEr7::readsOptions()
@@ -86,7 +88,8 @@ void TestEr7::readsOptions()
     QVERIFY(joined.contains("<MSH.2>^~\\&amp;</MSH.2>"));
     options = {};
     options.segmentDelimiter = "\n!"; // a set of characters
-    QVERIFY(toXml(header + "!PID|1\nNTE|2", options).contains("<PID.1.1>1</PID.1.1></PID.1></PID><NTE>"));
+    QVERIFY(toXml(header + "!PID|1\nNTE|2", options)
+                .contains("<PID.1.1>1</PID.1.1></PID.1></PID><NTE>"));
 }
 
 void TestEr7::refusesText_data()
@@ -108,7 +111,9 @@ void TestEr7::refusesText()
 void TestEr7::writesWhatOtherCharactersNeed()
 {
     const QByteArray xml = toXml(header + "|é😀|\x01|a\tb|<>\"'|\xff|\xed\xa0\x80");
-    QVERIFY(xml.contains("<MSH.4.1>&#233;&#128512;</MSH.4.1>")); // one reference, where the reference engine writes two surrogates
+    QVERIFY(
+        xml.contains("<MSH.4.1>&#233;&#128512;</MSH.4.1>")); // one reference, where the reference
+                                                             // engine writes two surrogates
     QVERIFY(xml.contains("<MSH.5.1>\x01</MSH.5.1>"));
     QVERIFY(xml.contains("<MSH.6.1>a\tb</MSH.6.1>"));
     QVERIFY(xml.contains("<MSH.7.1>&lt;&gt;&quot;&apos;</MSH.7.1>"));
@@ -128,25 +133,48 @@ void TestEr7::writes_data()
     QTest::addColumn<QByteArray>("xml");
     QTest::addColumn<QByteArray>("er7");
     const QByteArray msh = "MSH|^~\\&\r";
-    QTest::newRow("out of order") << message("<PID><PID.5>five</PID.5><PID.3>three</PID.3></PID>") << msh + "PID|||||five|three\r";
-    QTest::newRow("same fields in two segments") << message("<OBX><OBX.5>a</OBX.5></OBX><OBX><OBX.5>b</OBX.5></OBX>") << msh + "OBX|||||a\rOBX|||||b\r";
-    QTest::newRow("a lone separator") << message("<OBX><OBX.1>a&lt;|&gt;b</OBX.1><OBX.2>|</OBX.2></OBX>") << msh + "OBX|a<|>b||\r";
-    QTest::newRow("CDATA and comment") << message("<NTE><!-- no --><NTE.1><![CDATA[<a>&]]>b<!-- no -->c</NTE.1><?no?></NTE>") << msh + "NTE|<a>&bc\r";
-    QTest::newRow("surrogate references") << message("<NTE><NTE.1>&#55357;&#56832;</NTE.1></NTE>") << msh + "NTE|😀\r";
-    QTest::newRow("lone surrogates") << message("<NTE><NTE.1>&#55357;x&#56832;</NTE.1></NTE>") << msh + "NTE|\xef\xbf\xbdx\xef\xbf\xbd\r";
-    QTest::newRow("control reference") << message("<NTE><NTE.1>&#x1;\x02</NTE.1></NTE>") << msh + "NTE|\x01\x02\r";
-    QTest::newRow("white space in a leaf") << message("\n <NTE>\n <NTE.1> \n </NTE.1>\n </NTE>\n ") << msh + "NTE| \n \r";
-    QTest::newRow("text between segments") << message("<NTE>a</NTE>text at root") << msh + "NTEa|\r";
-    QTest::newRow("attributes") << message("<NTE a='1' b=\"&lt;\"><NTE.1 c = \"\">x</NTE.1 ></NTE>") << msh + "NTE|x\r";
-    QTest::newRow("no MSH.1") << QByteArray("<HL7Message><MSH><MSH.2>^~\\&amp;</MSH.2><MSH.3>A</MSH.3></MSH></HL7Message>") << QByteArray("MSH|^~\\&|A\r");
-    QTest::newRow("own delimiters") << QByteArray("<HL7Message><PID><PID.1>a</PID.1><PID.1>b</PID.1></PID><MSH><MSH.1>#</MSH.1><MSH.2>*!@%</MSH.2></MSH></HL7Message>")
-                                    << QByteArray("PID#a!b\rMSH#*!@%\r");
-    QTest::newRow("separator in MSH.1.1") << QByteArray("<HL7Message><MSH><MSH.1><MSH.1.1>|</MSH.1.1></MSH.1><MSH.2><MSH.2.1>^~\\&amp;</MSH.2.1></MSH.2></MSH></HL7Message>")
-                                          << msh;
-    QTest::newRow("segment fragment") << QByteArray("<PID><PID.3>a</PID.3><PID.5><PID.5.2>b</PID.5.2></PID.5></PID>") << QByteArray("PID|||a||^b");
+    QTest::newRow("out of order") << message("<PID><PID.5>five</PID.5><PID.3>three</PID.3></PID>")
+                                  << msh + "PID|||||five|three\r";
+    QTest::newRow("same fields in two segments")
+        << message("<OBX><OBX.5>a</OBX.5></OBX><OBX><OBX.5>b</OBX.5></OBX>")
+        << msh + "OBX|||||a\rOBX|||||b\r";
+    QTest::newRow("a lone separator")
+        << message("<OBX><OBX.1>a&lt;|&gt;b</OBX.1><OBX.2>|</OBX.2></OBX>")
+        << msh + "OBX|a<|>b||\r";
+    QTest::newRow("CDATA and comment")
+        << message("<NTE><!-- no --><NTE.1><![CDATA[<a>&]]>b<!-- no -->c</NTE.1><?no?></NTE>")
+        << msh + "NTE|<a>&bc\r";
+    QTest::newRow("surrogate references")
+        << message("<NTE><NTE.1>&#55357;&#56832;</NTE.1></NTE>") << msh + "NTE|😀\r";
+    QTest::newRow("lone surrogates") << message("<NTE><NTE.1>&#55357;x&#56832;</NTE.1></NTE>")
+                                     << msh + "NTE|\xef\xbf\xbdx\xef\xbf\xbd\r";
+    QTest::newRow("control reference")
+        << message("<NTE><NTE.1>&#x1;\x02</NTE.1></NTE>") << msh + "NTE|\x01\x02\r";
+    QTest::newRow("white space in a leaf")
+        << message("\n <NTE>\n <NTE.1> \n </NTE.1>\n </NTE>\n ") << msh + "NTE| \n \r";
+    QTest::newRow("text between segments")
+        << message("<NTE>a</NTE>text at root") << msh + "NTEa|\r";
+    QTest::newRow("attributes") << message("<NTE a='1' b=\"&lt;\"><NTE.1 c = \"\">x</NTE.1 ></NTE>")
+                                << msh + "NTE|x\r";
+    QTest::newRow("no MSH.1") << QByteArray(
+        "<HL7Message><MSH><MSH.2>^~\\&amp;</MSH.2><MSH.3>A</MSH.3></MSH></HL7Message>")
+                              << QByteArray("MSH|^~\\&|A\r");
+    QTest::newRow("own delimiters")
+        << QByteArray("<HL7Message><PID><PID.1>a</PID.1><PID.1>b</PID.1></PID><MSH><MSH.1>#</"
+                      "MSH.1><MSH.2>*!@%</MSH.2></MSH></HL7Message>")
+        << QByteArray("PID#a!b\rMSH#*!@%\r");
+    QTest::newRow("separator in MSH.1.1")
+        << QByteArray("<HL7Message><MSH><MSH.1><MSH.1.1>|</MSH.1.1></"
+                      "MSH.1><MSH.2><MSH.2.1>^~\\&amp;</MSH.2.1></MSH.2></MSH></HL7Message>")
+        << msh;
+    QTest::newRow("segment fragment")
+        << QByteArray("<PID><PID.3>a</PID.3><PID.5><PID.5.2>b</PID.5.2></PID.5></PID>")
+        << QByteArray("PID|||a||^b");
     QTest::newRow("BOM and prolog") << "\xef\xbb\xbf<?xml version='1.0'?>\n" + message("") << msh;
-    QTest::newRow("line ends") << message("<NTE><NTE.1>a\r\nb\rc&#13;d</NTE.1></NTE>") << msh + "NTE|a\nb\nc\rd\r";
-    QTest::newRow("deeper than four") << message("<NTE><NTE.1.1.1.1>x</NTE.1.1.1.1></NTE>") << msh + "NTEx|\r";
+    QTest::newRow("line ends") << message("<NTE><NTE.1>a\r\nb\rc&#13;d</NTE.1></NTE>")
+                               << msh + "NTE|a\nb\nc\rd\r";
+    QTest::newRow("deeper than four")
+        << message("<NTE><NTE.1.1.1.1>x</NTE.1.1.1.1></NTE>") << msh + "NTEx|\r";
 }
 
 void TestEr7::writes()
@@ -158,16 +186,21 @@ void TestEr7::writes()
 
 void TestEr7::bug5SubcomponentStateDoesNotLeak() // bugs.md no. 5
 {
-    QCOMPARE(toEr7("<HL7Message><MSH><MSH.1>|</MSH.1><MSH.2>^~\\&amp;</MSH.2><MSH.3><MSH.3.1><MSH.3.1.1>a</MSH.3.1.1><MSH.3.1.2>b</MSH.3.1.2></MSH.3.1>"
-                   "</MSH.3><MSH.4><MSH.4.1><MSH.4.1.4>c</MSH.4.1.4></MSH.4.1></MSH.4></MSH></HL7Message>"),
-             "MSH|^~\\&|a&b|&&&c\r");
+    QCOMPARE(
+        toEr7("<HL7Message><MSH><MSH.1>|</MSH.1><MSH.2>^~\\&amp;</"
+              "MSH.2><MSH.3><MSH.3.1><MSH.3.1.1>a</MSH.3.1.1><MSH.3.1.2>b</MSH.3.1.2></MSH.3.1>"
+              "</MSH.3><MSH.4><MSH.4.1><MSH.4.1.4>c</MSH.4.1.4></MSH.4.1></MSH.4></MSH></"
+              "HL7Message>"),
+        "MSH|^~\\&|a&b|&&&c\r");
 }
 
 void TestEr7::refusesXml_data()
 {
     QTest::addColumn<QByteArray>("xml");
     QTest::addColumn<QString>("reason");
-    const auto row = [](const char *title, const QByteArray &xml, const char *reason) { QTest::newRow(title) << xml << QString::fromLatin1(reason); };
+    const auto row = [](const char *title, const QByteArray &xml, const char *reason) {
+        QTest::newRow(title) << xml << QString::fromLatin1(reason);
+    };
     row("empty", "", "line 1, column 1");
     row("text", "MSH|^~|A", "outside of the root");
     row("not closed", "<HL7Message>\n<PID>", "line 2, column 6");
@@ -201,8 +234,10 @@ void TestEr7::refusesXml()
 // Whatever the bytes are, both directions end with a value or an error. Meant for the sanitizers.
 void TestEr7::takesAnyBytes()
 {
-    const QByteArray er7 = "MSH|^~\\&|APP^1|FAC&2~b|||2024||ADT^A01|7|P^T|2.5\rPID|1||11^^^H&1.2&ISO~22||DOE^JANE||é😀\r";
-    const QByteArray xml = "<?xml version=\"1.0\"?><!-- c -->" + toXml(er7).sliced(38) + "<![CDATA[x]]>";
+    const QByteArray er7 = "MSH|^~\\&|APP^1|FAC&2~b|||2024||ADT^A01|7|P^T|2.5\rPID|1||11^^^H&1.2&"
+                           "ISO~22||DOE^JANE||é😀\r";
+    const QByteArray xml = "<?xml version=\"1.0\"?><!-- c -->" + toXml(er7).sliced(38)
+        + "<![CDATA[x]]>";
     const QByteArray spice = QByteArrayLiteral("<>&;#x/!?-[]'\"=|^~\\\r\n \0\xff\xed\x80.9");
     std::mt19937 random(7);
     for (int i = 0; i < 20000; ++i) {
@@ -212,7 +247,9 @@ void TestEr7::takesAnyBytes()
             switch (random() % 4) {
             case 0: text[at] = spice[qsizetype(random() % uint32_t(spice.size()))]; break;
             case 1: text.remove(at, qsizetype(random() % 20)); break;
-            case 2: text.insert(at, spice.mid(qsizetype(random() % uint32_t(spice.size())), 4)); break;
+            case 2:
+                text.insert(at, spice.mid(qsizetype(random() % uint32_t(spice.size())), 4));
+                break;
             default: text.truncate(at);
             }
         }
@@ -228,10 +265,12 @@ void TestEr7::timeGrowsWithSize()
 {
     constexpr qsizetype size = 2'000'000;
     const QByteArray oneField = header + "\rOBX|1|" + QByteArray(size, 'x') + "\r";
-    const QByteArray manyFields = header + "\rOBX|1" + QByteArray("|a^b&c").repeated(size / 6) + "\r";
+    const QByteArray manyFields = header + "\rOBX|1" + QByteArray("|a^b&c").repeated(size / 6)
+        + "\r";
     const QByteArray manySegments = header + "\r" + QByteArray("NTE|1||<a>\r").repeated(size / 11);
     for (const QByteArray &text : {oneField, manyFields, manySegments})
-        QCOMPARE(text == manyFields ? text : toEr7(toXml(text)), text); // fields above 9999 are not written
+        QCOMPARE(text == manyFields ? text : toEr7(toXml(text)),
+                 text); // fields above 9999 are not written
     QVERIFY(toXml(manyFields).endsWith("</HL7Message>"));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "tests/datatype/batch_fixture.h"
+#include "tests/support/test_main.h"
 
 namespace tst_xml_batch {
 
@@ -16,7 +17,8 @@ Properties byName(const QByteArray &name)
 
 Properties byLevel(int level)
 {
-    return {{"batchProperties/splitType", "Level"}, {"batchProperties/level", QByteArray::number(level)}};
+    return {{"batchProperties/splitType", "Level"},
+            {"batchProperties/level", QByteArray::number(level)}};
 }
 
 Properties byQuery(const QByteArray &query)
@@ -36,36 +38,55 @@ private Q_SLOTS:
         QTest::addColumn<Properties>("properties");
         QTest::addColumn<QByteArray>("payload");
         QTest::addColumn<QByteArrayList>("messages");
-        const auto row = [](const char *name, const Properties &properties, const QByteArray &payload, const QByteArrayList &messages) {
+        const auto row = [](const char *name, const Properties &properties,
+                            const QByteArray &payload, const QByteArrayList &messages) {
             QTest::newRow(name) << properties << payload << messages;
         };
 
         row("the case xml_batch_level", byLevel(2),
-            "<all xmlns=\"urn:d\" xmlns:q=\"urn:q\"><a><x i=\"1\"/><x i=\"2\">t</x></a>text<q:b q:y=\"1\"><z/></q:b></all>",
-            {"<x i=\"1\" xmlns=\"urn:d\"/>\n", "<x i=\"2\" xmlns=\"urn:d\">t</x>\n", "<z xmlns=\"urn:d\"/>\n"});
+            "<all xmlns=\"urn:d\" xmlns:q=\"urn:q\"><a><x i=\"1\"/><x i=\"2\">t</x></a>text<q:b "
+            "q:y=\"1\"><z/></q:b></all>",
+            {"<x i=\"1\" xmlns=\"urn:d\"/>\n", "<x i=\"2\" xmlns=\"urn:d\">t</x>\n",
+             "<z xmlns=\"urn:d\"/>\n"});
         row("level 1", byLevel(1), "<r><a>1</a><b/></r>", {"<a>1</a>\n", "<b/>\n"});
-        row("level 0", byLevel(0), "<?xml version=\"1.0\"?>\n<!-- c --><r><a/></r>\n", {"<r>\n    <a/>\n</r>\n"});
+        row("level 0", byLevel(0), "<?xml version=\"1.0\"?>\n<!-- c --><r><a/></r>\n",
+            {"<r>\n    <a/>\n</r>\n"});
         row("level that is not reached", byLevel(3), "<r><a><b/></a></r>", {});
-        row("name in any namespace", byName("rec"), "<r xmlns:q=\"urn:q\"><rec>1</rec><q:rec a=\"b\">2</q:rec><other/></r>",
+        row("name in any namespace", byName("rec"),
+            "<r xmlns:q=\"urn:q\"><rec>1</rec><q:rec a=\"b\">2</q:rec><other/></r>",
             {"<rec>1</rec>\n", "<q:rec a=\"b\" xmlns:q=\"urn:q\">2</q:rec>\n"});
-        row("nested matches", byName("n"), "<r><n id=\"1\"><n id=\"2\"/><m><n id=\"3\"/></m></n></r>",
-            {"<n id=\"1\">\n    <n id=\"2\"/>\n    <m>\n        <n id=\"3\"/>\n    </m>\n</n>\n", "<n id=\"2\"/>\n", "<n id=\"3\"/>\n"});
+        row("nested matches", byName("n"),
+            "<r><n id=\"1\"><n id=\"2\"/><m><n id=\"3\"/></m></n></r>",
+            {"<n id=\"1\">\n    <n id=\"2\"/>\n    <m>\n        <n id=\"3\"/>\n    </m>\n</n>\n",
+             "<n id=\"2\"/>\n", "<n id=\"3\"/>\n"});
         row("the root itself", byName("r"), "<r/>", {"<r/>\n"});
         row("no match", byName("nope"), "<r><a/></r>", {});
         row("blank", byName("a"), " \n\t ", {});
         row("empty", byName("a"), "", {});
-        row("text of every kind", byLevel(1), "<r><a b=\"&lt;&quot;&#10;&amp;'\">x &lt; y &gt; z &amp; \xc3\xa4 \xf0\x9f\x98\x80<![CDATA[<raw>]]></a></r>",
-            {"<a b=\"&lt;&quot;&#10;&amp;'\">x &lt; y &gt; z &amp; \xc3\xa4 \xf0\x9f\x98\x80<![CDATA[<raw>]]></a>\n"});
-        row("mixed content stays in its line", byLevel(1), "<r><p>some <b>bold</b> text</p></r>", {"<p>some <b>bold</b> text</p>\n"});
-        row("blanks between elements go", byLevel(1), "<r>\n  <a>\n\n    <b/>\n    <c> </c>\n  </a>\n</r>", {"<a>\n    <b/>\n    <c> </c>\n</a>\n"});
-        row("comment and instruction", byLevel(1), "<r><a><!-- c --><?t d?><b/></a></r>", {"<a>\n    <!-- c -->\n    <?t d?>\n    <b/>\n</a>\n"});
-        row("declared encoding means nothing any more", byLevel(1), "<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?><r><a>\xc3\xa4</a></r>", {"<a>\xc3\xa4</a>\n"});
-        row("declarations of the part", byLevel(1), "<r xmlns:p=\"urn:p\"><a xmlns=\"urn:1\" p:x=\"1\"><b xmlns=\"\"/><p:c/></a></r>",
-            {"<a xmlns=\"urn:1\" xmlns:p=\"urn:p\" p:x=\"1\">\n    <b xmlns=\"\"/>\n    <p:c/>\n</a>\n"});
+        row("text of every kind", byLevel(1),
+            "<r><a b=\"&lt;&quot;&#10;&amp;'\">x &lt; y &gt; z &amp; \xc3\xa4 "
+            "\xf0\x9f\x98\x80<![CDATA[<raw>]]></a></r>",
+            {"<a b=\"&lt;&quot;&#10;&amp;'\">x &lt; y &gt; z &amp; \xc3\xa4 "
+             "\xf0\x9f\x98\x80<![CDATA[<raw>]]></a>\n"});
+        row("mixed content stays in its line", byLevel(1), "<r><p>some <b>bold</b> text</p></r>",
+            {"<p>some <b>bold</b> text</p>\n"});
+        row("blanks between elements go", byLevel(1),
+            "<r>\n  <a>\n\n    <b/>\n    <c> </c>\n  </a>\n</r>",
+            {"<a>\n    <b/>\n    <c> </c>\n</a>\n"});
+        row("comment and instruction", byLevel(1), "<r><a><!-- c --><?t d?><b/></a></r>",
+            {"<a>\n    <!-- c -->\n    <?t d?>\n    <b/>\n</a>\n"});
+        row("declared encoding means nothing any more", byLevel(1),
+            "<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?><r><a>\xc3\xa4</a></r>",
+            {"<a>\xc3\xa4</a>\n"});
+        row("declarations of the part", byLevel(1),
+            "<r xmlns:p=\"urn:p\"><a xmlns=\"urn:1\" p:x=\"1\"><b xmlns=\"\"/><p:c/></a></r>",
+            {"<a xmlns=\"urn:1\" xmlns:p=\"urn:p\" p:x=\"1\">\n    <b xmlns=\"\"/>\n    "
+             "<p:c/>\n</a>\n"});
         row("CRLF and CR", byLevel(1), "<r>\r\n<a>1\r\n2\r3</a>\r\n</r>\r\n", {"<a>1\n2\n3</a>\n"});
 
         row("query: path", byQuery("/r/a"), "<r><a>1</a><b><a>2</a></b></r>", {"<a>1</a>\n"});
-        row("query: anywhere", byQuery("//a"), "<r><a>1</a><b><a>2</a></b></r>", {"<a>1</a>\n", "<a>2</a>\n"});
+        row("query: anywhere", byQuery("//a"), "<r><a>1</a><b><a>2</a></b></r>",
+            {"<a>1</a>\n", "<a>2</a>\n"});
         row("query: text", byQuery("//a/text()"), "<r><a>1 &amp; 2</a></r>", {"1 &amp; 2"});
         row("query: the document", byQuery("/"), "<r/>", {"<r/>\n"});
     }
@@ -74,7 +95,7 @@ private Q_SLOTS:
         QFETCH(Properties, properties);
         QFETCH(QByteArray, payload);
         QFETCH(QByteArrayList, messages);
-        const auto format = formatOf(QStringLiteral("XML"), properties);
+        const auto format = formatOf(u"XML"_s, properties);
         QVERIFY2(format.ok(), format.ok() ? "" : qPrintable(format.error().message));
         QVERIFY(!format->splitsConnections);
         compareSplit(*format, payload, BatchOrigin::Payload, messages);
@@ -85,7 +106,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("query");
         QTest::addColumn<QByteArray>("found"); // the ids
-        const auto row = [](const char *query, const char *found) { QTest::newRow(query) << QByteArray(query) << QByteArray(found); };
+        const auto row = [](const char *query, const char *found) {
+            QTest::newRow(query) << QByteArray(query) << QByteArray(found);
+        };
         row("//item", "1 2 3 4");
         row("/list/item", "1 2 4");
         row("/list/*", "1 2 g 4");
@@ -127,9 +150,12 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, query);
         QFETCH(QByteArray, found);
-        const QByteArray document = "<list id='l'><item id='1' kind='a'><name>one</name></item><item id='2' kind='b'><name>two</name></item>"
-                                    "<group id='g'><item id='3' kind='a'><name>three</name></item><q:other xmlns:q='urn:q' id='o'/></group><item id='4'/></list>";
-        const auto format = formatOf(QStringLiteral("XML"), byQuery(query));
+        const QByteArray document =
+            "<list id='l'><item id='1' kind='a'><name>one</name></item><item id='2' "
+            "kind='b'><name>two</name></item>"
+            "<group id='g'><item id='3' kind='a'><name>three</name></item><q:other xmlns:q='urn:q' "
+            "id='o'/></group><item id='4'/></list>";
+        const auto format = formatOf(u"XML"_s, byQuery(query));
         QVERIFY2(format.ok(), format.ok() ? "" : qPrintable(format.error().message));
         MemorySource source(document);
         QByteArrayList ids;
@@ -146,7 +172,8 @@ private Q_SLOTS:
         QTest::addColumn<Properties>("properties");
         QTest::addColumn<QString>("problem");
         const auto row = [](const Properties &properties, const char *problem) {
-            QTest::newRow(problem) << properties << QStringLiteral("XML property batchProperties/") + QLatin1String(problem);
+            QTest::newRow(problem)
+                << properties << u"XML property batchProperties/"_s + QLatin1String(problem);
         };
         row({}, "elementName: no element name was set");
         row(byLevel(-1), "level: it must be from 0 to 999");
@@ -154,57 +181,76 @@ private Q_SLOTS:
         row(byQuery(""), "query: a name is missing, at character 1 of \"\"");
         row(byQuery("//a["), "query: a name is missing, at character 5 of \"//a[\"");
         row(byQuery("//a[1"), "query: a ] is missing, at character 6 of \"//a[1\"");
-        row(byQuery("//q:a"), "query: prefixes have no meaning here; use local-name(), at character 4 of \"//q:a\"");
-        row(byQuery("id('a')"), "query: the function id() is not known, at character 3 of \"id('a')\"");
-        row(byQuery("count()"), "query: count() has the wrong number of arguments, at character 8 of \"count()\"");
+        row(byQuery("//q:a"),
+            "query: prefixes have no meaning here; use local-name(), at character 4 of \"//q:a\"");
+        row(byQuery("id('a')"),
+            "query: the function id() is not known, at character 3 of \"id('a')\"");
+        row(byQuery("count()"),
+            "query: count() has the wrong number of arguments, at character 8 of \"count()\"");
         row(byQuery("$x"), "query: there are no variables, at character 1 of \"$x\"");
         row(byQuery("//a b"), "query: this was not expected, at character 5 of \"//a b\"");
-        row(byQuery("following::a"), "query: the axis following is not known, at character 12 of \"following::a\"");
+        row(byQuery("following::a"),
+            "query: the axis following is not known, at character 12 of \"following::a\"");
         row(byQuery(QByteArray(1000, '(')), "query: it is nested too deeply");
     }
     void whatIsWrongIsRefusedAtDeploy()
     {
         QFETCH(Properties, properties);
         QFETCH(QString, problem);
-        const auto format = formatOf(QStringLiteral("XML"), properties);
+        const auto format = formatOf(u"XML"_s, properties);
         QVERIFY(!format);
         QVERIFY2(format.error().message.startsWith(problem), qPrintable(format.error().message));
     }
 
     void whatIsNotWellFormedFailsTheBatchWhereItIs()
     {
-        const auto format = formatOf(QStringLiteral("XML"), byLevel(1));
+        const auto format = formatOf(u"XML"_s, byLevel(1));
         MemorySource open("<r><a/><b></r>");
         QByteArrayList messages = split(*format, open, BatchOrigin::Payload);
         QCOMPARE(messages.size(), 2);
         QCOMPARE(messages[0], QByteArray("<a/>\n"));
-        QVERIFY2(messages[1].startsWith("<The XML of the batch is not well formed at line 1, column"), messages[1].constData());
+        QVERIFY2(
+            messages[1].startsWith("<The XML of the batch is not well formed at line 1, column"),
+            messages[1].constData());
 
-        for (const QByteArray &text : {QByteArray("<r><a/>"), QByteArray("no xml"), QByteArray("<r/><r/>"), QByteArray("<r><q:a/></r>"), QByteArray("<r>&nope;</r>")}) {
+        for (const QByteArray &text :
+             {QByteArray("<r><a/>"), QByteArray("no xml"), QByteArray("<r/><r/>"),
+              QByteArray("<r><q:a/></r>"), QByteArray("<r>&nope;</r>")}) {
             MemorySource source(text);
-            messages = split(*formatOf(QStringLiteral("XML"), byQuery("//a")), source, BatchOrigin::Payload);
+            messages = split(*formatOf(u"XML"_s, byQuery("//a")), source, BatchOrigin::Payload);
             QCOMPARE(messages.size(), 1);
-            QVERIFY2(messages[0].startsWith("<The XML of the batch is not well formed"), messages[0].constData());
+            QVERIFY2(messages[0].startsWith("<The XML of the batch is not well formed"),
+                     messages[0].constData());
         }
         MemorySource doctype("<!DOCTYPE r [<!ENTITY e 'x'>]><r><a>&e;</a></r>");
-        QCOMPARE(split(*format, doctype, BatchOrigin::Payload), QByteArrayList{"<The XML of the batch has a DOCTYPE, which is not allowed>"});
-        MemorySource deep("<r>" + QByteArray("<a>").repeated(5000) + QByteArray("</a>").repeated(5000) + "</r>");
-        QCOMPARE(split(*format, deep, BatchOrigin::Payload), QByteArrayList{"<The XML of the batch is nested deeper than 1000 elements>"});
-        FailingSource broken("<r><a/><b>", QStringLiteral("gone"));
-        QCOMPARE(split(*format, broken, BatchOrigin::Payload), QByteArrayList({"<a/>\n", "<gone>"}));
+        QCOMPARE(split(*format, doctype, BatchOrigin::Payload),
+                 QByteArrayList{"<The XML of the batch has a DOCTYPE, which is not allowed>"});
+        MemorySource deep("<r>" + QByteArray("<a>").repeated(5000)
+                          + QByteArray("</a>").repeated(5000) + "</r>");
+        QCOMPARE(split(*format, deep, BatchOrigin::Payload),
+                 QByteArrayList{"<The XML of the batch is nested deeper than 1000 elements>"});
+        FailingSource broken("<r><a/><b>", u"gone"_s);
+        QCOMPARE(split(*format, broken, BatchOrigin::Payload),
+                 QByteArrayList({"<a/>\n", "<gone>"}));
     }
 
-    // Found by the fuzzer: Qt's reader takes the end of a piece behind the root for that of the document.
+    // Found by the fuzzer: Qt's reader takes the end of a piece behind the root for that of the
+    // document.
     void junkBehindTheRootFailsTheBatchWhereverPiecesEnd()
     {
-        const auto format = formatOf(QStringLiteral("XML"), byLevel(1));
-        for (const QByteArray &text : {QByteArray("<r><a/></r><r/>"), QByteArray("<r><a/></r> junk"), QByteArray("<r><a/></r></r>"), QByteArray("<r><a/></r>\n<!")}) {
+        const auto format = formatOf(u"XML"_s, byLevel(1));
+        for (const QByteArray &text :
+             {QByteArray("<r><a/></r><r/>"), QByteArray("<r><a/></r> junk"),
+              QByteArray("<r><a/></r></r>"), QByteArray("<r><a/></r>\n<!")}) {
             PieceSource pieces(text, 1, 1);
             const QByteArrayList messages = split(*format, pieces, BatchOrigin::Payload);
             QCOMPARE(messages.size(), 2);
-            QVERIFY2(messages[1].startsWith("<The XML of the batch is not well formed"), messages[1].constData());
+            QVERIFY2(messages[1].startsWith("<The XML of the batch is not well formed"),
+                     messages[1].constData());
         }
-        for (const QByteArray &text : {QByteArray("<r><a/></r>\n<!-- c -->\n"), QByteArray("<r><a/></r> \n "), QByteArray("<r><a/></r><?i?>")}) {
+        for (const QByteArray &text :
+             {QByteArray("<r><a/></r>\n<!-- c -->\n"), QByteArray("<r><a/></r> \n "),
+              QByteArray("<r><a/></r><?i?>")}) {
             PieceSource pieces(text, 1, 1);
             QCOMPARE(split(*format, pieces, BatchOrigin::Payload), QByteArrayList{"<a/>\n"});
         }
@@ -213,15 +259,18 @@ private Q_SLOTS:
     void aQueryThatGivesNoNodesFails()
     {
         MemorySource source("<r/>");
-        QCOMPARE(split(*formatOf(QStringLiteral("XML"), byQuery("count(//r)")), source, BatchOrigin::Payload),
-                 QByteArrayList{"<The XPath query cannot be evaluated: nodes are needed where there are none>"});
+        QCOMPARE(
+            split(*formatOf(u"XML"_s, byQuery("count(//r)")), source, BatchOrigin::Payload),
+            QByteArrayList{
+                "<The XPath query cannot be evaluated: nodes are needed where there are none>"});
     }
 
-    // What a splitter has read shows in how far its source was read: no further ahead than a piece or two.
+    // What a splitter has read shows in how far its source was read: no further ahead than a piece
+    // or two.
     void onePartIsReadAtATime()
     {
         const QByteArray part = "<a>" + QByteArray(1000, 'x') + "</a>";
-        const auto format = formatOf(QStringLiteral("XML"), byName("a"));
+        const auto format = formatOf(u"XML"_s, byName("a"));
         CountingSource source("<r>" + part.repeated(4000) + "</r>");
         const auto splitter = format->createSplitter({source});
         for (qint64 count = 1;; ++count) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Events reach whoever asked for their kind, in order, and nobody who publishes waits for them.
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/events/event_bus.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -77,22 +78,23 @@ private Q_SLOTS:
         EventBus bus;
         Collector servers;
         std::atomic<int> errors = 0;
-        auto first = bus.listen(QStringLiteral("first"), {EventKind::Server}, servers.handler());
-        auto second = bus.listen(QStringLiteral("second"), {EventKind::Error, EventKind::DeployedState}, [&errors](const EventBus::Events &events) -> Result<void> {
-            errors += int(events.size());
-            return {};
-        });
-        bus.publish(named(QStringLiteral("a")));
+        auto first = bus.listen(u"first"_s, {EventKind::Server}, servers.handler());
+        auto second = bus.listen(u"second"_s, {EventKind::Error, EventKind::DeployedState},
+                                 [&errors](const EventBus::Events &events) -> Result<void> {
+                                     errors += int(events.size());
+                                     return {};
+                                 });
+        bus.publish(named(u"a"_s));
         bus.publish(ErrorEvent());
-        bus.publish(named(QStringLiteral("b")));
+        bus.publish(named(u"b"_s));
         bus.publish(DeployedStateEvent());
         bus.publish(MessageCountEvent()); // nobody's
-        bus.publish(named(QStringLiteral("c")));
+        bus.publish(named(u"c"_s));
         first.reset(); // what has come is handled before it goes
         second.reset();
-        QCOMPARE(servers.names(), QStringList({QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("c")}));
+        QCOMPARE(servers.names(), QStringList({u"a"_s, u"b"_s, u"c"_s}));
         QCOMPARE(errors.load(), 2);
-        bus.publish(named(QStringLiteral("d"))); // and nothing after
+        bus.publish(named(u"d"_s)); // and nothing after
         QCOMPARE(servers.names().size(), 3);
     }
 
@@ -101,9 +103,9 @@ private Q_SLOTS:
         EventBus bus;
         Collector stuck, other;
         stuck.close();
-        auto first = bus.listen(QStringLiteral("stuck"), {EventKind::Server}, stuck.handler(), 10);
-        auto second = bus.listen(QStringLiteral("other"), {EventKind::Server}, other.handler(), 1000);
-        bus.publish(named(QStringLiteral("first")));
+        auto first = bus.listen(u"stuck"_s, {EventKind::Server}, stuck.handler(), 10);
+        auto second = bus.listen(u"other"_s, {EventKind::Server}, other.handler(), 1000);
+        bus.publish(named(u"first"_s));
         stuck.waitForCall(); // it holds the first one; ten more may wait
         for (int i = 0; i < 50; ++i)
             bus.publish(named(QString::number(i)));
@@ -112,18 +114,18 @@ private Q_SLOTS:
         stuck.open();
         first.reset();
         QCOMPARE(stuck.names().size(), 11); // the rest was dropped, newest first
-        QCOMPARE(stuck.names().last(), QStringLiteral("9"));
+        QCOMPARE(stuck.names().last(), u"9"_s);
     }
 
     void aListenerThatFailsGoesOn()
     {
         EventBus bus;
         Collector failing;
-        failing.outcome = Error{ErrorCode::Io, QStringLiteral("no")};
-        auto listener = bus.listen(QStringLiteral("failing"), {EventKind::Server}, failing.handler());
-        bus.publish(named(QStringLiteral("a")));
+        failing.outcome = Error{ErrorCode::Io, u"no"_s};
+        auto listener = bus.listen(u"failing"_s, {EventKind::Server}, failing.handler());
+        bus.publish(named(u"a"_s));
         failing.waitForCall();
-        bus.publish(named(QStringLiteral("b")));
+        bus.publish(named(u"b"_s));
         listener.reset();
         QCOMPARE(failing.names().size(), 2);
     }
@@ -132,24 +134,29 @@ private Q_SLOTS:
     {
         EventBus bus;
         Collector servers;
-        auto log = bus.listen(QStringLiteral("log"), {EventKind::Server}, servers.handler());
-        auto alerts = bus.listen(QStringLiteral("alerts"), {EventKind::Error}, [&bus](const EventBus::Events &) -> Result<void> {
-            bus.publish(named(QStringLiteral("Alert Dispatched")));
-            return {};
-        });
+        auto log = bus.listen(u"log"_s, {EventKind::Server}, servers.handler());
+        auto alerts = bus.listen(u"alerts"_s, {EventKind::Error},
+                                 [&bus](const EventBus::Events &) -> Result<void> {
+                                     bus.publish(named(u"Alert Dispatched"_s));
+                                     return {};
+                                 });
         bus.publish(ErrorEvent());
         alerts.reset();
         log.reset();
-        QCOMPARE(servers.names(), QStringList{QStringLiteral("Alert Dispatched")});
+        QCOMPARE(servers.names(), QStringList{u"Alert Dispatched"_s});
     }
 
     void namesOfTypes()
     {
         for (int i = 0; i <= int(ErrorEventType::UndeployScript); ++i)
-            QCOMPARE(errorEventTypeFromName(errorEventTypeName(ErrorEventType(i))), std::optional(ErrorEventType(i)));
-        QVERIFY(!errorEventTypeFromName(QStringLiteral("TRANSFORMERS")));
-        QCOMPARE(errorMessageLine(QStringLiteral("Transformer error\nERROR SOURCE:\tstep 1\nERROR MESSAGE:\tTypeError: x\n at y")), QStringLiteral("TypeError: x"));
-        QCOMPARE(errorMessageLine(QStringLiteral("Connection refused\nmore")), QStringLiteral("Connection refused"));
+            QCOMPARE(errorEventTypeFromName(errorEventTypeName(ErrorEventType(i))),
+                     std::optional(ErrorEventType(i)));
+        QVERIFY(!errorEventTypeFromName(u"TRANSFORMERS"_s));
+        QCOMPARE(
+            errorMessageLine(
+                u"Transformer error\nERROR SOURCE:\tstep 1\nERROR MESSAGE:\tTypeError: x\n at y"_s),
+            u"TypeError: x"_s);
+        QCOMPARE(errorMessageLine(u"Connection refused\nmore"_s), u"Connection refused"_s);
         QCOMPARE(kindOf(Event(ServerEvent())), EventKind::Server);
         QCOMPARE(kindOf(Event(MessageCountEvent())), EventKind::MessageCount);
     }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// What the fuzzers of data types share. They are libFuzzer programs, built with the preset "fuzz" (clang): any bytes are to end
-// with a value or an error, and no sanitizer may speak up.
+// What the fuzzers of data types share. They are libFuzzer programs, built with the preset "fuzz"
+// (clang): any bytes are to end with a value or an error, and no sanitizer may speak up.
 //
-//   cmake --preset fuzz && cmake --build --preset fuzz && build/fuzz/tests/fuzz_hl7 -max_total_time=60
+//   cmake --preset fuzz && cmake --build --preset fuzz && build/fuzz/tests/fuzz_hl7
+//   -max_total_time=60
 
 #include "engine/datatype/data_type.h"
 #include "tests/support/batch_sources.h"
@@ -56,11 +57,14 @@ inline void tryAll(const DataType &type, const QByteArray &input)
     Response reply;
     reply.status = MessageStatus::Sent;
     reply.message = input;
-    require(type.validateResponse(reply, input, [](const QString &) { return Value(); }, unchanged).message == input);
+    require(type.validateResponse(
+                    reply, input, [](const QString &) { return Value(); }, unchanged)
+                .message
+            == input);
 }
 
-// The messages, up to an error if there is one: comments behind an XML document are looked into only where they come in one
-// piece with the end of its root.
+// The messages, up to an error if there is one: comments behind an XML document are looked into
+// only where they come in one piece with the end of its root.
 inline QByteArrayList split(const BatchFormat &format, ByteSource &source)
 {
     const auto splitter = format.createSplitter({source, BatchOrigin::Payload, 0});
@@ -75,7 +79,10 @@ inline QByteArrayList split(const BatchFormat &format, ByteSource &source)
 
 inline BatchFormat splitBy(const char *type, const Properties &properties = {})
 {
-    return DataTypeRegistry().find(QString::fromLatin1(type))->batchFormat(treeOf(properties)).value();
+    return DataTypeRegistry()
+        .find(QString::fromLatin1(type))
+        ->batchFormat(treeOf(properties))
+        .value();
 }
 
 // A payload in pieces is split as the whole one is.

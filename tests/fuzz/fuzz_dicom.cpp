@@ -16,7 +16,8 @@ void tryFile(const DataType &type, const QByteArray &file)
 
 } // namespace
 
-// The first byte says what the rest is: a whole file, XML, or a data set in one of the transfer syntaxes.
+// The first byte says what the rest is: a whole file, XML, or a data set in one of the transfer
+// syntaxes.
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const auto type = fuzz::make("DICOM");

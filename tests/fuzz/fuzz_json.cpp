@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// JSON messages are passed on as they are, and parsed by scripts; the JSON that the engine reads itself are the stored maps.
+// JSON messages are passed on as they are, and parsed by scripts; the JSON that the engine reads
+// itself are the stored maps.
 
 #include "tests/fuzz/fuzz_data_type.h"
 

@@ -21,7 +21,10 @@ void require(bool holds)
 class Runtime
 {
 public:
-    Runtime() : m_runtime(JS_NewRuntime()), m_context(JS_NewContext(m_runtime)) { installE4x(m_context, m_limits); }
+    Runtime() : m_runtime(JS_NewRuntime()), m_context(JS_NewContext(m_runtime))
+    {
+        installE4x(m_context, m_limits);
+    }
     ~Runtime()
     {
         JS_FreeContext(m_context);
@@ -33,7 +36,9 @@ public:
     // Whatever comes out is JavaScript or none; QuickJS must take it either way.
     void compile(const QByteArray &source)
     {
-        JS_FreeValue(m_context, JS_Eval(m_context, source.constData(), size_t(source.size()), "fuzz", JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
+        JS_FreeValue(m_context,
+                     JS_Eval(m_context, source.constData(), size_t(source.size()), "fuzz",
+                             JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
         JS_FreeValue(m_context, JS_GetException(m_context));
     }
 

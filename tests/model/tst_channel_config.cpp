@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/model/channel_config.h"
+#include "tests/support/test_main.h"
 
 #include <QTest>
 
@@ -23,7 +24,8 @@ private Q_SLOTS:
 
 void TestChannelConfig::chains_data() // decision O14
 {
-    // Destinations: their number, '|' before one that starts a chain, '-' after one that is disabled.
+    // Destinations: their number, '|' before one that starts a chain, '-' after one that is
+    // disabled.
     QTest::addColumn<QString>("destinations");
     QTest::addColumn<QString>("chains");
     const auto row = [](const char *title, const char *destinations, const char *chains) {
@@ -37,7 +39,8 @@ void TestChannelConfig::chains_data() // decision O14
     row("first starts a chain", "|1 2", "1:1.1 2:1.2");
     row("ids out of order", "4 |2 7", "4:1.1 | 2:2.1 7:2.2");
     row("disabled in the middle", "1 2- 3", "1:1.1 3:1.2");
-    row("disabled one starts a chain", "1 |2- 3", "1:1.1 | 3:2.1"); // the reference would join 3 to 1
+    row("disabled one starts a chain", "1 |2- 3",
+        "1:1.1 | 3:2.1"); // the reference would join 3 to 1
     row("empty chain dropped", "1 |2- |3", "1:1.1 | 3:2.1");
     row("first chain empty", "1- |2", "2:1.1");
     row("all disabled", "1- |2-", "");
@@ -59,7 +62,7 @@ void TestChannelConfig::chains()
     for (const auto &chain : destinationChains(channel)) {
         QStringList places;
         for (const ChainPosition &place : chain)
-            places += QStringLiteral("%1:%2.%3").arg(place.metaDataId).arg(place.chainId).arg(place.orderId);
+            places += u"%1:%2.%3"_s.arg(place.metaDataId).arg(place.chainId).arg(place.orderId);
         found += places.join(QLatin1Char(' '));
     }
     QCOMPARE(found.join(QLatin1String(" | ")), chains);
@@ -80,7 +83,7 @@ void TestChannelConfig::findsConnectors()
 void TestChannelConfig::defaultSettings()
 {
     PropertyTree properties;
-    QCOMPARE(SourceSettings::from(properties).responseVariable, QStringLiteral("None"));
+    QCOMPARE(SourceSettings::from(properties).responseVariable, u"None"_s);
     QCOMPARE(DestinationSettings::from(properties).retryIntervalMillis, 10000);
     properties.set("sourceConnectorProperties/processingThreads", "0");
     properties.set("sourceConnectorProperties/respondAfterProcessing", " false\n");
@@ -102,11 +105,11 @@ void TestChannelConfig::propertyTree()
     QCOMPARE(tree.children.size(), size_t(1));
     QCOMPARE(tree.value("a/b"), "\n 6 \n");
     QCOMPARE(tree.number("a/b", 0), 6);
-    QCOMPARE(tree.trimmed("a/b"), QStringLiteral("6"));
+    QCOMPARE(tree.trimmed("a/b"), u"6"_s);
     QVERIFY(tree.flag("a/c", false));
     QVERIFY(tree.flag("a/x", true));
     QCOMPARE(tree.number("a/c", 7), 7);
-    QCOMPARE(tree.string("a/x", QStringLiteral("fallback")), QStringLiteral("fallback"));
+    QCOMPARE(tree.string("a/x", u"fallback"_s), u"fallback"_s);
     QCOMPARE(tree.attribute("class"), "c");
     QCOMPARE(tree.attribute("version"), "");
     QVERIFY(!tree.find("a/b/c"));

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The order in which channels are deployed and stopped because of what they depend on (spec/engine.md section 13).
-#include "tests/support/test_main.h"
+// The order in which channels are deployed and stopped because of what they depend on
+// (spec/engine.md section 13).
+#include "engine/base/literals.h"
 #include "engine/model/channel_dependencies.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -36,7 +38,7 @@ QString planText(const ChannelDependencies::Plan &plan)
     QStringList parts{joined(plan.unordered)};
     for (const auto &tier : plan.tiers)
         parts << joined(tier);
-    return parts.join(QStringLiteral(" | "));
+    return parts.join(u" | "_s);
 }
 
 } // namespace
@@ -57,14 +59,18 @@ private Q_SLOTS:
                 config.dependencyIds.push_back(need);
             return config;
         };
-        const auto saved = [](const ChannelConfig &config) { return std::make_shared<const ChannelConfig>(config); };
-        const std::vector others{saved(channel("a", {QStringLiteral("b")})), saved(channel("b", {QStringLiteral("c")})), saved(channel("c", {QStringLiteral("b")}))};
+        const auto saved = [](const ChannelConfig &config) {
+            return std::make_shared<const ChannelConfig>(config);
+        };
+        const std::vector others{saved(channel("a", {u"b"_s})), saved(channel("b", {u"c"_s})),
+                                 saved(channel("c", {u"b"_s}))};
         QCOMPARE(describeDependencyCycle(channel("c", {}), others), QString());
-        QCOMPARE(describeDependencyCycle(channel("c", {QStringLiteral("a")}), others), QStringLiteral("A \u2192 B \u2192 C \u2192 A"));
+        QCOMPARE(describeDependencyCycle(channel("c", {u"a"_s}), others),
+                 u"A \u2192 B \u2192 C \u2192 A"_s);
         ChannelConfig needed = channel("c", {});
-        needed.dependentIds = {QStringLiteral("c")};
-        QCOMPARE(describeDependencyCycle(needed, others), QStringLiteral("C \u2192 C"));
-        QCOMPARE(describeDependencyCycle(channel("d", {QStringLiteral("gone")}), {}), QString());
+        needed.dependentIds = {u"c"_s};
+        QCOMPARE(describeDependencyCycle(needed, others), u"C \u2192 C"_s);
+        QCOMPARE(describeDependencyCycle(channel("d", {u"gone"_s}), {}), QString());
     }
 
     void plans_data()
@@ -73,8 +79,10 @@ private Q_SLOTS:
         QTest::addColumn<QString>("asked");
         QTest::addColumn<QString>("up");
         QTest::addColumn<QString>("down");
-        const auto row = [](const char *name, const char *edges, const char *asked, const char *up, const char *down) {
-            QTest::newRow(name) << QString::fromLatin1(edges) << QString::fromLatin1(asked) << QString::fromLatin1(up) << QString::fromLatin1(down);
+        const auto row = [](const char *name, const char *edges, const char *asked, const char *up,
+                            const char *down) {
+            QTest::newRow(name) << QString::fromLatin1(edges) << QString::fromLatin1(asked)
+                                << QString::fromLatin1(up) << QString::fromLatin1(down);
         };
         row("none", "", "a b", "a b", "a b");
         row("pair", "a>b", "a b c", "c | b | a", "c | a | b");
@@ -94,18 +102,22 @@ private Q_SLOTS:
         QFETCH(QString, asked);
         const QStringList ids = asked.split(QLatin1Char(' '));
         const ChannelDependencies all = dependenciesOf(edges);
-        QTEST(planText(all.plan({ids.begin(), ids.end()}, ChannelDependencies::Order::DependenciesFirst)), "up");
-        QTEST(planText(all.plan({ids.begin(), ids.end()}, ChannelDependencies::Order::DependentsFirst)), "down");
+        QTEST(planText(all.plan({ids.begin(), ids.end()},
+                                ChannelDependencies::Order::DependenciesFirst)),
+              "up");
+        QTEST(planText(
+                  all.plan({ids.begin(), ids.end()}, ChannelDependencies::Order::DependentsFirst)),
+              "down");
     }
 
     void cycles_data()
     {
         QTest::addColumn<QString>("edges");
         QTest::addColumn<QString>("cycle");
-        QTest::newRow("none") << QStringLiteral("a>b a>c b>d c>d") << QString();
-        QTest::newRow("itself") << QStringLiteral("a>a") << QStringLiteral("a a");
-        QTest::newRow("two") << QStringLiteral("a>b b>a") << QStringLiteral("a b a");
-        QTest::newRow("behind a line") << QStringLiteral("a>b b>c c>d d>b") << QStringLiteral("b c d b");
+        QTest::newRow("none") << u"a>b a>c b>d c>d"_s << QString();
+        QTest::newRow("itself") << u"a>a"_s << u"a a"_s;
+        QTest::newRow("two") << u"a>b b>a"_s << u"a b a"_s;
+        QTest::newRow("behind a line") << u"a>b b>c c>d d>b"_s << u"b c d b"_s;
     }
     void cycles()
     {
@@ -115,10 +127,10 @@ private Q_SLOTS:
 
     void relatives()
     {
-        const ChannelDependencies all = dependenciesOf(QStringLiteral("a>b b>c x>c"));
-        QCOMPARE(joined(all.dependenciesOf(QStringLiteral("a"))), QStringLiteral("b c"));
-        QCOMPARE(joined(all.dependentsOf(QStringLiteral("c"))), QStringLiteral("a b x"));
-        QCOMPARE(joined(all.dependentsOf(QStringLiteral("a"))), QString());
+        const ChannelDependencies all = dependenciesOf(u"a>b b>c x>c"_s);
+        QCOMPARE(joined(all.dependenciesOf(u"a"_s)), u"b c"_s);
+        QCOMPARE(joined(all.dependentsOf(u"c"_s)), u"a b x"_s);
+        QCOMPARE(joined(all.dependentsOf(u"a"_s)), QString());
     }
 };
 

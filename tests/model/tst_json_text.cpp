@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is written by hand must be what Qt's parser reads.
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/model/json_text.h"
+#include "tests/support/test_main.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -29,16 +30,17 @@ void TestJsonText::stringsAreRead_data()
 {
     QTest::addColumn<QString>("text");
     QTest::newRow("null") << QString();
-    QTest::newRow("plain") << QStringLiteral("MSH|^~&|");
-    QTest::newRow("quotes") << QStringLiteral("say \"hi\" \\ /");
+    QTest::newRow("plain") << u"MSH|^~&|"_s;
+    QTest::newRow("quotes") << u"say \"hi\" \\ /"_s;
     QString controls;
     for (char16_t c = 0; c < 0x20; ++c)
         controls += QChar(c);
     QTest::newRow("controls") << controls + QChar(0x7f);
-    QTest::newRow("two bytes") << QStringLiteral("M\u00fcller \u07ff");
-    QTest::newRow("three bytes") << QStringLiteral("\u0800 \u6f22\u5b57 \uffff");
+    QTest::newRow("two bytes") << u"M\u00fcller \u07ff"_s;
+    QTest::newRow("three bytes") << u"\u0800 \u6f22\u5b57 \uffff"_s;
     QTest::newRow("four bytes") << QString::fromUcs4(U"\U0001F600 \U00010000 \U0010FFFF");
-    QTest::newRow("lone surrogates") << QString(QChar(0xd83d)) + QLatin1Char('x') + QChar(0xde00) + QChar(0xd83d);
+    QTest::newRow("lone surrogates")
+        << QString(QChar(0xd83d)) + QLatin1Char('x') + QChar(0xde00) + QChar(0xd83d);
 }
 
 void TestJsonText::stringsAreRead()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/model/message_document.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -25,7 +26,7 @@ void TestMessageDocument::nothingIsLost()
     MessageDocument document;
     Message &message = document.message;
     message.messageId = 9'000'000'000'000'001;
-    message.channelId = QStringLiteral("c");
+    message.channelId = u"c"_s;
     message.processed = true;
     message.receivedDate = 1'700'000'000'123;
     message.originalId = 4;
@@ -35,7 +36,7 @@ void TestMessageDocument::nothingIsLost()
         row.messageId = message.messageId;
         row.channelId = message.channelId;
         row.metaDataId = connector;
-        row.connectorName = QStringLiteral("M\u00fcller \u2603");
+        row.connectorName = u"M\u00fcller \u2603"_s;
         row.status = connector == 0 ? MessageStatus::Transformed : MessageStatus::Queued;
         row.chainId = 3;
         row.orderId = 1;
@@ -43,19 +44,22 @@ void TestMessageDocument::nothingIsLost()
         row.receivedDate = 1;
         row.sendDate = 2;
         row.responseDate = 3;
-        row.raw = Content{QByteArray("\xff\x00\x80", 3), QStringLiteral("RAW")};
-        row.encoded = Content{"", QStringLiteral("HL7V2")};
+        row.raw = Content{QByteArray("\xff\x00\x80", 3), u"RAW"_s};
+        row.encoded = Content{"", u"HL7V2"_s};
         row.sent = Content{"<a>\r\n</a>", {}};
-        row.response = Response{MessageStatus::Error, "\xfe", QStringLiteral("s"), QStringLiteral("e")};
-        row.responseDataType = QStringLiteral("XML");
-        row.sourceMap.insert(QStringLiteral("list"), ValueList{Value(qint32(1)), Value(2.5)});
-        row.channelMap = {{QStringLiteral("int"), 5}, {QStringLiteral("long"), qint64(1) << 60}, {QStringLiteral("bytes"), QByteArray("\0\1", 2)},
-                          {QStringLiteral("date"), DateValue{77}}, {QStringLiteral("null"), Value()}};
-        row.metaData = {{QStringLiteral("MRN"), QStringLiteral("100001")}};
-        row.processingError = QStringLiteral("it\nfailed");
+        row.response = Response{MessageStatus::Error, "\xfe", u"s"_s, u"e"_s};
+        row.responseDataType = u"XML"_s;
+        row.sourceMap.insert(u"list"_s, ValueList{Value(qint32(1)), Value(2.5)});
+        row.channelMap = {{u"int"_s, 5},
+                          {u"long"_s, qint64(1) << 60},
+                          {u"bytes"_s, QByteArray("\0\1", 2)},
+                          {u"date"_s, DateValue{77}},
+                          {u"null"_s, Value()}};
+        row.metaData = {{u"MRN"_s, u"100001"_s}};
+        row.processingError = u"it\nfailed"_s;
         message.connectorMessages.push_back(std::move(row));
     }
-    document.attachments = {{QStringLiteral("a"), QStringLiteral("image/png"), QByteArray("\x89PNG\0", 5)}, {QStringLiteral("b"), {}, {}}};
+    document.attachments = {{u"a"_s, u"image/png"_s, QByteArray("\x89PNG\0", 5)}, {u"b"_s, {}, {}}};
 
     const QByteArray line = messageToDocument(document);
     QVERIFY(!line.contains('\n'));
@@ -67,24 +71,25 @@ void TestMessageDocument::nothingIsLost()
     QCOMPARE(back.originalId, message.originalId);
     QCOMPARE(back.importId, message.importId);
     QCOMPARE(back.receivedDate, message.receivedDate);
-    const ConnectorMessage &source = back.connectorMessages[0], &destination = back.connectorMessages[1];
+    const ConnectorMessage &source = back.connectorMessages[0],
+                           &destination = back.connectorMessages[1];
     QCOMPARE(source.raw->data, QByteArray("\xff\x00\x80", 3));
     QCOMPARE(source.sent->data, QByteArray("<a>\r\n</a>"));
     QVERIFY(source.encoded && source.encoded->data.isEmpty());
     QVERIFY(!source.transformed);
     QCOMPARE(source.response->message, QByteArray("\xfe"));
-    QCOMPARE(source.channelMap.value(QStringLiteral("long")).toText(), QString::number(qint64(1) << 60));
-    QVERIFY(source.channelMap.value(QStringLiteral("int")).get<qint32>());
-    QCOMPARE(source.channelMap.value(QStringLiteral("date")).get<DateValue>()->time, 77);
-    QCOMPARE(*source.channelMap.value(QStringLiteral("bytes")).get<QByteArray>(), QByteArray("\0\1", 2));
-    QCOMPARE(source.sourceMap.value(QStringLiteral("list")).list()->size(), 2u);
+    QCOMPARE(source.channelMap.value(u"long"_s).toText(), QString::number(qint64(1) << 60));
+    QVERIFY(source.channelMap.value(u"int"_s).get<qint32>());
+    QCOMPARE(source.channelMap.value(u"date"_s).get<DateValue>()->time, 77);
+    QCOMPARE(*source.channelMap.value(u"bytes"_s).get<QByteArray>(), QByteArray("\0\1", 2));
+    QCOMPARE(source.sourceMap.value(u"list"_s).list()->size(), 2u);
     QCOMPARE(destination.status, MessageStatus::Queued);
     QVERIFY(!destination.raw); // the source's Encoded, when it is stored again
     QVERIFY(destination.sourceMap.isEmpty());
-    QCOMPARE(destination.processingError, QStringLiteral("it\nfailed"));
+    QCOMPARE(destination.processingError, u"it\nfailed"_s);
     QCOMPARE(read->attachments.size(), 2u);
     QCOMPARE(read->attachments[0].content, QByteArray("\x89PNG\0", 5));
-    QCOMPARE(read->attachments[0].type, QStringLiteral("image/png"));
+    QCOMPARE(read->attachments[0].type, u"image/png"_s);
 }
 
 void TestMessageDocument::refusesWhatIsNoMessage_data()
@@ -94,8 +99,12 @@ void TestMessageDocument::refusesWhatIsNoMessage_data()
     QTest::newRow("no JSON") << QByteArray("<message/>") << int(ErrorCode::Invalid);
     QTest::newRow("other JSON") << QByteArray("{\"messageId\":1}") << int(ErrorCode::Invalid);
     QTest::newRow("newer") << QByteArray("{\"millraceMessage\":2}") << int(ErrorCode::Newer);
-    QTest::newRow("no source") << QByteArray("{\"millraceMessage\":1,\"connectorMessages\":[{\"metaDataId\":1,\"status\":\"SENT\"}]}") << int(ErrorCode::Invalid);
-    QTest::newRow("bad status") << QByteArray("{\"millraceMessage\":1,\"connectorMessages\":[{\"metaDataId\":0,\"status\":\"GONE\"}]}") << int(ErrorCode::Invalid);
+    QTest::newRow("no source") << QByteArray(
+        "{\"millraceMessage\":1,\"connectorMessages\":[{\"metaDataId\":1,\"status\":\"SENT\"}]}")
+                               << int(ErrorCode::Invalid);
+    QTest::newRow("bad status") << QByteArray(
+        "{\"millraceMessage\":1,\"connectorMessages\":[{\"metaDataId\":0,\"status\":\"GONE\"}]}")
+                                << int(ErrorCode::Invalid);
 }
 
 void TestMessageDocument::refusesWhatIsNoMessage()

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/model/content_type.h"
 #include "engine/model/storage_settings.h"
+#include "tests/support/test_main.h"
 
 #include <QTest>
 
@@ -9,7 +10,8 @@ namespace tst_storage_settings {
 
 using namespace millrace;
 
-// Each row of the seed's table "Message storage modes", with the decisions that change it (spec/engine.md section 2).
+// Each row of the seed's table "Message storage modes", with the decisions that change it
+// (spec/engine.md section 2).
 class TestStorageSettings : public QObject
 {
     Q_OBJECT
@@ -23,33 +25,47 @@ private Q_SLOTS:
 };
 
 using Flag = bool (*)(const StorageSettings &);
-Q_DECLARE_METATYPE(Flag)
 
 void TestStorageSettings::table_data()
 {
     QTest::addColumn<Flag>("flag");
-    QTest::addColumn<QString>("modes"); // yes or no for Development, Production, Raw, Metadata, Disabled
-    const auto row = [](const char *title, Flag flag, const char *modes) { QTest::newRow(title) << flag << QString::fromLatin1(modes); };
+    QTest::addColumn<QString>(
+        "modes"); // yes or no for Development, Production, Raw, Metadata, Disabled
+    const auto row = [](const char *title, Flag flag, const char *modes) {
+        QTest::newRow(title) << flag << QString::fromLatin1(modes);
+    };
     row("raw", [](const StorageSettings &s) { return s.storeRaw; }, "YYYNN");
     row("processed raw", [](const StorageSettings &s) { return s.storeProcessedRaw; }, "YNNNN");
     row("transformed", [](const StorageSettings &s) { return s.storeTransformed; }, "YNNNN");
     row("source encoded", [](const StorageSettings &s) { return s.storeSourceEncoded; }, "YYNNN");
-    row("destination encoded", [](const StorageSettings &s) { return s.storeDestinationEncoded; }, "YYNNN");
+    row(
+        "destination encoded", [](const StorageSettings &s) { return s.storeDestinationEncoded; },
+        "YYNNN");
     row("sent", [](const StorageSettings &s) { return s.storeSent; }, "YYNNN");
     row("response", [](const StorageSettings &s) { return s.storeResponse; }, "YYNNN");
-    row("response transformed", [](const StorageSettings &s) { return s.storeResponseTransformed; }, "YNNNN");
-    row("processed response", [](const StorageSettings &s) { return s.storeProcessedResponse; }, "YNNNN");
+    row(
+        "response transformed", [](const StorageSettings &s) { return s.storeResponseTransformed; },
+        "YNNNN");
+    row(
+        "processed response", [](const StorageSettings &s) { return s.storeProcessedResponse; },
+        "YNNNN");
     row("source response", [](const StorageSettings &s) { return s.storeSourceResponse; }, "YYNNN");
     row("maps", [](const StorageSettings &s) { return s.storeMaps; }, "YYNNN");
     row("source map (O1)", [](const StorageSettings &s) { return s.storeSourceMap; }, "YYYNN");
-    row("custom metadata columns", [](const StorageSettings &s) { return s.storeCustomMetaData; }, "YYYYN");
+    row(
+        "custom metadata columns", [](const StorageSettings &s) { return s.storeCustomMetaData; },
+        "YYYYN");
     row("attachments", [](const StorageSettings &s) { return s.storeAttachments; }, "YYYYN");
     row("message rows", [](const StorageSettings &s) { return s.enabled; }, "YYYYN");
     row("durable commits", [](const StorageSettings &s) { return s.durable; }, "YYNNN");
     row("durable raw write", [](const StorageSettings &s) { return s.rawDurable; }, "YYYNN");
     row("recovery on start", [](const StorageSettings &s) { return s.messageRecovery; }, "YYNNN");
-    row("source queue allowed", [](const StorageSettings &s) { return s.allowsSourceQueue(); }, "YYYNN");
-    row("destination queues allowed", [](const StorageSettings &s) { return s.allowsDestinationQueue(); }, "YYNNN");
+    row(
+        "source queue allowed", [](const StorageSettings &s) { return s.allowsSourceQueue(); },
+        "YYYNN");
+    row(
+        "destination queues allowed",
+        [](const StorageSettings &s) { return s.allowsDestinationQueue(); }, "YYNNN");
 }
 
 void TestStorageSettings::table()
@@ -67,8 +83,10 @@ void TestStorageSettings::contents_data()
     QTest::addColumn<ContentType>("type");
     QTest::addColumn<QString>("source");
     QTest::addColumn<QString>("destination");
-    const auto row = [](const char *title, ContentType type, const char *source, const char *destination) {
-        QTest::newRow(title) << type << QString::fromLatin1(source) << QString::fromLatin1(destination);
+    const auto row = [](const char *title, ContentType type, const char *source,
+                        const char *destination) {
+        QTest::newRow(title) << type << QString::fromLatin1(source)
+                             << QString::fromLatin1(destination);
     };
     row("raw", ContentType::Raw, "YYYNN", "YYYNN");
     row("processed raw", ContentType::ProcessedRaw, "YNNNN", "YNNNN");
@@ -96,7 +114,8 @@ void TestStorageSettings::contents()
     QString foundDestination;
     for (const StorageMode mode : allStorageModes) {
         foundSource += QLatin1Char(StorageSettings::forMode(mode).stores(type, true) ? 'Y' : 'N');
-        foundDestination += QLatin1Char(StorageSettings::forMode(mode).stores(type, false) ? 'Y' : 'N');
+        foundDestination += QLatin1Char(StorageSettings::forMode(mode).stores(type, false) ? 'Y'
+                                                                                           : 'N');
     }
     QCOMPARE(foundSource, source);
     QCOMPARE(foundDestination, destination);
@@ -108,7 +127,7 @@ void TestStorageSettings::names()
         QCOMPARE(storageModeFromName(storageModeName(mode)), mode);
         QCOMPARE(StorageSettings::forMode(mode).mode, mode);
     }
-    QCOMPARE(storageModeName(StorageMode::Raw), QStringLiteral("RAW"));
+    QCOMPARE(storageModeName(StorageMode::Raw), u"RAW"_s);
     QVERIFY(!storageModeFromName(u"raw"));
     QCOMPARE(int(StorageMode::Disabled), 1); // stored
     QCOMPARE(int(StorageMode::Development), 5);

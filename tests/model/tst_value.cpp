@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/model/response.h"
 #include "engine/model/value.h"
+#include "tests/support/test_main.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -14,14 +15,12 @@ namespace tst_value {
 
 using namespace millrace;
 
-Q_DECLARE_METATYPE(millrace::Value)
-
 namespace {
 
 class MarkUp : public ScriptObject
 {
 public:
-    QString text() const override { return QStringLiteral("<a/>"); }
+    QString text() const override { return u"<a/>"_s; }
 };
 
 Response reply(const QByteArray &message)
@@ -29,19 +28,19 @@ Response reply(const QByteArray &message)
     Response response;
     response.status = MessageStatus::Error;
     response.message = message;
-    response.statusMessage = QStringLiteral("why");
-    response.error = QStringLiteral("all of it");
+    response.statusMessage = u"why"_s;
+    response.error = u"all of it"_s;
     return response;
 }
 
 Value list()
 {
-    return ValueList{qint32(1), 2.5, QStringLiteral("a\"b"), Value(), true};
+    return ValueList{qint32(1), 2.5, u"a\"b"_s, Value(), true};
 }
 
 Value object() // not in the order of its names
 {
-    return ValueObject{{QStringLiteral("z"), 1.0}, {QStringLiteral("a"), ValueList{QStringLiteral("x")}}, {QStringLiteral("n"), std::nan("")}};
+    return ValueObject{{u"z"_s, 1.0}, {u"a"_s, ValueList{u"x"_s}}, {u"n"_s, std::nan("")}};
 }
 
 } // namespace
@@ -66,7 +65,9 @@ void TestValue::text_data()
 {
     QTest::addColumn<Value>("value");
     QTest::addColumn<QString>("text");
-    const auto row = [](const char *title, Value value, const char *text) { QTest::newRow(title) << std::move(value) << QString::fromUtf8(text); };
+    const auto row = [](const char *title, Value value, const char *text) {
+        QTest::newRow(title) << std::move(value) << QString::fromUtf8(text);
+    };
     row("null", {}, "null");
     row("true", true, "true");
     row("Integer", qint32(5), "5");
@@ -82,7 +83,7 @@ void TestValue::text_data()
     row("smaller", 0.00012, "1.2E-4");
     row("not a number", std::nan(""), "NaN");
     row("infinite", -HUGE_VAL, "-Infinity");
-    row("text", QStringLiteral("é"), "é");
+    row("text", u"é"_s, "é");
     row("bytes", QByteArray("\0\xff", 2), "AP8=");
     row("date", DateValue{0}, "1970-01-01 00:00:00.0 UTC");
     row("date with hundredths", DateValue{70}, "1970-01-01 00:00:00.70 UTC");
@@ -103,12 +104,13 @@ void TestValue::plainJson()
 {
     QCOMPARE(valueToPlainJson(5.0), QJsonValue(5));
     QCOMPARE(valueToPlainJson({}), QJsonValue(QJsonValue::Null));
-    QCOMPARE(valueToPlainJson(std::nan("")), QJsonValue(QStringLiteral("NaN")));
-    QCOMPARE(valueToPlainJson(DateValue{0}), QJsonValue(QStringLiteral("1970-01-01 00:00:00.0 UTC")));
-    QCOMPARE(valueToPlainJson(QByteArray("ab")), QJsonValue(QStringLiteral("YWI=")));
+    QCOMPARE(valueToPlainJson(std::nan("")), QJsonValue(u"NaN"_s));
+    QCOMPARE(valueToPlainJson(DateValue{0}), QJsonValue(u"1970-01-01 00:00:00.0 UTC"_s));
+    QCOMPARE(valueToPlainJson(QByteArray("ab")), QJsonValue(u"YWI="_s));
     QCOMPARE(valueToPlainJson(list()).toArray().size(), 5);
     QCOMPARE(valueToPlainJson(object()).toObject().value(QLatin1String("z")), QJsonValue(1));
-    QCOMPARE(valueToPlainJson(reply("r")).toObject().value(QLatin1String("status")), QJsonValue(QStringLiteral("ERROR")));
+    QCOMPARE(valueToPlainJson(reply("r")).toObject().value(QLatin1String("status")),
+             QJsonValue(u"ERROR"_s));
 }
 
 void TestValue::survivesStoring_data()
@@ -122,21 +124,21 @@ void TestValue::survivesStoring_data()
     QTest::newRow("whole Double") << Value(3.0);
     QTest::newRow("large Double") << Value(1e300);
     QTest::newRow("infinite") << Value(HUGE_VAL);
-    QTest::newRow("text") << Value(QStringLiteral("a\"\\\u0001\u00e9\U0001f600"));
+    QTest::newRow("text") << Value(u"a\"\\\u0001\u00e9\U0001f600"_s);
     QTest::newRow("empty text") << Value(QString());
-    QTest::newRow("text like a tag") << Value(QStringLiteral("{\"i\":5}"));
+    QTest::newRow("text like a tag") << Value(u"{\"i\":5}"_s);
     QTest::newRow("bytes") << Value(QByteArray("\0\xff", 2));
     QTest::newRow("date") << Value(DateValue{1704206045067});
     QTest::newRow("list") << list();
-    QTest::newRow("object") << Value(ValueObject{{QStringLiteral("a"), ValueList{QStringLiteral("x")}}, {QStringLiteral("b"), qint32(1)}});
+    QTest::newRow("object") << Value(ValueObject{{u"a"_s, ValueList{u"x"_s}}, {u"b"_s, qint32(1)}});
 }
 
 void TestValue::survivesStoring()
 {
     QFETCH(const Value, value);
-    const Result<ValueMap> map = mapFromStored(mapToStored({{QStringLiteral("key"), value}}));
+    const Result<ValueMap> map = mapFromStored(mapToStored({{u"key"_s, value}}));
     QVERIFY(map.ok());
-    const Value read = map->value(QStringLiteral("key"));
+    const Value read = map->value(u"key"_s);
     QCOMPARE(read.variant().index(), value.variant().index());
     QCOMPARE(read.toText(), value.toText());
     if (const ValueList *items = value.list()) {
@@ -147,10 +149,11 @@ void TestValue::survivesStoring()
 
 void TestValue::responseSurvivesStoring()
 {
-    for (const QByteArray &message : {QByteArray("MSH|\xc3\xa9\r"), QByteArray("\xff\0", 2), QByteArray()}) {
+    for (const QByteArray &message :
+         {QByteArray("MSH|\xc3\xa9\r"), QByteArray("\xff\0", 2), QByteArray()}) {
         const Response response = reply(message);
-        const Result<ValueMap> map = mapFromStored(mapToStored({{QStringLiteral("d1"), response}}));
-        const Response *read = map->value(QStringLiteral("d1")).response();
+        const Result<ValueMap> map = mapFromStored(mapToStored({{u"d1"_s, response}}));
+        const Response *read = map->value(u"d1"_s).response();
         QVERIFY(read);
         QCOMPARE(read->status, response.status);
         QCOMPARE(read->message, response.message);
@@ -164,9 +167,9 @@ void TestValue::responseSurvivesStoring()
 
 void TestValue::scriptObjectsAreStoredAsTheirText() // spec/engine.md section 25, 8
 {
-    const Result<ValueMap> map =
-        mapFromStored(mapToStored({{QStringLiteral("x"), std::shared_ptr<const ScriptObject>(std::make_shared<MarkUp>())}}));
-    QCOMPARE(*map->value(QStringLiteral("x")).get<QString>(), QStringLiteral("<a/>"));
+    const Result<ValueMap> map = mapFromStored(
+        mapToStored({{u"x"_s, std::shared_ptr<const ScriptObject>(std::make_shared<MarkUp>())}}));
+    QCOMPARE(*map->value(u"x"_s).get<QString>(), u"<a/>"_s);
 }
 
 void TestValue::refusesWhatItCantRead()
@@ -183,7 +186,7 @@ void TestValue::keepsWhatItDoesNotKnow()
 {
     const Result<ValueMap> map = mapFromStored("{\"k\":{\"newer\":[1]}}");
     QVERIFY(map.ok());
-    QCOMPARE(map->value(QStringLiteral("k")).toText(), QStringLiteral("{\"newer\":[1]}"));
+    QCOMPARE(map->value(u"k"_s).toText(), u"{\"newer\":[1]}"_s);
 }
 
 MILLRACE_TEST(TestValue)

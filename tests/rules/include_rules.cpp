@@ -18,12 +18,14 @@ struct Module
 };
 
 const QStringList foundation = {"engine/base/", "engine/text/", "engine/xml/", "engine/model/"};
-const QStringList belowChannel = foundation + QStringList{"engine/events/", "engine/channel_xml/",
-                                  "engine/store/", "engine/script/", "engine/datatype/", "engine/template/"};
+const QStringList belowChannel = foundation + QStringList{"engine/events/",   "engine/channel_xml/",
+                                                          "engine/store/",    "engine/script/",
+                                                          "engine/datatype/", "engine/template/"};
 const QStringList belowConnectors = belowChannel + QStringList{"engine/channel/", "engine/net/"};
 // What is seen of the engine from outside.
 const QStringList publicEngine = {"engine/services/engine.h", "engine/base/", "engine/model/"};
-const QStringList uiQtModules = {"QtCore", "QtConcurrent", "QtGui", "QtWidgets", "QtSvg", "QtSvgWidgets", "Qsci"};
+const QStringList uiQtModules = {"QtCore", "QtConcurrent", "QtGui", "QtWidgets",
+                                 "QtSvg",  "QtSvgWidgets", "Qsci"};
 
 // A UI module that may include the UI modules named in `dependencies`.
 Module uiModule(const QString &name, const QString &dependencies)
@@ -48,7 +50,9 @@ const std::vector<Module> modules = {
     {"engine/template/", foundation, {"QtCore"}},
     {"engine/store/", foundation + QStringList{"engine/db/"}, {"QtCore", "QtSql"}},
     {"engine/script/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
-    {"engine/script_database/", foundation + QStringList{"engine/db/", "engine/script/"}, {"QtCore", "QtSql"}},
+    {"engine/script_database/",
+     foundation + QStringList{"engine/db/", "engine/script/"},
+     {"QtCore", "QtSql"}},
     {"engine/channel/", belowChannel, {"QtCore"}},
     {"engine/connectors/database/", belowConnectors, {"QtCore", "QtSql"}},
     {"engine/connectors/", belowConnectors, {"QtCore", "QtNetwork"}},
@@ -94,13 +98,13 @@ const std::vector<Owned> ownedHeaders = {
 };
 
 // The engine's threads use std primitives only (ThreadSanitizer cannot see into Qt's).
-const QRegularExpression qtThreading(
-    "^Q(Thread|ThreadPool|Runnable|Mutex|MutexLocker|RecursiveMutex|ReadWriteLock|WaitCondition|Semaphore)$");
+const QRegularExpression qtThreading("^Q(Thread|ThreadPool|Runnable|Mutex|MutexLocker|"
+                                     "RecursiveMutex|ReadWriteLock|WaitCondition|Semaphore)$");
 
 // channel/ knows connectors only through the registry: none of their names may stand in its code.
-const QRegularExpression connectorName(
-    "\"(TCP|HTTP|File|Channel|Database|JavaScript|SMTP|Document|JMS|DICOM|Web Service|AMQP|AS4|Email)"
-    " (Listener|Sender|Reader|Writer)\"");
+const QRegularExpression connectorName("\"(TCP|HTTP|File|Channel|Database|JavaScript|SMTP|Document|"
+                                       "JMS|DICOM|Web Service|AMQP|AS4|Email)"
+                                       " (Listener|Sender|Reader|Writer)\"");
 
 bool startsWithAny(const QString &path, const QStringList &starts)
 {
@@ -111,7 +115,7 @@ bool startsWithAny(const QString &path, const QStringList &starts)
 const Module *moduleOf(const QString &path)
 {
     const auto module = std::find_if(modules.begin(), modules.end(),
-                                   [&](const Module &r) { return path.startsWith(r.path); });
+                                     [&](const Module &r) { return path.startsWith(r.path); });
     return module == modules.end() ? nullptr : &*module;
 }
 
@@ -141,7 +145,8 @@ QString projectIncludeBreach(const Module &module, const QString &from, const QS
     return module.path + " may not include it";
 }
 
-QString systemIncludeBreach(const Module &module, const QString &from, const QString &header, const QtModuleOf &qtModuleOf)
+QString systemIncludeBreach(const Module &module, const QString &from, const QString &header,
+                            const QtModuleOf &qtModuleOf)
 {
     for (const Owned &owned : ownedHeaders) {
         if (owned.header.match(header).hasMatch() && !from.startsWith(owned.owner))
@@ -161,7 +166,8 @@ QString withoutComments(const QString &text)
 {
     // Literals are matched so that a comment mark inside them is passed over.
     static const QRegularExpression literalOrComment(
-        "R\"([^(\\s]*)\\(.*?\\)\\1\"|\"(?:\\\\.|[^\"\\\\\\n])*\"|'(?:\\\\.|[^'\\\\\\n])*'|//[^\\n]*|/\\*.*?\\*/",
+        "R\"([^(\\s]*)\\(.*?\\)\\1\"|\"(?:\\\\.|[^\"\\\\\\n])*\"|'(?:\\\\.|[^'\\\\\\n])*'|//"
+        "[^\\n]*|/\\*.*?\\*/",
         QRegularExpression::DotMatchesEverythingOption);
     QString result;
     qsizetype end = 0;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The rules of ARCHITECTURE.md's "Who may include whom", as a check on source text. Pure: it reads no files, so that its
-// own test can feed it trees that break every rule.
+// The rules of ARCHITECTURE.md's "Who may include whom", as a check on source text. Pure: it reads
+// no files, so that its own test can feed it trees that break every rule.
 
 #include <QString>
 #include <QStringList>
@@ -18,7 +18,8 @@ struct SourceFile
     QString text;
 };
 
-// Which Qt module a header such as "QSqlQuery" belongs to, as its include folder is named ("QtSql"). Empty: not Qt's.
+// Which Qt module a header such as "QSqlQuery" belongs to, as its include folder is named
+// ("QtSql"). Empty: not Qt's.
 using QtModuleOf = std::function<QString(const QString &header)>;
 
 // One line for each breach, "path:line: what is wrong", in the order of the files.

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The dependency rule, checked on what the sources include; and the checker, checked on trees that break it.
+// The dependency rule, checked on what the sources include; and the checker, checked on trees that
+// break it.
 
-#include "tests/support/test_main.h"
 #include "tests/rules/include_rules.h"
+#include "tests/support/test_main.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -23,8 +24,9 @@ const QString spdx = "// SPDX-License-Identifier: GPL-3.0-or-later\n";
 // Asks the installed Qt: which of its include folders has this header.
 QString installedQtModule(const QString &header)
 {
-    static const QStringList modules = {"QtCore", "QtNetwork", "QtSql", "QtGui", "QtWidgets", "QtSvg",
-                                        "QtSvgWidgets", "QtXml", "QtConcurrent", "QtDBus", "QtTest"};
+    static const QStringList modules = {"QtCore",       "QtNetwork", "QtSql",        "QtGui",
+                                        "QtWidgets",    "QtSvg",     "QtSvgWidgets", "QtXml",
+                                        "QtConcurrent", "QtDBus",    "QtTest"};
     static const QString top = QLibraryInfo::path(QLibraryInfo::HeadersPath);
     if (modules.contains(header) || (header.startsWith("Qt") && header.contains('/')))
         return header.section('/', 0, 0);
@@ -39,15 +41,18 @@ std::vector<SourceFile> readTree(const QString &top)
 {
     std::vector<SourceFile> files;
     for (const QString folder : {"engine", "ui", "app", "tests"}) {
-        QDirIterator it(top + '/' + folder, {"*.h", "*.cpp"}, QDir::Files, QDirIterator::Subdirectories);
+        QDirIterator it(top + '/' + folder, {"*.h", "*.cpp"}, QDir::Files,
+                        QDirIterator::Subdirectories);
         while (it.hasNext()) {
             QFile file(it.next());
             if (!file.open(QIODevice::ReadOnly))
                 return {};
-            files.push_back({QDir(top).relativeFilePath(file.fileName()), QString::fromUtf8(file.readAll())});
+            files.push_back(
+                {QDir(top).relativeFilePath(file.fileName()), QString::fromUtf8(file.readAll())});
         }
     }
-    std::sort(files.begin(), files.end(), [](const SourceFile &a, const SourceFile &b) { return a.path < b.path; });
+    std::sort(files.begin(), files.end(),
+              [](const SourceFile &a, const SourceFile &b) { return a.path < b.path; });
     return files;
 }
 
@@ -91,63 +96,90 @@ void IncludesTest::checkerTellsBreaches_data()
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("breach"); // a part of the one breach; empty: none
 
-    const auto row = [](const char *name, const QString &path, const QString &line, const QString &breach) {
+    const auto row = [](const char *name, const QString &path, const QString &line,
+                        const QString &breach) {
         QTest::newRow(name) << path << spdx + line + '\n' << breach;
     };
     row("own module", "engine/store/a.cpp", "#include \"engine/store/a.h\"", "");
     row("module below", "engine/store/a.cpp", "#include \"engine/model/message.h\"", "");
-    row("module above", "engine/model/a.h", "#include \"engine/store/a.h\"", "engine/model/a.h:2: engine/store/a.h:");
-    row("module beside", "engine/script/a.h", "#include \"engine/datatype/data_type.h\"", "may not include it");
-    row("base knows nobody", "engine/base/a.h", "#include \"engine/model/message.h\"", "may not include it");
-    row("spaces in the directive", "engine/base/a.h", " #  include  \"engine/model/message.h\"", "may not include it");
+    row("module above", "engine/model/a.h", "#include \"engine/store/a.h\"",
+        "engine/model/a.h:2: engine/store/a.h:");
+    row("module beside", "engine/script/a.h", "#include \"engine/datatype/data_type.h\"",
+        "may not include it");
+    row("base knows nobody", "engine/base/a.h", "#include \"engine/model/message.h\"",
+        "may not include it");
+    row("spaces in the directive", "engine/base/a.h", " #  include  \"engine/model/message.h\"",
+        "may not include it");
     row("not from the top", "engine/store/a.cpp", "#include \"a.h\"", "by its path from the top");
     row("out of the tree", "engine/store/a.cpp", "#include \"../store/a.h\"", "may not include it");
     row("own moc file", "engine/services/a.cpp", "#include \"a.moc\"", "");
     row("sql in the store", "engine/store/a.cpp", "#include <QSqlQuery>", "");
     row("sql in the channel", "engine/channel/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
     row("sql by module name", "ui/shell/a.cpp", "#include <QtSql/QSqlQuery>", "may not use QtSql");
-    row("sql in the facade", "engine/services/engine.cpp", "#include <QSqlDatabase>", "may not use QtSql");
-    row("sql in the database connector", "engine/connectors/database/a.cpp", "#include <QSqlQuery>", "");
+    row("sql in the facade", "engine/services/engine.cpp", "#include <QSqlDatabase>",
+        "may not use QtSql");
+    row("sql in the database connector", "engine/connectors/database/a.cpp", "#include <QSqlQuery>",
+        "");
     row("sql for scripts", "engine/script_database/a.cpp", "#include <QSqlQuery>", "");
     row("sql in scripts", "engine/script/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
-    row("sql in another connector", "engine/connectors/tcp/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
-    row("sqlite outside the store", "engine/script/a.cpp", "#include <sqlite3.h>", "only engine/db/");
-    row("quickjs outside script", "engine/datatype/a.cpp", "#include <quickjs.h>", "only engine/script/");
-    row("spdlog outside base", "engine/channel/a.cpp", "#include <spdlog/spdlog.h>", "only engine/base/");
+    row("sql in another connector", "engine/connectors/tcp/a.cpp", "#include <QSqlQuery>",
+        "may not use QtSql");
+    row("sqlite outside the store", "engine/script/a.cpp", "#include <sqlite3.h>",
+        "only engine/db/");
+    row("quickjs outside script", "engine/datatype/a.cpp", "#include <quickjs.h>",
+        "only engine/script/");
+    row("spdlog outside base", "engine/channel/a.cpp", "#include <spdlog/spdlog.h>",
+        "only engine/base/");
     row("gui in the engine", "engine/model/a.h", "#include <QColor>", "may not use QtGui");
-    row("widgets in the engine", "engine/services/engine.h", "#include <QtWidgets>", "may not use QtWidgets");
+    row("widgets in the engine", "engine/services/engine.h", "#include <QtWidgets>",
+        "may not use QtWidgets");
     row("widgets in the window", "ui/shell/a.h", "#include <QWidget>", "");
-    row("network in the store", "engine/store/a.cpp", "#include <QTcpSocket>", "may not use QtNetwork");
+    row("network in the store", "engine/store/a.cpp", "#include <QTcpSocket>",
+        "may not use QtNetwork");
     row("mutex of Qt", "engine/store/a.cpp", "#include <QMutex>", "std primitives only");
     row("std header", "engine/store/a.cpp", "#include <mutex>", "");
-    row("connector and pipeline", "engine/connectors/tcp/a.cpp", "#include \"engine/channel/spi/source_connector.h\"", "");
-    row("connector and itself", "engine/connectors/tcp/a.cpp", "#include \"engine/connectors/tcp/mllp.h\"", "");
-    row("connector and another", "engine/connectors/tcp/a.cpp", "#include \"engine/connectors/file/b.h\"",
-        "includes no other connector");
-    row("registry and connectors", "engine/connectors/builtin_connectors.cpp", "#include \"engine/connectors/tcp/a.h\"", "");
-    row("channel and connectors", "engine/channel/a.cpp", "#include \"engine/connectors/builtin_connectors.h\"",
+    row("connector and pipeline", "engine/connectors/tcp/a.cpp",
+        "#include \"engine/channel/spi/source_connector.h\"", "");
+    row("connector and itself", "engine/connectors/tcp/a.cpp",
+        "#include \"engine/connectors/tcp/mllp.h\"", "");
+    row("connector and another", "engine/connectors/tcp/a.cpp",
+        "#include \"engine/connectors/file/b.h\"", "includes no other connector");
+    row("registry and connectors", "engine/connectors/builtin_connectors.cpp",
+        "#include \"engine/connectors/tcp/a.h\"", "");
+    row("channel and connectors", "engine/channel/a.cpp",
+        "#include \"engine/connectors/builtin_connectors.h\"",
         "engine/channel/ may not include it");
     row("channel names a connector", "engine/channel/a.cpp", "if (name == u\"Channel Writer\"_s)",
         "knows no connector by name");
     row("channel's comment may", "engine/channel/a.cpp", "// as \"Channel Writer\" does", "");
     row("UI and facade", "ui/shell/a.cpp", "#include \"engine/services/engine.h\"", "");
     row("UI and model", "ui/shell/a.cpp", "#include \"engine/model/message.h\"", "");
-    row("UI and store", "ui/shell/a.cpp", "#include \"engine/store/message_store.h\"", "ui/shell/ may not include it");
-    row("UI and pipeline", "ui/shell/a.cpp", "#include \"engine/channel/channel.h\"", "ui/shell/ may not include it");
-    row("engine and window", "engine/services/engine.cpp", "#include \"ui/shell/main_window.h\"", "may not include it");
-    row("UI and app", "ui/shell/a.cpp", "#include \"app/application.h\"", "ui/shell/ may not include it");
+    row("UI and store", "ui/shell/a.cpp", "#include \"engine/store/message_store.h\"",
+        "ui/shell/ may not include it");
+    row("UI and pipeline", "ui/shell/a.cpp", "#include \"engine/channel/channel.h\"",
+        "ui/shell/ may not include it");
+    row("engine and window", "engine/services/engine.cpp", "#include \"ui/shell/main_window.h\"",
+        "may not include it");
+    row("UI and app", "ui/shell/a.cpp", "#include \"app/application.h\"",
+        "ui/shell/ may not include it");
     row("app and window", "app/main.cpp", "#include \"ui/shell/main_window.h\"", "");
-    row("app and store", "app/main.cpp", "#include \"engine/store/message_store.h\"", "app/ may not include it");
+    row("app and store", "app/main.cpp", "#include \"engine/store/message_store.h\"",
+        "app/ may not include it");
     row("page and core", "ui/dashboard/a.cpp", "#include \"ui/core/page.h\"", "");
-    row("page and shell", "ui/dashboard/a.cpp", "#include \"ui/shell/pages.h\"", "may not include it");
+    row("page and shell", "ui/dashboard/a.cpp", "#include \"ui/shell/pages.h\"",
+        "may not include it");
     row("core and page", "ui/core/a.cpp", "#include \"ui/steps/a.h\"", "may not include it");
-    row("viewer and browser", "ui/messages/viewer/a.cpp", "#include \"ui/messages/browser/a.h\"", "may not include it");
+    row("viewer and browser", "ui/messages/viewer/a.cpp", "#include \"ui/messages/browser/a.h\"",
+        "may not include it");
     row("loose engine file", "engine/a.cpp", "", "belongs to no module");
     row("unlisted UI module", "ui/new/a.cpp", "", "belongs to no module");
     row("commented out", "ui/shell/a.cpp", "/*\n#include \"engine/store/a.h\"\n*/", "");
-    QTest::newRow("no licence line") << "ui/shell/a.cpp" << "#include <QWidget>\n" << "not the SPDX line";
+    QTest::newRow("no licence line") << "ui/shell/a.cpp" << "#include <QWidget>\n"
+                                     << "not the SPDX line";
     QTest::newRow("no licence line in a test") << "tests/tst_a.cpp" << "\n" << "not the SPDX line";
-    QTest::newRow("tests may all") << "tests/tst_a.cpp" << spdx + "#include \"engine/store/a.h\"\n#include <QSqlQuery>\n" << "";
+    QTest::newRow("tests may all")
+        << "tests/tst_a.cpp" << spdx + "#include \"engine/store/a.h\"\n#include <QSqlQuery>\n"
+        << "";
 }
 
 void IncludesTest::checkerTellsBreaches()

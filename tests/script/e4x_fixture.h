@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A QuickJS runtime with E4X and nothing else, for the tests of the natives. Scripts are written as the rewriter's output:
-// `E` stands for `__e4x`.
+// A QuickJS runtime with E4X and nothing else, for the tests of the natives. Scripts are written as
+// the rewriter's output: `E` stands for `__e4x`.
 
+#include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"
 
 #include <QFile>
@@ -51,14 +52,15 @@ public:
     // String(script's last value), or "threw Name: message".
     QString evaluate(const QByteArray &script)
     {
-        const JSValue value = JS_Eval(m_context, script.constData(), size_t(script.size()), "test", JS_EVAL_TYPE_GLOBAL);
+        const JSValue value = JS_Eval(m_context, script.constData(), size_t(script.size()), "test",
+                                      JS_EVAL_TYPE_GLOBAL);
         const bool threw = JS_IsException(value);
         const JSValue result = threw ? JS_GetException(m_context) : value;
         const char *text = JS_ToCString(m_context, result);
         QString string = QString::fromUtf8(text ? text : "an exception while converting");
         JS_FreeCString(m_context, text);
         JS_FreeValue(m_context, result);
-        return threw ? QStringLiteral("threw ") + string : string;
+        return threw ? u"threw "_s + string : string;
     }
 
     E4xLimits limits;
@@ -68,10 +70,12 @@ private:
     JSContext *m_context = nullptr;
 };
 
-// oru: an ORU^R01 as the HL7 v2 data type hands it to scripts; order: plain XML with a bit of everything; cda: namespaces.
+// oru: an ORU^R01 as the HL7 v2 data type hands it to scripts; order: plain XML with a bit of
+// everything; cda: namespaces.
 inline QByteArray testMessage(const char *name)
 {
-    QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/script/data/%1.xml").arg(QLatin1String(name)));
+    QFile file(
+        QString::fromUtf8(MILLRACE_TEST_DATA "/script/data/%1.xml").arg(QLatin1String(name)));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Runs Rhino's suite for E4X, which is not ours to keep here: github.com/mozilla/rhino, tests/testsrc/tests/e4x.
+// Runs Rhino's suite for E4X, which is not ours to keep here: github.com/mozilla/rhino,
+// tests/testsrc/tests/e4x.
 //
 //     e4x_suite SUITE_FOLDER [LIST_FILE]
 //
-// SUITE_FOLDER is that e4x folder (the shell above it is found from there). LIST_FILE, one of Rhino's *.tests, names the files
-// to run: its lines "e4x/…"; without it all are run. Prints each file that fails, its reason, and `N passed, N failed`.
-// White space is read and written as ECMA-357 has it, which the files are about; the reference's own ways are for the golden cases.
-// A test passes that printed PASSED at least once and FAILED never, and let no error out; one named *-n.js passes by throwing.
-// spec/scripting.md, "E4X suite facts".
+// SUITE_FOLDER is that e4x folder (the shell above it is found from there). LIST_FILE, one of
+// Rhino's *.tests, names the files to run: its lines "e4x/…"; without it all are run. Prints each
+// file that fails, its reason, and `N passed, N failed`. White space is read and written as
+// ECMA-357 has it, which the files are about; the reference's own ways are for the golden cases. A
+// test passes that printed PASSED at least once and FAILED never, and let no error out; one named
+// *-n.js passes by throwing. spec/scripting.md, "E4X suite facts".
 
+#include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/e4x/rewriter.h"
 #include "engine/script/host/js.h"
@@ -58,7 +61,8 @@ public:
         JS_SetContextOpaque(m_context, this);
         installE4x(m_context, m_limits);
         const js::Owned global(m_context, JS_GetGlobalObject(m_context));
-        JS_SetPropertyStr(m_context, global, "print", JS_NewCFunction(m_context, print, "print", 1));
+        JS_SetPropertyStr(m_context, global, "print",
+                          JS_NewCFunction(m_context, print, "print", 1));
         useStandardLayoutRules(m_context);
         evaluate(shimSource, "shim.js");
     }
@@ -78,7 +82,7 @@ public:
         addFunctionSources(m_context, script.functions);
         const QString error = evaluate(script.source, QFile::encodeName(path).constData());
         if (script.problem && !error.isEmpty()) // the rewriter knows better what is wrong
-            return QStringLiteral("line %1: %2").arg(script.problem->line).arg(script.problem->message);
+            return u"line %1: %2"_s.arg(script.problem->line).arg(script.problem->message);
         return error;
     }
 
@@ -87,12 +91,14 @@ public:
 private:
     QString evaluate(const QByteArray &source, const char *name)
     {
-        const js::Owned result(m_context, JS_Eval(m_context, source.constData(), size_t(source.size()), name, JS_EVAL_TYPE_GLOBAL));
+        const js::Owned result(m_context,
+                               JS_Eval(m_context, source.constData(), size_t(source.size()), name,
+                                       JS_EVAL_TYPE_GLOBAL));
         if (!result.isException())
             return {};
         const js::Owned error(m_context, JS_GetException(m_context));
         QString text;
-        return js::toQString(m_context, error, text) && !text.isEmpty() ? text : QStringLiteral("an error");
+        return js::toQString(m_context, error, text) && !text.isEmpty() ? text : u"an error"_s;
     }
 
     static JSValue print(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
@@ -104,7 +110,9 @@ private:
         return JS_UNDEFINED;
     }
 
-    E4xLimits m_limits{.maxBytes = size_t(2) << 30, .maxDepth = 1'000'000, .shouldStop = {}}; // before the runtime; wide, as the files build big things
+    E4xLimits m_limits{.maxBytes = size_t(2) << 30,
+                       .maxDepth = 1'000'000,
+                       .shouldStop = {}}; // before the runtime; wide, as the files build big things
     JSRuntime *m_runtime;
     JSContext *m_context;
     QByteArray m_output;
@@ -115,11 +123,12 @@ QString failureOf(const QDir &suite, const QString &file)
 {
     TestRun run;
     const QString folder = QFileInfo(suite.filePath(file)).path();
-    for (const QString &shell : {suite.filePath(QStringLiteral("../shell.js")), suite.filePath(QStringLiteral("shell.js")), folder + QStringLiteral("/shell.js")}) {
+    for (const QString &shell : {suite.filePath(u"../shell.js"_s), suite.filePath(u"shell.js"_s),
+                                 folder + u"/shell.js"_s}) {
         if (!QFile::exists(shell))
             continue;
         if (const QString error = run.run(shell); !error.isEmpty())
-            return QStringLiteral("%1: %2").arg(shell, error);
+            return u"%1: %2"_s.arg(shell, error);
     }
     const QString error = run.run(suite.filePath(file));
     const bool mustThrow = file.endsWith(QLatin1String("-n.js"));
@@ -130,7 +139,7 @@ QString failureOf(const QDir &suite, const QString &file)
         return QString::fromUtf8(run.output().mid(failed, 300).simplified());
     if (run.output().contains("PASSED!"))
         return {};
-    return mustThrow ? QStringLiteral("nothing was thrown") : QStringLiteral("nothing was tested");
+    return mustThrow ? u"nothing was thrown"_s : u"nothing was tested"_s;
 }
 
 QStringList testFiles(const QDir &suite, const QString &listFile)
@@ -144,11 +153,12 @@ QStringList testFiles(const QDir &suite, const QString &listFile)
         }
         return files;
     }
-    QDirIterator all(suite.path(), {QStringLiteral("*.js")}, QDir::Files, QDirIterator::Subdirectories);
+    QDirIterator all(suite.path(), {u"*.js"_s}, QDir::Files, QDirIterator::Subdirectories);
     while (all.hasNext()) {
         const QString file = suite.relativeFilePath(all.next());
         const QString name = QFileInfo(file).fileName();
-        if (name != QLatin1String("shell.js") && name != QLatin1String("browser.js") && file.contains(QLatin1Char('/')))
+        if (name != QLatin1String("shell.js") && name != QLatin1String("browser.js")
+            && file.contains(QLatin1Char('/')))
             files << file;
     }
     files.sort();

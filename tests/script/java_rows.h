@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Rows for the tests of the Java classes: a script, and the text that it returns. What it throws stands in angle brackets.
+// Rows for the tests of the Java classes: a script, and the text that it returns. What it throws
+// stands in angle brackets.
 
+#include "engine/base/literals.h"
 #include "tests/script/script_fixture.h"
 
 #include <QTemporaryDir>
@@ -32,7 +34,7 @@ inline void runRow()
     const QTemporaryDir folder;
     ScriptFixture f;
     script.replace("@DIR@", folder.path().toUtf8());
-    QCOMPARE(f.returned(script), expected.replace(QStringLiteral("@DIR@"), folder.path()));
+    QCOMPARE(f.returned(script), expected.replace(u"@DIR@"_s, folder.path()));
 }
 
 } // namespace millrace

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// The C++ face: parsing errors, limits, XML in maps, and what is left of a run. engine/script/e4x/e4x_runtime.h.
+// The C++ face: parsing errors, limits, XML in maps, and what is left of a run.
+// engine/script/e4x/e4x_runtime.h.
 
-#include "tests/support/test_main.h"
 #include "e4x_fixture.h"
+#include "engine/base/literals.h"
+#include "tests/support/test_main.h"
 
 #include <thread>
 
@@ -40,7 +42,8 @@ void TestE4xRuntime::malformed_data()
     QTest::addColumn<QByteArray>("xml");
     QTest::addColumn<QString>("message");
     const auto row = [](const char *name, const char *xml, const char *message) {
-        QTest::newRow(name) << QByteArray(xml) << QStringLiteral("SyntaxError: XML: ") + QString::fromUtf8(message);
+        QTest::newRow(name) << QByteArray(xml)
+                            << u"SyntaxError: XML: "_s + QString::fromUtf8(message);
     };
     row("not closed", "<a><b/>", "line 1, column 8: <a> is not closed");
     row("closed by another", "<a>\n  <b></a>", "line 2, column 6: <b> is closed by </a>");
@@ -56,11 +59,13 @@ void TestE4xRuntime::malformed_data()
     row("twice", "<a b='1' b='2'/>", "line 1, column 9: the attribute b stands twice");
     row("value not closed", "<a b='1", "line 1, column 7: attribute value is not closed");
     row("< in a value", "<a b='<'/>", "line 1, column 7: < is not allowed in an attribute value");
-    row("no space between", "<a b='1'c='2'/>", "line 1, column 9: white space is expected between attributes");
+    row("no space between", "<a b='1'c='2'/>",
+        "line 1, column 9: white space is expected between attributes");
     row("tag not closed", "<a b='1'", "line 1, column 9: the tag is not closed");
     row("comment not closed", "<a><!-- x</a>", "line 1, column 4: comment is not closed");
     row("CDATA not closed", "<a><![CDATA[x</a>", "line 1, column 4: CDATA is not closed");
-    row("instruction not closed", "<a><?x</a>", "line 1, column 4: processing instruction is not closed");
+    row("instruction not closed", "<a><?x</a>",
+        "line 1, column 4: processing instruction is not closed");
     row("DOCTYPE inside", "<a><!DOCTYPE a></a>", "line 1, column 4: a DOCTYPE is not allowed");
     row("slash in a tag", "<a /b>", "line 1, column 5: > is expected");
 }
@@ -73,7 +78,7 @@ void TestE4xRuntime::malformed()
     QVERIFY(JS_IsException(xmlFromText(runtime.context(), xml)));
     runtime.setGlobal("error", JS_GetException(runtime.context()));
     QCOMPARE(runtime.evaluate("error"), message);
-    QCOMPARE(runtime.evaluate("new XML('<a/>').toXMLString()"), QStringLiteral("<a/>"));
+    QCOMPARE(runtime.evaluate("new XML('<a/>').toXMLString()"), u"<a/>"_s);
 }
 
 void TestE4xRuntime::text()
@@ -107,27 +112,32 @@ void TestE4xRuntime::tooMuchXmlEndsTheScript()
     E4xRuntime runtime;
     runtime.limits.maxBytes = 1u << 20;
     const QString result = runtime.evaluate("var x = new XML('<a/>'), caught = false;"
-                                            "try { for (;;) x.appendChild(new XML('<b>text of some length</b>')); } catch (e) { caught = true; }");
-    QCOMPARE(result, QStringLiteral("threw InternalError: out of memory"));
-    QCOMPARE(runtime.evaluate("caught"), QStringLiteral("false"));
+                                            "try { for (;;) x.appendChild(new XML('<b>text of some "
+                                            "length</b>')); } catch (e) { caught = true; }");
+    QCOMPARE(result, u"threw InternalError: out of memory"_s);
+    QCOMPARE(runtime.evaluate("caught"), u"false"_s);
     runtime.evaluate("x = null");
     resetE4xSettings(runtime.context());
-    QCOMPARE(runtime.evaluate("new XML('<a/>').toXMLString()"), QStringLiteral("<a/>"));
+    QCOMPARE(runtime.evaluate("new XML('<a/>').toXMLString()"), u"<a/>"_s);
 }
 
 void TestE4xRuntime::deepNesting()
 {
     E4xRuntime runtime;
     const int depth = runtime.limits.maxDepth;
-    const auto nested = [](int levels) { return QByteArray("<a>").repeated(levels) + "x" + QByteArray("</a>").repeated(levels); };
+    const auto nested = [](int levels) {
+        return QByteArray("<a>").repeated(levels) + "x" + QByteArray("</a>").repeated(levels);
+    };
     runtime.setMessage(nested(depth));
     QCOMPARE(runtime.evaluate("msg.toXMLString()").toUtf8(), nested(depth));
     QVERIFY(JS_IsException(xmlFromText(runtime.context(), nested(depth + 1))));
     JS_FreeValue(runtime.context(), JS_GetException(runtime.context()));
-    QCOMPARE(runtime.evaluate("var x = new XML('<a/>'); for (var i = 0; i < 5000; i++) { var y = new XML('<a/>'); y.appendChild(x); x = y; }"),
-             QStringLiteral("threw TypeError: XML is nested too deep"));
-    QCOMPARE(runtime.evaluate("var x = new XML('<a/>'), y = x; for (var i = 0; i < 5000; i++) { y.b = ''; y = y.b; }"),
-             QStringLiteral("threw TypeError: XML is nested too deep"));
+    QCOMPARE(runtime.evaluate("var x = new XML('<a/>'); for (var i = 0; i < 5000; i++) { var y = "
+                              "new XML('<a/>'); y.appendChild(x); x = y; }"),
+             u"threw TypeError: XML is nested too deep"_s);
+    QCOMPARE(runtime.evaluate("var x = new XML('<a/>'), y = x; for (var i = 0; i < 5000; i++) { "
+                              "y.b = ''; y = y.b; }"),
+             u"threw TypeError: XML is nested too deep"_s);
 }
 
 void TestE4xRuntime::aStopEndsParsing()
@@ -161,17 +171,19 @@ void TestE4xRuntime::objectsCrossRuntimesAsCopies()
     {
         E4xRuntime first;
         first.setMessage(testMessage("cda"));
-        const JSValue part = xmlFromText(first.context(), "<a:x xmlns:a='urn:a' b='1'> <a:y/>text<!-- c --><![CDATA[d]]></a:x>");
+        const JSValue part = xmlFromText(
+            first.context(), "<a:x xmlns:a='urn:a' b='1'> <a:y/>text<!-- c --><![CDATA[d]]></a:x>");
         object = xmlToScriptObject(first.context(), part);
         JS_FreeValue(first.context(), part);
     }
-    QCOMPARE(object->text(), QStringLiteral("<a:x xmlns:a=\"urn:a\" b=\"1\"><a:y/>text<!-- c --><![CDATA[d]]></a:x>"));
+    QCOMPARE(object->text(),
+             u"<a:x xmlns:a=\"urn:a\" b=\"1\"><a:y/>text<!-- c --><![CDATA[d]]></a:x>"_s);
     const auto readIt = [&object] {
         E4xRuntime second;
         const JSValue value = xmlFromScriptObject(second.context(), *object);
         second.setGlobal("x", value);
         QCOMPARE(second.evaluate("x.toXMLString()"), object->text());
-        QCOMPARE(second.evaluate("x['@b'] = 2; x['@b'].toString() + E.typeOf(x)"), QStringLiteral("2xml"));
+        QCOMPARE(second.evaluate("x['@b'] = 2; x['@b'].toString() + E.typeOf(x)"), u"2xml"_s);
     };
     std::thread other(readIt);
     readIt();
@@ -183,27 +195,28 @@ void TestE4xRuntime::aListCrossesAsAList()
     E4xRuntime runtime;
     runtime.setMessage(testMessage("order"));
     const auto roundTrip = [&](const char *script) {
-        const JSValue value = JS_Eval(runtime.context(), script, strlen(script), "test", JS_EVAL_TYPE_GLOBAL);
+        const JSValue value = JS_Eval(runtime.context(), script, strlen(script), "test",
+                                      JS_EVAL_TYPE_GLOBAL);
         const auto object = xmlToScriptObject(runtime.context(), value);
         JS_FreeValue(runtime.context(), value);
         runtime.setGlobal("x", xmlFromScriptObject(runtime.context(), *object));
         return object->text();
     };
-    QCOMPARE(roundTrip("msg.num.children()"), QStringLiteral("<i>10</i><f>2.5</f><e/><z>0</z>"));
-    QCOMPARE(runtime.evaluate("x.length() + x[1].toXMLString()"), QStringLiteral("4<f>2.5</f>"));
-    QCOMPARE(roundTrip("msg['@id']"), QStringLiteral("o1"));
-    QCOMPARE(runtime.evaluate("x.name() + x[0].nodeKind() + x"), QStringLiteral("idattributeo1"));
+    QCOMPARE(roundTrip("msg.num.children()"), u"<i>10</i><f>2.5</f><e/><z>0</z>"_s);
+    QCOMPARE(runtime.evaluate("x.length() + x[1].toXMLString()"), u"4<f>2.5</f>"_s);
+    QCOMPARE(roundTrip("msg['@id']"), u"o1"_s);
+    QCOMPARE(runtime.evaluate("x.name() + x[0].nodeKind() + x"), u"idattributeo1"_s);
     QCOMPARE(roundTrip("msg.nope"), QString());
-    QCOMPARE(runtime.evaluate("x.length()"), QStringLiteral("0"));
-    QCOMPARE(roundTrip("new XML('a < b')"), QStringLiteral("a < b"));
-    QCOMPARE(runtime.evaluate("x.nodeKind() + x"), QStringLiteral("texta < b"));
+    QCOMPARE(runtime.evaluate("x.length()"), u"0"_s);
+    QCOMPARE(roundTrip("new XML('a < b')"), u"a < b"_s);
+    QCOMPARE(runtime.evaluate("x.nodeKind() + x"), u"texta < b"_s);
 }
 
 void TestE4xRuntime::otherValuesAreNotXml()
 {
     class Other : public ScriptObject
     {
-        QString text() const override { return QStringLiteral("<a/>"); }
+        QString text() const override { return u"<a/>"_s; }
     };
     E4xRuntime runtime;
     QVERIFY(JS_IsUndefined(xmlFromScriptObject(runtime.context(), Other())));
@@ -215,20 +228,26 @@ void TestE4xRuntime::otherValuesAreNotXml()
 void TestE4xRuntime::eachRunStartsAnew()
 {
     E4xRuntime runtime;
-    runtime.evaluate("XML.ignoreWhitespace = false; XML.prettyPrinting = true; E.pushNamespace(); E.setDefaultNamespace('urn:left')");
+    runtime.evaluate("XML.ignoreWhitespace = false; XML.prettyPrinting = true; E.pushNamespace(); "
+                     "E.setDefaultNamespace('urn:left')");
     resetE4xSettings(runtime.context());
-    QCOMPARE(runtime.evaluate("XML.ignoreWhitespace + ',' + XML.prettyPrinting + new XML('<a/>').toXMLString()"), QStringLiteral("true,false<a/>"));
-    QCOMPARE(runtime.evaluate("E.popNamespace(); new XML('<a/>').toXMLString()"), QStringLiteral("<a/>"));
+    QCOMPARE(runtime.evaluate(
+                 "XML.ignoreWhitespace + ',' + XML.prettyPrinting + new XML('<a/>').toXMLString()"),
+             u"true,false<a/>"_s);
+    QCOMPARE(runtime.evaluate("E.popNamespace(); new XML('<a/>').toXMLString()"), u"<a/>"_s);
     // Many names, then a reset that forgets them: what is still in use keeps its name.
-    runtime.evaluate("var kept = new XML('<kept/>'); for (var i = 0; i < 10000; i++) kept['name' + i].length()");
+    runtime.evaluate(
+        "var kept = new XML('<kept/>'); for (var i = 0; i < 10000; i++) kept['name' + i].length()");
     resetE4xSettings(runtime.context());
-    QCOMPARE(runtime.evaluate("kept.a = 1; kept.toXMLString()"), QStringLiteral("<kept><a>1</a></kept>"));
+    QCOMPARE(runtime.evaluate("kept.a = 1; kept.toXMLString()"), u"<kept><a>1</a></kept>"_s);
 }
 
 void TestE4xRuntime::aLongChainOfMissingNames()
 {
     E4xRuntime runtime;
-    QCOMPARE(runtime.evaluate("var x = new XML('<a/>').b; for (var i = 0; i < 100000; i++) x = x.b; x.length()"), QStringLiteral("0"));
+    QCOMPARE(runtime.evaluate(
+                 "var x = new XML('<a/>').b; for (var i = 0; i < 100000; i++) x = x.b; x.length()"),
+             u"0"_s);
     QVERIFY(runtime.evaluate("x.c = 1").startsWith(QLatin1String("threw TypeError")));
     runtime.evaluate("x = null");
     QCOMPARE(runtime.limits.bytes, size_t(0));
@@ -237,30 +256,44 @@ void TestE4xRuntime::aLongChainOfMissingNames()
 void TestE4xRuntime::functionsShowTheirSource()
 {
     E4xRuntime runtime;
-    const RewrittenScript script = rewriteScript("var f = function () { return <a/>; };", XmlValues::Possible);
+    const RewrittenScript script = rewriteScript("var f = function () { return <a/>; };",
+                                                 XmlValues::Possible);
     addFunctionSources(runtime.context(), script.functions);
     runtime.evaluate(script.source);
-    QCOMPARE(runtime.evaluate("f + ''"), QStringLiteral("function () { return <a/>; }"));
-    QCOMPARE(runtime.evaluate("String(E.script(1)) + E.script('x.@a')"), QStringLiteral("1x[\"@a\"]"));
-    QCOMPARE(runtime.evaluate("(0, eval)(E.script('(function () { return <b/>; })')) + ''"), QStringLiteral("function () { return <b/>; }"));
-    QCOMPARE(runtime.evaluate("new Function('a', E.script('return a.@b')) + ''"), QStringLiteral("function anonymous(a\n) {\nreturn a.@b\n}"));
-    QCOMPARE(runtime.evaluate("Function('a', E.script('return a.@b'))(new XML('<x b=\"7\"/>'))"), QStringLiteral("7"));
-    QCOMPARE(runtime.evaluate("E.script('<a>')"), QStringLiteral("threw SyntaxError: line 1: the XML literal is not closed"));
-    QCOMPARE(runtime.evaluate("E.nameAlone('@a')"), QStringLiteral("threw ReferenceError: @a is not defined"));
+    QCOMPARE(runtime.evaluate("f + ''"), u"function () { return <a/>; }"_s);
+    QCOMPARE(runtime.evaluate("String(E.script(1)) + E.script('x.@a')"), u"1x[\"@a\"]"_s);
+    QCOMPARE(runtime.evaluate("(0, eval)(E.script('(function () { return <b/>; })')) + ''"),
+             u"function () { return <b/>; }"_s);
+    QCOMPARE(runtime.evaluate("new Function('a', E.script('return a.@b')) + ''"),
+             u"function anonymous(a\n) {\nreturn a.@b\n}"_s);
+    QCOMPARE(runtime.evaluate("Function('a', E.script('return a.@b'))(new XML('<x b=\"7\"/>'))"),
+             u"7"_s);
+    QCOMPARE(runtime.evaluate("E.script('<a>')"),
+             u"threw SyntaxError: line 1: the XML literal is not closed"_s);
+    QCOMPARE(runtime.evaluate("E.nameAlone('@a')"), u"threw ReferenceError: @a is not defined"_s);
     resetE4xSettings(runtime.context());
-    QVERIFY(runtime.evaluate("f + ''").contains(QLatin1String("__e4x"))); // the script that it was of is over
+    QVERIFY(runtime.evaluate("f + ''").contains(
+        QLatin1String("__e4x"))); // the script that it was of is over
 }
 
 void TestE4xRuntime::standardLayoutRules_data()
 {
     scriptColumns();
     scriptRow("text is trimmed", "new XML('<a> x <b> </b></a>').toXMLString()", "<a>x<b/></a>");
-    scriptRow("CDATA is trimmed", "new XML('<a><![CDATA[ x ]]></a>').toXMLString()", "<a><![CDATA[x]]></a>");
-    scriptRow("blanks are kept where asked for", "XML.ignoreWhitespace = false; new XML('<a> x </a>').toXMLString()", "<a> x </a>");
+    scriptRow("CDATA is trimmed", "new XML('<a><![CDATA[ x ]]></a>').toXMLString()",
+              "<a><![CDATA[x]]></a>");
+    scriptRow("blanks are kept where asked for",
+              "XML.ignoreWhitespace = false; new XML('<a> x </a>').toXMLString()", "<a> x </a>");
     scriptRow("comments go", "new XML('<a><!-- c --></a>').toXMLString()", "<a/>");
-    scriptRow("comments stay where asked for", "XML.ignoreComments = false; new XML('<a><!-- c --></a>').toXMLString()", "<a><!-- c --></a>");
-    scriptRow("indented", "XML.prettyPrinting = true; new XML('<a><b>1</b><c><d/></c>t</a>').toXMLString()", "<a>\n  <b>1</b>\n  <c>\n    <d/>\n  </c>\n  t\n</a>");
-    scriptRow("indented by one", "XML.setSettings(); XML.prettyIndent = 1; new XML('<a><b/></a>').toXMLString()", "<a>\n <b/>\n</a>");
+    scriptRow("comments stay where asked for",
+              "XML.ignoreComments = false; new XML('<a><!-- c --></a>').toXMLString()",
+              "<a><!-- c --></a>");
+    scriptRow("indented",
+              "XML.prettyPrinting = true; new XML('<a><b>1</b><c><d/></c>t</a>').toXMLString()",
+              "<a>\n  <b>1</b>\n  <c>\n    <d/>\n  </c>\n  t\n</a>");
+    scriptRow("indented by one",
+              "XML.setSettings(); XML.prettyIndent = 1; new XML('<a><b/></a>').toXMLString()",
+              "<a>\n <b/>\n</a>");
 }
 void TestE4xRuntime::standardLayoutRules()
 {
@@ -269,7 +302,7 @@ void TestE4xRuntime::standardLayoutRules()
     useStandardLayoutRules(runtime.context());
     QTEST(runtime.evaluate(script), "expected");
     resetE4xSettings(runtime.context());
-    QCOMPARE(runtime.evaluate("new XML('<a> x </a>').toXMLString()"), QStringLiteral("<a> x </a>"));
+    QCOMPARE(runtime.evaluate("new XML('<a> x </a>').toXMLString()"), u"<a> x </a>"_s);
 }
 
 MILLRACE_TEST(TestE4xRuntime)

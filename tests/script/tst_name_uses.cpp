@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a script's tokens say of the names it uses, and where they say nothing.
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/script/name_uses.h"
+#include "tests/support/test_main.h"
 
 #include <QtTest>
 
@@ -14,11 +15,11 @@ namespace {
 // "channel mrn 2": where a name is looked up, the name, the line.
 QByteArrayList written(const std::vector<NameUse> &uses)
 {
-    static const QStringList places{QStringLiteral("all"), QStringLiteral("channel"), QStringLiteral("connector"), QStringLiteral("response"),
-                                    QStringLiteral("destination"), QStringLiteral("call")};
+    static const QStringList places{u"all"_s,      u"channel"_s,     u"connector"_s,
+                                    u"response"_s, u"destination"_s, u"call"_s};
     QByteArrayList all;
     for (const NameUse &use : uses)
-        all << QStringLiteral("%1 %2 %3").arg(places.at(int(use.in)), use.name).arg(use.line).toUtf8();
+        all << u"%1 %2 %3"_s.arg(places.at(int(use.in)), use.name).arg(use.line).toUtf8();
     return all;
 }
 
@@ -42,21 +43,26 @@ void TestNameUses::uses_data()
 {
     QTest::addColumn<QByteArray>("script");
     QTest::addColumn<QByteArrayList>("expected");
-    const auto row = [](const char *script, const QByteArrayList &expected) { QTest::newRow(script) << QByteArray(script) << expected; };
+    const auto row = [](const char *script, const QByteArrayList &expected) {
+        QTest::newRow(script) << QByteArray(script) << expected;
+    };
     row("var a = channelMap.get('mrn');", {"channel mrn 1"});
     row("\n\nvar a = $('mrn') + $c(\"b\");", {"all mrn 3", "channel b 3"});
-    row("$co('x'); connectorMap.get('y'); $r('d1'); responseMap.get('Lab');", {"connector x 1", "connector y 1", "response d1 1", "response Lab 1"});
-    row("$('a' + b); channelMap.get(name);", {});                // computed
-    row("globalMap.get('x'); $g('x'); $gc('y'); $s('z');", {});  // filled from elsewhere too
+    row("$co('x'); connectorMap.get('y'); $r('d1'); responseMap.get('Lab');",
+        {"connector x 1", "connector y 1", "response d1 1", "response Lab 1"});
+    row("$('a' + b); channelMap.get(name);", {}); // computed
+    row("globalMap.get('x'); $g('x'); $gc('y'); $s('z');", {}); // filled from elsewhere too
     row("// $('no')\n/* $('no') */ var s = \"$('no')\";", {});
     row("var r = /$('no')/; var t = `${$('no')}`;", {});
     row("var x = <a b='it'>it's $('no') {1}</a>; $('yes');", {"all yes 1"});
     row("var x = <a/>; var y = <><b/></>; $('yes');", {"all yes 1"});
     row("if (a < b && c > d) $('yes');", {"all yes 1"});
-    row("destinationSet.remove('Lab'); destinationSet.removeAllExcept(['A', \"B\", 3]); destinationSet.remove(name + 'x');",
+    row("destinationSet.remove('Lab'); destinationSet.removeAllExcept(['A', \"B\", 3]); "
+        "destinationSet.remove(name + 'x');",
         {"destination Lab 1", "destination A 1", "destination B 1"});
     row("toIso(x); a.b(c); new Thing(); if (x) {} for (;;) {} return (1);", {"call toIso 1"});
-    row("msg.OBX.(name() == 'x'); name();", {"call name 1"}); // an element's own methods stand alone in a filter
+    row("msg.OBX.(name() == 'x'); name();",
+        {"call name 1"}); // an element's own methods stand alone in a filter
     row("function own() {} var o = {method() {}}; own();", {"call own 1"});
 }
 
@@ -71,7 +77,9 @@ void TestNameUses::puts_data()
 {
     QTest::addColumn<QByteArray>("script");
     QTest::addColumn<QString>("name");
-    const auto row = [](const char *script, const char *name) { QTest::newRow(script) << QByteArray(script) << QString::fromLatin1(name); };
+    const auto row = [](const char *script, const char *name) {
+        QTest::newRow(script) << QByteArray(script) << QString::fromLatin1(name);
+    };
     row("channelMap.put('a', 1);", "a");
     row("$c('b', 2);", "b");
     row("$co(\"c\", msg.PID);", "c");
@@ -94,9 +102,11 @@ void TestNameUses::puts()
 void TestNameUses::whatCannotBeToldMayBeAnything_data()
 {
     QTest::addColumn<QByteArray>("script");
-    for (const char *script : {"channelMap.put(key, 1);", "channelMap.put('a' + i, 1);", "$c(key, f(1, 2));", "fill(channelMap);", "var m = channelMap;",
-                               "channelMap.putAll(other);", "var put = $c;", "var m = connectorMessage.getChannelMap();", "eval(text);", "with (o) {}",
-                               "var s = 'no end"})
+    for (const char *script :
+         {"channelMap.put(key, 1);", "channelMap.put('a' + i, 1);", "$c(key, f(1, 2));",
+          "fill(channelMap);", "var m = channelMap;", "channelMap.putAll(other);", "var put = $c;",
+          "var m = connectorMessage.getChannelMap();", "eval(text);", "with (o) {}",
+          "var s = 'no end"})
         QTest::newRow(script) << QByteArray(script);
 }
 
@@ -108,7 +118,8 @@ void TestNameUses::whatCannotBeToldMayBeAnything()
 
 void TestNameUses::declaredNamesAreMentioned()
 {
-    const NameUses names = namesIn("function a(b, c) {} var d = 1; e = function () {}; [1].forEach(f); class G { h() {} }");
+    const NameUses names = namesIn(
+        "function a(b, c) {} var d = 1; e = function () {}; [1].forEach(f); class G { h() {} }");
     for (const char *name : {"a", "b", "c", "d", "e", "f", "G", "h"})
         QVERIFY2(names.mentioned.contains(QString::fromLatin1(name)), name);
     QVERIFY(!names.mayDefineAnything);

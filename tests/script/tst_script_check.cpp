@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What an editor is told of a script's syntax: nothing, or the line, the column and the reason.
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/script/script_check.h"
+#include "tests/support/test_main.h"
 
 #include <QTest>
 
@@ -17,11 +18,15 @@ private Q_SLOTS:
     void rightScripts_data()
     {
         QTest::addColumn<QString>("script");
-        const auto row = [](const char *name, const char *script) { QTest::newRow(name) << QString::fromUtf8(script); };
+        const auto row = [](const char *name, const char *script) {
+            QTest::newRow(name) << QString::fromUtf8(script);
+        };
         row("nothing", "");
         row("only a comment", "// nothing here");
         row("return at the top", "if (a) return 1;\nreturn message;");
-        row("E4X", "var x = <a b={c}>t</a>;\nx.@b = 'q';\nfor each (var n in msg..NK1) { n['NK1.1'] += 1; }");
+        row("E4X",
+            "var x = <a b={c}>t</a>;\nx.@b = 'q';\nfor each (var n in msg..NK1) { n['NK1.1'] += 1; "
+            "}");
         row("Rhino's catch", "try { f(); } catch (e if e instanceof TypeError) { g(); }");
         row("modern", "const f = async (a) => { await a?.b; return `x${a ?? 1}`; };");
         row("regular expression", "var ok = /[/]}/.test(s);");
@@ -61,7 +66,9 @@ private Q_SLOTS:
         QCOMPARE(problem->line, line);
         if (column > 0) // else any, or none
             QCOMPARE(problem->column, column);
-        QVERIFY(problem->column >= 0 && problem->column <= script.section(QLatin1Char('\n'), line - 1, line - 1).size() + 1);
+        QVERIFY(problem->column >= 0
+                && problem->column
+                    <= script.section(QLatin1Char('\n'), line - 1, line - 1).size() + 1);
         QVERIFY(!problem->text.isEmpty());
         QVERIFY(!problem->text.contains(QLatin1String("SyntaxError")));
     }
@@ -70,7 +77,7 @@ private Q_SLOTS:
     void deepNesting()
     {
         QVERIFY(checkScript(QString(200000, QLatin1Char('('))));
-        QVERIFY(checkScript(QStringLiteral("x = ") + QStringLiteral("<a>").repeated(50000)));
+        QVERIFY(checkScript(u"x = "_s + u"<a>"_s.repeated(50000)));
     }
 };
 

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The table of what scripts may name against what they find, and against the page made from it.
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/script/host/js.h"
 #include "engine/script/host/runtime_code.h"
 #include "engine/script/script_reference.h"
 #include "tests/script/script_fixture.h"
 #include "tests/support/batch_sources.h"
+#include "tests/support/test_main.h"
 
 #include <QFile>
 #include <QSet>
@@ -13,8 +14,6 @@
 namespace tst_script_reference {
 
 using namespace millrace;
-
-Q_DECLARE_METATYPE(millrace::CodeContext)
 
 class tst_ScriptReference : public QObject
 {
@@ -28,15 +27,19 @@ class tst_ScriptReference : public QObject
         FilterTransformerInput input;
         input.message = "<a/>";
         input.outboundTemplate = "<b/>";
-        const QString script = QStringLiteral("globalMap.put('found', %1);").arg(expression);
-        if (context == CodeContext::SourceFilterTransformer || context == CodeContext::DestinationFilterTransformer || context == CodeContext::ResponseTransformer) {
+        const QString script = u"globalMap.put('found', %1);"_s.arg(expression);
+        if (context == CodeContext::SourceFilterTransformer
+            || context == CodeContext::DestinationFilterTransformer
+            || context == CodeContext::ResponseTransformer) {
             f.context.mayEditDestinationSet = context == CodeContext::SourceFilterTransformer;
             input.response = context == CodeContext::ResponseTransformer ? &response : nullptr;
-            const auto id = f.pool->compileFilterTransformer({QStringLiteral("x"), {}, {ScriptFixture::step(script.toUtf8())}, context});
+            const auto id = f.pool->compileFilterTransformer(
+                {u"x"_s, {}, {ScriptFixture::step(script.toUtf8())}, context});
             const auto outcome = f.pool->runFilterTransformer(*id, f.context, input);
-            return outcome.failure ? outcome.failure->message : f.globalMap.get(QStringLiteral("found")).toText();
+            return outcome.failure ? outcome.failure->message
+                                   : f.globalMap.get(u"found"_s).toText();
         }
-        const auto id = f.pool->compileScript(QStringLiteral("x"), script, context);
+        const auto id = f.pool->compileScript(u"x"_s, script, context);
         switch (context) {
         case CodeContext::Preprocessor:
             f.context.mayEditDestinationSet = true;
@@ -50,9 +53,7 @@ class tst_ScriptReference : public QObject
             (void)f.pool->runPostprocessor(*id, f.context);
             break;
         }
-        case CodeContext::DestinationDispatcher:
-            (void)f.pool->runWriter(*id, f.context);
-            break;
+        case CodeContext::DestinationDispatcher: (void)f.pool->runWriter(*id, f.context); break;
         default: { // without a message
             ScriptContext bare;
             bare.channelId = f.context.channelId;
@@ -72,7 +73,7 @@ class tst_ScriptReference : public QObject
                 (void)f.pool->runLifecycle(*id, bare);
         }
         }
-        return f.globalMap.get(QStringLiteral("found")).toText();
+        return f.globalMap.get(u"found"_s).toText();
     }
 
 private Q_SLOTS:
@@ -82,18 +83,22 @@ private Q_SLOTS:
         QVERIFY(page.open(QIODevice::ReadOnly));
         if (page.readAll() == scriptReferencePage())
             return;
-        QFile made(QStringLiteral("script_reference.md"));
+        QFile made(u"script_reference.md"_s);
         QVERIFY(made.open(QIODevice::WriteOnly));
         made.write(scriptReferencePage());
-        QFAIL(qPrintable(QStringLiteral("docs/script_reference.md is not what the table says; the new page is %1").arg(QFileInfo(made).absoluteFilePath())));
+        QFAIL(qPrintable(
+            u"docs/script_reference.md is not what the table says; the new page is %1"_s.arg(
+                QFileInfo(made).absoluteFilePath())));
     }
 
     void namesAreThere_data()
     {
         QTest::addColumn<CodeContext>("context");
-        for (const CodeContext context : {CodeContext::Deploy, CodeContext::Preprocessor, CodeContext::Postprocessor, CodeContext::Attachment, CodeContext::Batch,
-                                          CodeContext::SourceReceiver, CodeContext::SourceFilterTransformer, CodeContext::DestinationFilterTransformer,
-                                          CodeContext::DestinationDispatcher, CodeContext::ResponseTransformer})
+        for (const CodeContext context :
+             {CodeContext::Deploy, CodeContext::Preprocessor, CodeContext::Postprocessor,
+              CodeContext::Attachment, CodeContext::Batch, CodeContext::SourceReceiver,
+              CodeContext::SourceFilterTransformer, CodeContext::DestinationFilterTransformer,
+              CodeContext::DestinationDispatcher, CodeContext::ResponseTransformer})
             QTest::newRow(qPrintable(codeContextLabel(context))) << context;
     }
     void namesAreThere()
@@ -102,7 +107,8 @@ private Q_SLOTS:
         QStringList present, absent;
         QSet<QString> listed;
         for (const ScriptName &name : scriptNames()) {
-            if (std::find(name.contexts.begin(), name.contexts.end(), context) != name.contexts.end()) {
+            if (std::find(name.contexts.begin(), name.contexts.end(), context)
+                != name.contexts.end()) {
                 present << QLatin1Char('"') + name.name + QLatin1Char('"');
                 listed.insert(name.name);
             }
@@ -111,9 +117,11 @@ private Q_SLOTS:
             if (!listed.contains(name.name) && !name.name.contains(QLatin1Char('.')))
                 absent << QLatin1Char('"') + name.name + QLatin1Char('"');
         }
-        const QString missing = QStringLiteral("[%1].filter(function (n) { return eval('typeof ' + n) == 'undefined'; }).join()");
+        const QString missing =
+            u"[%1].filter(function (n) { return eval('typeof ' + n) == 'undefined'; }).join()"_s;
         QCOMPARE(evaluated(context, missing.arg(present.join(QLatin1Char(',')))), QString());
-        const QString tooMany = QStringLiteral("[%1].filter(function (n) { return eval('typeof ' + n) != 'undefined'; }).join()");
+        const QString tooMany =
+            u"[%1].filter(function (n) { return eval('typeof ' + n) != 'undefined'; }).join()"_s;
         QCOMPARE(evaluated(context, tooMany.arg(absent.join(QLatin1Char(',')))), QString());
     }
 
@@ -126,7 +134,8 @@ private Q_SLOTS:
             QTest::newRow(value) << context << QString::fromUtf8(type) << QString::fromUtf8(value);
         };
         const CodeContext transformer = CodeContext::DestinationFilterTransformer;
-        for (const char *map : {"sourceMap", "connectorMap", "channelMap", "responseMap", "globalChannelMap", "globalMap", "configurationMap"})
+        for (const char *map : {"sourceMap", "connectorMap", "channelMap", "responseMap",
+                                "globalChannelMap", "globalMap", "configurationMap"})
             row(transformer, "Map", map);
         row(transformer, "XML", "XML.prototype"); // x[name] would be the children of that name
         row(transformer, "ConnectorMessage", "connectorMessage");
@@ -144,11 +153,14 @@ private Q_SLOTS:
         QStringList members;
         for (const ScriptMember &member : scriptMembers()) {
             if (member.type == type)
-                members << QStringLiteral("['%1', '%2']").arg(member.name, member.signature.isEmpty() ? QLatin1String() : QLatin1String("function"));
+                members << u"['%1', '%2']"_s.arg(
+                    member.name,
+                    member.signature.isEmpty() ? QLatin1String() : QLatin1String("function"));
         }
         QVERIFY(!members.isEmpty());
-        const QString missing = QStringLiteral("[%1].filter(function (m) { var t = typeof (%2)[m[0]]; return m[1] ? t != m[1] : t == 'undefined'; }).join()")
-                                    .arg(members.join(QLatin1Char(',')), value);
+        const QString missing = u"[%1].filter(function (m) { var t = typeof (%2)[m[0]]; return "
+                                "m[1] ? t != m[1] : t == 'undefined'; }).join()"_s.arg(
+                                    members.join(QLatin1Char(',')), value);
         QCOMPARE(evaluated(context, missing), QString());
     }
 
@@ -156,8 +168,12 @@ private Q_SLOTS:
     void typesHaveMembers()
     {
         for (const ScriptName &name : scriptNames()) {
-            const auto isOfType = [&](const ScriptMember &member) { return member.type == name.type; };
-            QVERIFY2(name.type.isEmpty() || std::any_of(scriptMembers().begin(), scriptMembers().end(), isOfType), qPrintable(name.name));
+            const auto isOfType = [&](const ScriptMember &member) {
+                return member.type == name.type;
+            };
+            QVERIFY2(name.type.isEmpty()
+                         || std::any_of(scriptMembers().begin(), scriptMembers().end(), isOfType),
+                     qPrintable(name.name));
         }
     }
 
@@ -167,8 +183,11 @@ private Q_SLOTS:
         for (const QString &name : javaClassNames())
             names << QLatin1Char('\'') + name + QLatin1Char('\'');
         QVERIFY(names.contains(QLatin1String("'java.util.ArrayList'")));
-        const QString missing = QStringLiteral("[%1].filter(function (n) { return String(eval('Packages.' + n)).indexOf('[JavaClass') != 0; }).join()");
-        QCOMPARE(evaluated(CodeContext::Deploy, missing.arg(names.join(QLatin1Char(',')))), QString());
+        const QString missing = u"[%1].filter(function (n) { return String(eval('Packages.' + "
+                                u"n)).indexOf('[JavaClass') "
+                                "!= 0; }).join()"_s;
+        QCOMPARE(evaluated(CodeContext::Deploy, missing.arg(names.join(QLatin1Char(',')))),
+                 QString());
     }
 
     // Every global that is not JavaScript's own is in the table.
@@ -177,10 +196,12 @@ private Q_SLOTS:
         const QByteArray expression("Object.getOwnPropertyNames(globalThis).join()");
         JSRuntime *runtime = JS_NewRuntime();
         JSContext *context = JS_NewContext(runtime);
-        QSet<QString> known{QStringLiteral("__e4x"), QStringLiteral("__rhino"), QStringLiteral("__steps"), QStringLiteral("xml"), QStringLiteral("xmllist"),
-                            QStringLiteral("namespace"), QStringLiteral("qname"), QStringLiteral("regex")};
+        QSet<QString> known{u"__e4x"_s,   u"__rhino"_s,   u"__steps"_s, u"xml"_s,
+                            u"xmllist"_s, u"namespace"_s, u"qname"_s,   u"regex"_s};
         {
-            const js::Owned names(context, JS_Eval(context, expression.constData(), size_t(expression.size()), "x", JS_EVAL_TYPE_GLOBAL));
+            const js::Owned names(context,
+                                  JS_Eval(context, expression.constData(),
+                                          size_t(expression.size()), "x", JS_EVAL_TYPE_GLOBAL));
             QString text;
             js::toQString(context, names, text);
             for (const QString &name : text.split(QLatin1Char(',')))
@@ -190,7 +211,9 @@ private Q_SLOTS:
         JS_FreeRuntime(runtime);
         for (const ScriptName &name : scriptNames())
             known.insert(name.name);
-        const QString found = evaluated(CodeContext::Deploy, QStringLiteral("Object.getOwnPropertyNames(Object.getPrototypeOf(this)).join()"));
+        const QString found = evaluated(
+            CodeContext::Deploy,
+            u"Object.getOwnPropertyNames(Object.getPrototypeOf(this)).join()"_s);
         QVERIFY(found.contains(QLatin1String("logger")));
         for (const QString &name : found.split(QLatin1Char(',')))
             QVERIFY2(known.contains(name), qPrintable(name));

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SMTPConnectionFactory, against a server in this test.
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/net/smtp.h"
 #include "tests/script/script_fixture.h"
+#include "tests/support/test_main.h"
 
 #include <thread>
 
@@ -22,13 +23,15 @@ class MailServer
 {
 public:
     enum class Recipients { Taken, Refused };
-    explicit MailServer(Recipients recipients) : m_recipients(recipients), m_listener(::socket(AF_INET, SOCK_STREAM, 0))
+    explicit MailServer(Recipients recipients)
+        : m_recipients(recipients), m_listener(::socket(AF_INET, SOCK_STREAM, 0))
     {
         sockaddr_in address = {};
         address.sin_family = AF_INET;
         address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
         socklen_t length = sizeof address;
-        if (::bind(m_listener, reinterpret_cast<sockaddr *>(&address), length) != 0 || ::listen(m_listener, 1) != 0)
+        if (::bind(m_listener, reinterpret_cast<sockaddr *>(&address), length) != 0
+            || ::listen(m_listener, 1) != 0)
             qFatal("no port for the mail server");
         ::getsockname(m_listener, reinterpret_cast<sockaddr *>(&address), &length);
         m_port = ntohs(address.sin_port);
@@ -48,7 +51,10 @@ public:
     }
 
 private:
-    static void answer(int socket, const char *line) { [[maybe_unused]] const ssize_t sent = ::send(socket, line, qstrlen(line), MSG_NOSIGNAL); }
+    static void answer(int socket, const char *line)
+    {
+        [[maybe_unused]] const ssize_t sent = ::send(socket, line, qstrlen(line), MSG_NOSIGNAL);
+    }
 
     void serve()
     {
@@ -96,23 +102,27 @@ private Q_SLOTS:
     void textOfAMail()
     {
         Mail mail;
-        mail.from = QStringLiteral("Lab <lab@example.org>");
-        mail.to = QStringList{QStringLiteral("a@example.org"), QStringLiteral("b@example.org")};
+        mail.from = u"Lab <lab@example.org>"_s;
+        mail.to = QStringList{u"a@example.org"_s, u"b@example.org"_s};
         mail.subject = QString::fromUtf8("R\xC3\xA9sultat");
-        mail.body = QStringLiteral("x").repeated(60);
-        const auto text = mailText(mail, QStringLiteral("Thu, 01 Jan 2026 00:00:00 +0000"));
+        mail.body = u"x"_s.repeated(60);
+        const auto text = mailText(mail, u"Thu, 01 Jan 2026 00:00:00 +0000"_s);
         QVERIFY(text);
-        QCOMPARE(*text, QByteArray("Date: Thu, 01 Jan 2026 00:00:00 +0000\r\nFrom: Lab <lab@example.org>\r\nTo: a@example.org, b@example.org\r\n"
-                                   "Subject: =?UTF-8?B?UsOpc3VsdGF0?=\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; charset=UTF-8\r\n"
-                                   "Content-Transfer-Encoding: base64\r\n\r\n")
-                            + QByteArray(60, 'x').toBase64().left(76) + "\r\n" + QByteArray(60, 'x').toBase64().mid(76) + "\r\n");
+        QCOMPARE(*text,
+                 QByteArray("Date: Thu, 01 Jan 2026 00:00:00 +0000\r\nFrom: Lab "
+                            "<lab@example.org>\r\nTo: a@example.org, b@example.org\r\n"
+                            "Subject: =?UTF-8?B?UsOpc3VsdGF0?=\r\nMIME-Version: "
+                            "1.0\r\nContent-Type: text/plain; charset=UTF-8\r\n"
+                            "Content-Transfer-Encoding: base64\r\n\r\n")
+                     + QByteArray(60, 'x').toBase64().left(76) + "\r\n"
+                     + QByteArray(60, 'x').toBase64().mid(76) + "\r\n");
     }
 
     void headersCannotBeSmuggledIn()
     {
         Mail mail;
-        mail.to = QStringList{QStringLiteral("a@example.org")};
-        mail.subject = QStringLiteral("x\r\nBcc: evil@example.org");
+        mail.to = QStringList{u"a@example.org"_s};
+        mail.subject = u"x\r\nBcc: evil@example.org"_s;
         QVERIFY(!mailText(mail, {}));
         mail.subject.clear();
         mail.to.clear();
@@ -123,12 +133,16 @@ private Q_SLOTS:
     {
         MailServer server(MailServer::Recipients::Taken);
         ScriptFixture f;
-        QCOMPARE(f.returned("var c = SMTPConnectionFactory.createSMTPConnection('127.0.0.1', '" + QByteArray::number(server.port()) + "', false, 'none', '', '', 'me@example.org');"
-                            "c.send('a@example.org, b@example.org', '', 'subject', 'body'); return c.getFrom();"),
-                 QStringLiteral("me@example.org"));
+        QCOMPARE(f.returned("var c = SMTPConnectionFactory.createSMTPConnection('127.0.0.1', '"
+                            + QByteArray::number(server.port())
+                            + "', false, 'none', '', '', 'me@example.org');"
+                              "c.send('a@example.org, b@example.org', '', 'subject', 'body'); "
+                              "return c.getFrom();"),
+                 u"me@example.org"_s);
         const QByteArray said = server.said();
         QVERIFY(said.contains("MAIL FROM:<me@example.org>"));
-        QVERIFY(said.contains("RCPT TO:<a@example.org>") && said.contains("RCPT TO:<b@example.org>"));
+        QVERIFY(said.contains("RCPT TO:<a@example.org>")
+                && said.contains("RCPT TO:<b@example.org>"));
         QVERIFY(said.contains("Subject: subject\n") && said.contains("\nYm9keQ==\n.\n"));
     }
 
@@ -137,8 +151,11 @@ private Q_SLOTS:
         ScriptLimits limits;
         limits.access.deny(AccessKind::Network);
         ScriptFixture f(limits);
-        const QString text = f.returned("try { SMTPConnectionFactory.createSMTPConnection('127.0.0.1', 1, false, '', '', '', 'me@example.org')"
-                                        ".send('x@example.org', '', 's', 'b'); return 'sent'; } catch (e) { return String(e); }");
+        const QString text = f.returned(
+            "try { SMTPConnectionFactory.createSMTPConnection('127.0.0.1', 1, false, '', '', '', "
+            "'me@example.org')"
+            ".send('x@example.org', '', 's', 'b'); return 'sent'; } catch (e) { return String(e); "
+            "}");
         QVERIFY2(text.contains(QLatin1String("java.lang.SecurityException")), qPrintable(text));
     }
 
@@ -146,10 +163,18 @@ private Q_SLOTS:
     {
         MailServer server(MailServer::Recipients::Refused);
         ScriptFixture f;
-        const QString text = f.returned("try { SMTPConnectionFactory.createSMTPConnection('127.0.0.1', " + QByteArray::number(server.port())
-                                        + ", false, '', '', '', 'me@example.org').send('x@example.org', '', 's', 'b'); } catch (e) { return String(e); }");
-        QVERIFY2(text.startsWith(QLatin1String("JavaException: org.apache.commons.mail.EmailException: The mail was not sent")), qPrintable(text));
-        QVERIFY(f.returned("try { SMTPConnectionFactory.createSMTPConnection(); } catch (e) { return String(e); }").contains(QLatin1String("mail server")));
+        const QString text = f.returned(
+            "try { SMTPConnectionFactory.createSMTPConnection('127.0.0.1', "
+            + QByteArray::number(server.port())
+            + ", false, '', '', '', 'me@example.org').send('x@example.org', '', 's', 'b'); } catch "
+              "(e) { return String(e); }");
+        QVERIFY2(
+            text.startsWith(QLatin1String(
+                "JavaException: org.apache.commons.mail.EmailException: The mail was not sent")),
+            qPrintable(text));
+        QVERIFY(f.returned("try { SMTPConnectionFactory.createSMTPConnection(); } catch (e) { "
+                           "return String(e); }")
+                    .contains(QLatin1String("mail server")));
     }
 };
 

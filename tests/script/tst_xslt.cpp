@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/script/host/xslt.h"
+#include "tests/support/test_main.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -17,7 +18,8 @@ class tst_Xslt : public QObject
 
     static QByteArray sheet(const QByteArray &body)
     {
-        return "<xsl:stylesheet version=\"1.0\" xmlns:xsl=\"http://www.w3.org/1999/XSL/Transform\">" + body + "</xsl:stylesheet>";
+        return "<xsl:stylesheet version=\"1.0\" xmlns:xsl=\"http://www.w3.org/1999/XSL/Transform\">"
+            + body + "</xsl:stylesheet>";
     }
     // The result, or the error in brackets.
     static QByteArray transformed(XsltRequest request)
@@ -31,14 +33,31 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("body");
         QTest::addColumn<QByteArray>("expected");
-        const auto row = [](const char *name, const char *body, const char *expected) { QTest::newRow(name) << QByteArray(body) << QByteArray(expected); };
-        row("xml", "<xsl:template match='/'><o a='\xC3\xA9'/></xsl:template>", "<?xml version=\"1.0\" encoding=\"UTF-8\"?><o a=\"\xC3\xA9\"/>");
-        row("without declaration", "<xsl:output omit-xml-declaration='yes'/><xsl:template match='/'><o>&lt;&amp;\"</o></xsl:template>", "<o>&lt;&amp;\"</o>");
-        row("text", "<xsl:output method='text'/><xsl:template match='/'>[<xsl:value-of select='/r/a'/>]</xsl:template>", "[1]");
-        row("indented", "<xsl:output indent='yes' omit-xml-declaration='yes'/><xsl:template match='/'><o><p>x</p><q/></o></xsl:template>",
+        const auto row = [](const char *name, const char *body, const char *expected) {
+            QTest::newRow(name) << QByteArray(body) << QByteArray(expected);
+        };
+        row("xml", "<xsl:template match='/'><o a='\xC3\xA9'/></xsl:template>",
+            "<?xml version=\"1.0\" encoding=\"UTF-8\"?><o a=\"\xC3\xA9\"/>");
+        row("without declaration",
+            "<xsl:output omit-xml-declaration='yes'/><xsl:template "
+            "match='/'><o>&lt;&amp;\"</o></xsl:template>",
+            "<o>&lt;&amp;\"</o>");
+        row("text",
+            "<xsl:output method='text'/><xsl:template match='/'>[<xsl:value-of "
+            "select='/r/a'/>]</xsl:template>",
+            "[1]");
+        row("indented",
+            "<xsl:output indent='yes' omit-xml-declaration='yes'/><xsl:template "
+            "match='/'><o><p>x</p><q/></o></xsl:template>",
             "<o>\n    <p>x</p>\n    <q/>\n</o>\n");
-        row("cdata", "<xsl:output cdata-section-elements='o' omit-xml-declaration='yes'/><xsl:template match='/'><o>a&lt;b</o></xsl:template>", "<o><![CDATA[a<b]]></o>");
-        row("parameter", "<xsl:param name='p'/><xsl:output method='text'/><xsl:template match='/'><xsl:value-of select='$p'/></xsl:template>", "it's \"given\"");
+        row("cdata",
+            "<xsl:output cdata-section-elements='o' omit-xml-declaration='yes'/><xsl:template "
+            "match='/'><o>a&lt;b</o></xsl:template>",
+            "<o><![CDATA[a<b]]></o>");
+        row("parameter",
+            "<xsl:param name='p'/><xsl:output method='text'/><xsl:template match='/'><xsl:value-of "
+            "select='$p'/></xsl:template>",
+            "it's \"given\"");
     }
     void methods()
     {
@@ -53,9 +72,13 @@ private Q_SLOTS:
     void identity()
     {
         XsltRequest request;
-        request.source = "<?xml version='1.0'?><!DOCTYPE a [<!ENTITY e 'text'>]><a b='1' a='2'><!-- c --><x><![CDATA[<]]></x>&e; mixed</a>";
+        request.source = "<?xml version='1.0'?><!DOCTYPE a [<!ENTITY e 'text'>]><a b='1' "
+                         "a='2'><!-- c --><x><![CDATA[<]]></x>&e; mixed</a>";
         request.outputProperties = {{"indent", "yes"}, {"omit-xml-declaration", "yes"}};
-        QCOMPARE(transformed(request), QByteArray("<a b=\"1\" a=\"2\">\n    <!-- c -->\n    <x>&lt;</x>\n    text mixed\n</a>\n"));
+        QCOMPARE(
+            transformed(request),
+            QByteArray(
+                "<a b=\"1\" a=\"2\">\n    <!-- c -->\n    <x>&lt;</x>\n    text mixed\n</a>\n"));
     }
 
     void errorsSayWhy()
@@ -66,7 +89,8 @@ private Q_SLOTS:
         request.source = "<a/>";
         request.stylesheet = "<bad";
         QVERIFY(transformed(request).startsWith("[The stylesheet is not valid XML"));
-        request.stylesheet = sheet("<xsl:template match='/'><xsl:value-of select='1 +'/></xsl:template>");
+        request.stylesheet = sheet(
+            "<xsl:template match='/'><xsl:value-of select='1 +'/></xsl:template>");
         QVERIFY(transformed(request).startsWith("["));
         QVERIFY(!checkStylesheet("<no/>", XsltFiles::Readable));
     }
@@ -75,14 +99,15 @@ private Q_SLOTS:
     {
         XsltRequest request;
         request.source = "<a/>";
-        request.stylesheet = sheet("<xsl:template match='/' name='t'><xsl:call-template name='t'/></xsl:template>");
+        request.stylesheet = sheet(
+            "<xsl:template match='/' name='t'><xsl:call-template name='t'/></xsl:template>");
         QVERIFY(transformed(request).startsWith("[The transformation failed"));
     }
 
     void nothingOutsideIsRead()
     {
         const QTemporaryDir folder;
-        QFile file(folder.filePath(QStringLiteral("secret.xml")));
+        QFile file(folder.filePath(u"secret.xml"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write("<s>classified</s>");
         file.close();
@@ -92,7 +117,9 @@ private Q_SLOTS:
         QVERIFY(!transformed(request).contains("classified"));
 
         request.source = "<a/>";
-        request.stylesheet = sheet("<xsl:output method='text'/><xsl:template match='/'><xsl:value-of select=\"document('" + path + "')\"/></xsl:template>");
+        request.stylesheet = sheet(
+            "<xsl:output method='text'/><xsl:template match='/'><xsl:value-of select=\"document('"
+            + path + "')\"/></xsl:template>");
         QCOMPARE(transformed(request), QByteArray("classified"));
         request.files = XsltFiles::Refused;
         QVERIFY(!transformed(request).contains("classified"));
@@ -110,7 +137,8 @@ private Q_SLOTS:
                 bool all = true;
                 for (int round = 0; round < 50; ++round) {
                     const QByteArray name = "f" + QByteArray::number(i);
-                    request.stylesheet = sheet("<xsl:template match='/'><xsl:call-template name='" + name + "'/></xsl:template>");
+                    request.stylesheet = sheet("<xsl:template match='/'><xsl:call-template name='"
+                                               + name + "'/></xsl:template>");
                     all &= transformed(request).contains(name);
                 }
                 right[i] = all;

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A disk that is full, broken or read-only, or a database that somebody else holds: nothing that is not stored is acknowledged,
-// and when the trouble is over, work goes on without a restart. Over the whole path, with each way of queueing.
-#include "tests/support/test_main.h"
+// A disk that is full, broken or read-only, or a database that somebody else holds: nothing that is
+// not stored is acknowledged, and when the trouble is over, work goes on without a restart. Over
+// the whole path, with each way of queueing.
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/power_loss_vfs.h"
+#include "tests/support/test_main.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -16,7 +18,6 @@
 
 namespace tst_disk_trouble {
 
-
 using namespace millrace;
 using namespace millrace::test;
 
@@ -27,7 +28,8 @@ enum class Trouble { DiskFull, SyncFails, ReadOnly, Locked };
 
 QByteArray adt(const QByteArray &controlId)
 {
-    return "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|" + controlId + "|P|2.5\rPID|1||77^^^H||FAM^GIV\rPV1|1|I\r";
+    return "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|" + controlId
+        + "|P|2.5\rPID|1||77^^^H||FAM^GIV\rPV1|1|I\r";
 }
 
 // The bench's channel: MLLP in, a script, a File Writer and a Channel Writer.
@@ -41,7 +43,8 @@ QByteArray channelFile(quint16 port, const QString &out, Queues queues)
     xml.replace("@OUT@", out.toUtf8());
     if (queues != Queues::None) {
         xml.replace("<respondAfterProcessing>true<", "<respondAfterProcessing>false<");
-        xml.replace("Auto-generate (After source transformer)", "Auto-generate (Before processing)");
+        xml.replace("Auto-generate (After source transformer)",
+                    "Auto-generate (Before processing)");
     }
     if (queues == Queues::SourceAndDestinations) {
         xml.replace("<queueEnabled>false<", "<queueEnabled>true<");
@@ -57,7 +60,9 @@ public:
     explicit Holder(const QString &path)
     {
         sqlite3_open(path.toUtf8().constData(), &m_handle);
-        m_holds = sqlite3_exec(m_handle, "PRAGMA busy_timeout=20000; BEGIN IMMEDIATE", nullptr, nullptr, nullptr) == SQLITE_OK;
+        m_holds = sqlite3_exec(m_handle, "PRAGMA busy_timeout=20000; BEGIN IMMEDIATE", nullptr,
+                               nullptr, nullptr)
+            == SQLITE_OK;
     }
     ~Holder() { sqlite3_close(m_handle); }
     bool holds() const { return m_holds; }
@@ -68,9 +73,6 @@ private:
 };
 
 } // namespace
-
-Q_DECLARE_METATYPE(Queues)
-Q_DECLARE_METATYPE(Trouble)
 
 class TestDiskTrouble : public QObject
 {
@@ -86,11 +88,15 @@ void TestDiskTrouble::workGoesOnAfterwards_data()
 {
     QTest::addColumn<Trouble>("trouble");
     QTest::addColumn<Queues>("queues");
-    const std::pair<const char *, Trouble> troubles[] = {
-        {"disk full", Trouble::DiskFull}, {"sync fails", Trouble::SyncFails}, {"read-only", Trouble::ReadOnly}, {"locked", Trouble::Locked}};
-    const std::pair<const char *, Queues> all[] = {
-        {"no queue", Queues::None}, {"source queue", Queues::Source}, {"all queues", Queues::SourceAndDestinations}};
-    // With the source queue on, what was acknowledged before may be cut anywhere on its way: it goes on from there.
+    const std::pair<const char *, Trouble> troubles[] = {{"disk full", Trouble::DiskFull},
+                                                         {"sync fails", Trouble::SyncFails},
+                                                         {"read-only", Trouble::ReadOnly},
+                                                         {"locked", Trouble::Locked}};
+    const std::pair<const char *, Queues> all[] = {{"no queue", Queues::None},
+                                                   {"source queue", Queues::Source},
+                                                   {"all queues", Queues::SourceAndDestinations}};
+    // With the source queue on, what was acknowledged before may be cut anywhere on its way: it
+    // goes on from there.
     for (const auto &[name, trouble] : troubles) {
         for (const auto &[queueName, queues] : all)
             QTest::addRow("%s, %s", name, queueName) << trouble << queues;
@@ -104,7 +110,7 @@ void TestDiskTrouble::workGoesOnAfterwards()
     PowerLossVfs disk; // before any database is opened
     const QTemporaryDir folder;
     EngineOptions options;
-    options.dataDir = folder.filePath(QStringLiteral("data"));
+    options.dataDir = folder.filePath(u"data"_s);
     auto engine = Engine::open(options);
     QVERIFY(engine);
     const quint16 port = freePort();
@@ -132,7 +138,7 @@ void TestDiskTrouble::workGoesOnAfterwards()
         case Trouble::SyncFails: disk.setFault(PowerLossVfs::Fault::SyncFails); break;
         case Trouble::ReadOnly: disk.setFault(PowerLossVfs::Fault::ReadOnly); break;
         case Trouble::Locked:
-            holder = std::make_unique<Holder>(options.dataDir + QStringLiteral("/millrace.db"));
+            holder = std::make_unique<Holder>(options.dataDir + u"/millrace.db"_s);
             QVERIFY(holder->holds());
             break;
         }
@@ -141,7 +147,8 @@ void TestDiskTrouble::workGoesOnAfterwards()
         disk.setFault(PowerLossVfs::Fault::None);
     }
 
-    QTRY_VERIFY_WITH_TIMEOUT(offer("try" + QByteArray::number(acknowledged.size() + refused.size())), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        offer("try" + QByteArray::number(acknowledged.size() + refused.size())), 30000);
     for (int n = 0; n < 5; ++n)
         QVERIFY(offer("after" + QByteArray::number(n)));
 
@@ -155,7 +162,8 @@ void TestDiskTrouble::workGoesOnAfterwards()
             const auto message = (*engine)->loadMessage(id, messageId).result();
             if (!message || message->connectorMessages.empty())
                 continue;
-            QByteArray state = message->connectorMessages.front().raw->data.split('|').value(9) + (message->processed ? " processed" : " unprocessed");
+            QByteArray state = message->connectorMessages.front().raw->data.split('|').value(9)
+                + (message->processed ? " processed" : " unprocessed");
             for (const ConnectorMessage &m : message->connectorMessages)
                 state += ' ' + QByteArray(1, char(m.status));
             states.append(state);
@@ -163,7 +171,9 @@ void TestDiskTrouble::workGoesOnAfterwards()
                 continue;
             bool sent = true;
             for (const ConnectorMessage &m : message->connectorMessages)
-                sent = sent && (m.isSource() ? m.status == MessageStatus::Transformed : m.status == MessageStatus::Sent);
+                sent = sent
+                    && (m.isSource() ? m.status == MessageStatus::Transformed
+                                     : m.status == MessageStatus::Sent);
             if (sent && message->connectorMessages.front().raw)
                 done.insert(message->connectorMessages.front().raw->data.split('|').value(9));
         }
@@ -180,10 +190,13 @@ void TestDiskTrouble::queuesThatCannotBeReadAreAnError()
 {
     const QTemporaryDir folder;
     EngineOptions options;
-    options.dataDir = folder.filePath(QStringLiteral("data"));
+    options.dataDir = folder.filePath(u"data"_s);
     auto engine = Engine::open(options);
     QVERIFY(engine);
-    const auto imported = (*engine)->importXml(channelFile(freePort(), folder.path(), Queues::SourceAndDestinations)).result();
+    const auto imported =
+        (*engine)
+            ->importXml(channelFile(freePort(), folder.path(), Queues::SourceAndDestinations))
+            .result();
     QVERIFY(imported);
     const ChannelId id = imported->channels.front();
     QVERIFY((*engine)->deploy(id).result());
@@ -191,23 +204,30 @@ void TestDiskTrouble::queuesThatCannotBeReadAreAnError()
     RawMessage raw;
     raw.content = adt("waits");
     QVERIFY((*engine)->send(id, std::move(raw)).result());
-    // The stopped destination's queue keeps it; the source queue and the other destination's have it for a moment only.
+    // The stopped destination's queue keeps it; the source queue and the other destination's have
+    // it for a moment only.
     const auto queued = [&] {
         const auto queues = (*engine)->queues().result();
-        return queues && std::any_of(queues->begin(), queues->end(), [](const QueueState &queue) { return queue.metaDataId == 1 && queue.oldest == 1; });
+        return queues && std::any_of(queues->begin(), queues->end(), [](const QueueState &queue) {
+                   return queue.metaDataId == 1 && queue.oldest == 1;
+               });
     };
     QTRY_VERIFY(queued());
 
     sqlite3 *database = nullptr;
-    QCOMPARE(sqlite3_open((options.dataDir + QStringLiteral("/millrace.db")).toUtf8().constData(), &database), SQLITE_OK);
-    const auto rename = [&](const char *sql) { return sqlite3_exec(database, sql, nullptr, nullptr, nullptr); };
+    QCOMPARE(sqlite3_open((options.dataDir + u"/millrace.db"_s).toUtf8().constData(), &database),
+             SQLITE_OK);
+    const auto rename = [&](const char *sql) {
+        return sqlite3_exec(database, sql, nullptr, nullptr, nullptr);
+    };
     sqlite3_busy_timeout(database, 20000);
     QCOMPARE(rename("ALTER TABLE d_mm1 RENAME TO elsewhere"), SQLITE_OK);
     const auto queues = (*engine)->queues().result();
     QCOMPARE(rename("ALTER TABLE elsewhere RENAME TO d_mm1"), SQLITE_OK);
     sqlite3_close(database);
     QVERIFY(!queues);
-    QVERIFY2(queues.error().message.contains((*engine)->channels().front().name), qPrintable(queues.error().message));
+    QVERIFY2(queues.error().message.contains((*engine)->channels().front().name),
+             qPrintable(queues.error().message));
     QTRY_VERIFY(queued());
 }
 

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The façade over a real workspace: import, lifecycle, messages by MLLP, reopen, and what is wrong named in place.
-#include "tests/support/test_main.h"
+// The façade over a real workspace: import, lifecycle, messages by MLLP, reopen, and what is wrong
+// named in place.
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
+#include "tests/support/test_main.h"
 
-#include <QTemporaryDir>
 #include <QTcpServer>
 #include <QTcpSocket>
+#include <QTemporaryDir>
 #include <QtTest>
 
 #include <semaphore>
@@ -35,7 +37,8 @@ QByteArray adtChannel(int port, const QString &out)
     return xml;
 }
 
-const QByteArray adt = "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|42|P|2.5\rPID|1||77||FAM^GIV\rPV1|1|I\r";
+const QByteArray adt =
+    "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|42|P|2.5\rPID|1||77||FAM^GIV\rPV1|1|I\r";
 
 QByteArray mllp(int port, const QByteArray &message)
 {
@@ -88,7 +91,7 @@ private:
     void open(EngineOptions::Access access = EngineOptions::Access::Run)
     {
         EngineOptions options;
-        options.dataDir = m_folder->filePath(QStringLiteral("data"));
+        options.dataDir = m_folder->filePath(u"data"_s);
         options.access = access;
         auto engine = Engine::open(options);
         if (!engine)
@@ -124,7 +127,7 @@ void TestEngine::aChannelNeverDeployedHasNoMessages()
     const auto page = m_engine->findMessages(query).result();
     QVERIFY2(page, page ? "" : qPrintable(page.error().message));
     QVERIFY(page->messages.empty());
-    query.channelId = QStringLiteral("nobody");
+    query.channelId = u"nobody"_s;
     QCOMPARE(m_engine->findMessages(query).result().error().code, ErrorCode::NotFound);
 }
 
@@ -132,7 +135,7 @@ void TestEngine::aChannelNeverDeployedHasNoMessages()
 void TestEngine::endpointsAreToldBeforeDeployment()
 {
     const ChannelId id = importAdt();
-    const QString port = QStringLiteral("127.0.0.1:%1").arg(m_port);
+    const QString port = u"127.0.0.1:%1"_s.arg(m_port);
     ChannelSnapshot saved = snapshot(id);
     QCOMPARE(saved.state, ChannelState::Undeployed);
     QCOMPARE(saved.connectors[0].endpoint, port);
@@ -149,7 +152,7 @@ void TestEngine::endpointsAreToldBeforeDeployment()
 // One that can't be redeployed goes on, and with it its port.
 void TestEngine::redeployedTogetherNoChannelTakesAnothersPlace()
 {
-    const QString first = QStringLiteral("first"), second = QStringLiteral("second");
+    const QString first = u"first"_s, second = u"second"_s;
     const auto make = [this](const QString &name, int port, const QByteArray &script = {}) {
         QByteArray xml = adtChannel(port, m_folder->path());
         const qsizetype id = xml.indexOf("<id>") + 4;
@@ -158,7 +161,10 @@ void TestEngine::redeployedTogetherNoChannelTakesAnothersPlace()
         xml.replace("<preprocessingScript>", "<preprocessingScript>" + script);
         import(xml);
     };
-    const auto bothRun = [&] { return snapshot(first).state == ChannelState::Started && snapshot(second).state == ChannelState::Started; };
+    const auto bothRun = [&] {
+        return snapshot(first).state == ChannelState::Started
+            && snapshot(second).state == ChannelState::Started;
+    };
     const int firstPort = freePort();
     make(first, firstPort);
     make(second, m_port);
@@ -168,7 +174,8 @@ void TestEngine::redeployedTogetherNoChannelTakesAnothersPlace()
     // The first is broken and stays, so the second can't have its port.
     make(first, firstPort, "var a = ;");
     make(second, firstPort);
-    QCOMPARE(m_engine->forChannels(ChannelAction::Deploy, {second, first}).result().size(), size_t(2));
+    QCOMPARE(m_engine->forChannels(ChannelAction::Deploy, {second, first}).result().size(),
+             size_t(2));
     QVERIFY(bothRun());
 
     // Both want the same one.
@@ -195,7 +202,13 @@ void TestEngine::importsDeploysAndReadsMessages()
 
     const QByteArray reply = mllp(m_port, adt);
     QVERIFY2(reply.contains("MSA|AA|42"), reply.constData());
-    const auto page = m_engine->findMessages([&] { MessageQuery q; q.channelId = id; return q; }()).result();
+    const auto page = m_engine
+                          ->findMessages([&] {
+                              MessageQuery q;
+                              q.channelId = id;
+                              return q;
+                          }())
+                          .result();
     QVERIFY(page);
     QCOMPARE(page->messages.size(), size_t(1));
     const auto message = m_engine->loadMessage(id, page->messages[0].messageId).result();
@@ -262,9 +275,9 @@ void TestEngine::theLargestRevisionStays()
         QVERIFY(m_engine->exportChannel(id)->contains(change));
     }
     QCOMPARE(snapshot(id).revision, std::numeric_limits<int>::max());
-    std::vector<ChannelGroup> groups{{QStringLiteral("g"), QStringLiteral("Lab"), {}, std::numeric_limits<int>::max(), {}}};
+    std::vector<ChannelGroup> groups{{u"g"_s, u"Lab"_s, {}, std::numeric_limits<int>::max(), {}}};
     QVERIFY(m_engine->saveChannelGroups(groups).result());
-    groups[0].name = QStringLiteral("Ward");
+    groups[0].name = u"Ward"_s;
     QVERIFY(m_engine->saveChannelGroups(groups).result());
     QCOMPARE(m_engine->channelGroups()[0].revision, std::numeric_limits<int>::max());
 }
@@ -310,7 +323,8 @@ void TestEngine::aPortInUseIsNamed()
     const ChannelId id = importAdt();
     const auto deployed = m_engine->deploy(id).result();
     QVERIFY(!deployed);
-    QVERIFY2(deployed.error().message.contains(QString::number(m_port)), qPrintable(deployed.error().message));
+    QVERIFY2(deployed.error().message.contains(QString::number(m_port)),
+             qPrintable(deployed.error().message));
     QCOMPARE(snapshot(id).state, ChannelState::Stopped); // deployed, only the start failed
     QCOMPARE(snapshot(id).problem, deployed.error().message);
     other.close();
@@ -322,9 +336,9 @@ void TestEngine::badFilesAreNamed_data()
 {
     QTest::addColumn<QByteArray>("xml");
     QTest::addColumn<QString>("named");
-    QTest::newRow("not XML") << QByteArray("hello") << QStringLiteral("line 1");
-    QTest::newRow("cut off") << fileText("raw_raw/channel.xml").left(3000) << QStringLiteral("line 69");
-    QTest::newRow("another root") << QByteArray("<html></html>") << QStringLiteral("html");
+    QTest::newRow("not XML") << QByteArray("hello") << u"line 1"_s;
+    QTest::newRow("cut off") << fileText("raw_raw/channel.xml").left(3000) << u"line 69"_s;
+    QTest::newRow("another root") << QByteArray("<html></html>") << u"html"_s;
 }
 
 void TestEngine::badFilesAreNamed()
@@ -340,17 +354,19 @@ void TestEngine::badFilesAreNamed()
 void TestEngine::anUnknownConnectorAndABadScriptAreNamedAtDeploy()
 {
     QByteArray unknown = fileText("raw_raw/channel.xml");
-    unknown.replace("<transportName>Channel Writer</transportName>", "<transportName>Pigeon Sender</transportName>");
+    unknown.replace("<transportName>Channel Writer</transportName>",
+                    "<transportName>Pigeon Sender</transportName>");
     const auto first = m_engine->deploy(import(unknown)).result();
     QVERIFY(!first);
-    QVERIFY2(first.error().message.contains(QStringLiteral("Pigeon Sender")), qPrintable(first.error().message));
+    QVERIFY2(first.error().message.contains(u"Pigeon Sender"_s), qPrintable(first.error().message));
 
     QByteArray broken = adtChannel(m_port, m_folder->path());
-    broken.replace("connectorMap.put('stepRan', true);", "connectorMap.put('stepRan' true);"); // line 4 of the step
+    broken.replace("connectorMap.put('stepRan', true);",
+                   "connectorMap.put('stepRan' true);"); // line 4 of the step
     const auto second = m_engine->deploy(import(broken)).result();
     QVERIFY(!second);
-    QVERIFY2(second.error().message.contains(QStringLiteral("line 4")), qPrintable(second.error().message));
-    QVERIFY2(second.error().message.contains(QStringLiteral("edit")), qPrintable(second.error().message));
+    QVERIFY2(second.error().message.contains(u"line 4"_s), qPrintable(second.error().message));
+    QVERIFY2(second.error().message.contains(u"edit"_s), qPrintable(second.error().message));
 }
 
 void TestEngine::aFolderIsOpenedOnce()
@@ -366,11 +382,12 @@ void TestEngine::aFolderIsOpenedOnce()
 void TestEngine::closingWhileARemovalEnds()
 {
     std::binary_semaphore told(0);
-    const auto heard = m_engine->removeChannel(importAdt()).then(QtFuture::Launch::Sync, [&told](const Result<void> &removed) {
-        told.release();
-        QThread::msleep(200); // on that thread; the engine goes meanwhile
-        return removed;
-    });
+    const auto heard = m_engine->removeChannel(importAdt())
+                           .then(QtFuture::Launch::Sync, [&told](const Result<void> &removed) {
+                               told.release();
+                               QThread::msleep(200); // on that thread; the engine goes meanwhile
+                               return removed;
+                           });
     told.acquire();
     m_engine.reset();
     QVERIFY(heard.result());

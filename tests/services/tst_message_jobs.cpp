@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reprocess, delete, export and import over a real workspace: spec/engine.md section 16.
-#include "tests/support/test_main.h"
-#include "engine/services/engine.h"
+#include "engine/base/literals.h"
 #include "engine/model/message_document.h"
+#include "engine/services/engine.h"
 #include "tests/store/test_database.h"
+#include "tests/support/test_main.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -14,20 +15,25 @@ using namespace millrace;
 
 namespace {
 
-// raw_raw with a second destination; its source fails on what holds "fail" until the map says otherwise.
+// raw_raw with a second destination; its source fails on what holds "fail" until the map says
+// otherwise.
 QByteArray channelXml()
 {
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no raw_raw");
     QByteArray xml = file.readAll();
-    xml.replace("channelMap.put('len', msg.length);",
-                "if (msg.indexOf('fail') >= 0 &amp;&amp; globalMap.get('mended') == null) throw 'not yet';"
-                " if (msg.indexOf('mend') >= 0) globalMap.put('mended', 'yes'); channelMap.put('keys', sourceMap.get('reprocessed') + '/' + sourceMap.get('replaced') + '/' + sourceMap.get('whence'));");
+    xml.replace(
+        "channelMap.put('len', msg.length);",
+        "if (msg.indexOf('fail') >= 0 &amp;&amp; globalMap.get('mended') == null) throw 'not yet';"
+        " if (msg.indexOf('mend') >= 0) globalMap.put('mended', 'yes'); channelMap.put('keys', "
+        "sourceMap.get('reprocessed') + '/' + sourceMap.get('replaced') + '/' + "
+        "sourceMap.get('whence'));");
     const qsizetype start = xml.indexOf("<connector ");
     const qsizetype end = xml.indexOf("</connector>") + 12;
     QByteArray second = xml.mid(start, end - start);
-    second.replace("<metaDataId>1</metaDataId>", "<metaDataId>2</metaDataId>").replace("<name>none</name>", "<name>second</name>");
+    second.replace("<metaDataId>1</metaDataId>", "<metaDataId>2</metaDataId>")
+        .replace("<name>none</name>", "<name>second</name>");
     xml.insert(end, second);
     xml.replace("<nextMetaDataId>2</nextMetaDataId>", "<nextMetaDataId>3</nextMetaDataId>");
     return xml;
@@ -91,7 +97,8 @@ private:
         }
         return {};
     }
-    // From now on the first destination queues and waits for a channel that is not there, until it comes.
+    // From now on the first destination queues and waits for a channel that is not there, until it
+    // comes.
     void useQueue();
     void bringTarget();
     std::vector<MessageId> ids() { return *m_engine->messageIds(m_id, 0, 1000).result(); }
@@ -107,7 +114,7 @@ void TestMessageJobs::init()
     NEW_DATABASE(m_databases);
     m_folder = std::make_unique<QTemporaryDir>();
     EngineOptions options;
-    options.dataDir = m_folder->filePath(QStringLiteral("data"));
+    options.dataDir = m_folder->filePath(u"data"_s);
     options.database = m_databases.address();
     auto engine = Engine::open(options);
     QVERIFY(engine);
@@ -121,7 +128,7 @@ MessageId TestMessageJobs::send(const QByteArray &content)
 {
     RawMessage raw;
     raw.content = content;
-    raw.sourceMap.insert(QStringLiteral("whence"), QStringLiteral("here"));
+    raw.sourceMap.insert(u"whence"_s, u"here"_s);
     const auto sent = m_engine->send(m_id, raw).result();
     return sent ? sent->messageId : 0;
 }
@@ -139,10 +146,11 @@ void TestMessageJobs::reprocessesAsNewMessages()
     QCOMPARE(again.originalId, std::optional<MessageId>(first));
     QCOMPARE(again.connectorMessages.size(), 3u);
     QCOMPARE(again.connectorMessages[0].raw->data, QByteArray("one"));
-    QCOMPARE(again.connectorMessages[0].channelMap.value(QStringLiteral("keys")).toText(), QStringLiteral("true/false/here"));
+    QCOMPARE(again.connectorMessages[0].channelMap.value(u"keys"_s).toText(), u"true/false/here"_s);
     QVERIFY(again.processed);
     QCOMPARE(snapshot().statistics.current.received, 4);
-    QCOMPARE(load(first).connectorMessages[0].channelMap.value(QStringLiteral("keys")).toText(), QStringLiteral("null/null/here"));
+    QCOMPARE(load(first).connectorMessages[0].channelMap.value(u"keys"_s).toText(),
+             u"null/null/here"_s);
 }
 
 void TestMessageJobs::reprocessesInPlace()
@@ -158,7 +166,7 @@ void TestMessageJobs::reprocessesInPlace()
     QCOMPARE(ids(), (std::vector<MessageId>{1, 2}));
     const Message again = load(id);
     QCOMPARE(again.connectorMessages[0].status, MessageStatus::Transformed);
-    QCOMPARE(again.connectorMessages[0].channelMap.value(QStringLiteral("keys")).toText(), QStringLiteral("true/true/here"));
+    QCOMPARE(again.connectorMessages[0].channelMap.value(u"keys"_s).toText(), u"true/true/here"_s);
     QVERIFY(again.connectorMessages[0].processingError.isEmpty());
     QCOMPARE(again.connectorMessages.size(), 3u);
     QVERIFY(again.processed);
@@ -168,7 +176,8 @@ void TestMessageJobs::reprocessesInPlace()
     QCOMPARE(snapshot().statistics.lifetime, (Counters{2, 0, 4, 0, 0}));
 }
 
-// What the handler took out is put back first: the new run takes it out again, and keeps it where the old one is replaced.
+// What the handler took out is put back first: the new run takes it out again, and keeps it where
+// the old one is replaced.
 void TestMessageJobs::reprocessingKeepsAttachments()
 {
     QByteArray xml = channelXml();
@@ -176,16 +185,20 @@ void TestMessageJobs::reprocessingKeepsAttachments()
     QVERIFY(m_engine->importXml(xml).result());
     QVERIFY(m_engine->deploy(m_id).result());
     const MessageId id = send("the whole of it");
-    for (const auto target : {ReprocessRequest::Target::Overwrite, ReprocessRequest::Target::NewMessages}) {
+    for (const auto target :
+         {ReprocessRequest::Target::Overwrite, ReprocessRequest::Target::NewMessages}) {
         ReprocessRequest request{named({id})};
         request.target = target;
         const auto outcome = m_engine->reprocess(request).result();
         QVERIFY(outcome);
-        QVERIFY2(outcome->done == 1, outcome->failures.empty() ? "" : qPrintable(outcome->failures.front().reason));
+        QVERIFY2(outcome->done == 1,
+                 outcome->failures.empty() ? "" : qPrintable(outcome->failures.front().reason));
         const Message again = load(ids().back());
         QCOMPARE(again.attachments.size(), 1u);
-        QCOMPARE(again.connectorMessages[0].raw->data, "${ATTACH:" + again.attachments[0].id.toUtf8() + '}');
-        const auto attachment = m_engine->attachment(m_id, again.messageId, again.attachments[0].id).result();
+        QCOMPARE(again.connectorMessages[0].raw->data,
+                 "${ATTACH:" + again.attachments[0].id.toUtf8() + '}');
+        const auto attachment =
+            m_engine->attachment(m_id, again.messageId, again.attachments[0].id).result();
         QVERIFY(attachment);
         QCOMPARE(attachment->content, QByteArray("the whole of it"));
     }
@@ -195,7 +208,8 @@ void TestMessageJobs::reprocessingKeepsAttachments()
 void TestMessageJobs::attachmentsThatNothingNamesAreNotLost()
 {
     QByteArray xml = channelXml();
-    xml.replace("channelMap.put('keys'", "addAttachment('beside it', 'text/plain'); channelMap.put('keys'");
+    xml.replace("channelMap.put('keys'",
+                "addAttachment('beside it', 'text/plain'); channelMap.put('keys'");
     QVERIFY(m_engine->importXml(xml).result());
     QVERIFY(m_engine->deploy(m_id).result());
     const MessageId id = send("text");
@@ -209,7 +223,8 @@ void TestMessageJobs::attachmentsThatNothingNamesAreNotLost()
     const Message again = load(id);
     QCOMPARE(again.attachments.size(), 2u);
     for (const AttachmentInfo &info : again.attachments)
-        QCOMPARE(m_engine->attachment(m_id, id, info.id).result()->content, QByteArray("beside it"));
+        QCOMPARE(m_engine->attachment(m_id, id, info.id).result()->content,
+                 QByteArray("beside it"));
 }
 
 void TestMessageJobs::reprocessesChosenDestinations()
@@ -293,7 +308,7 @@ void TestMessageJobs::aJobTellsItsProgressAndCanBeCancelled()
 
     ExportRequest request;
     request.messages = matching({});
-    request.path = m_folder->filePath(QStringLiteral("all.messages"));
+    request.path = m_folder->filePath(u"all.messages"_s);
     auto whole = m_engine->exportMessages(request);
     QVERIFY(whole.result());
     QCOMPARE(whole.progressMaximum(), 1000);
@@ -305,7 +320,8 @@ void TestMessageJobs::useQueue()
     const qsizetype first = xml.indexOf("<connector ");
     QByteArray connector = xml.mid(first, xml.indexOf("</connector>") - first);
     const qsizetype length = connector.size();
-    connector.replace("<queueEnabled>false", "<queueEnabled>true").replace("<retryIntervalMillis>10000", "<retryIntervalMillis>20");
+    connector.replace("<queueEnabled>false", "<queueEnabled>true")
+        .replace("<retryIntervalMillis>10000", "<retryIntervalMillis>20");
     connector.replace("<channelId>none", "<channelId>target");
     xml.replace(first, length, connector);
     QVERIFY(m_engine->importXml(xml).result());
@@ -318,7 +334,7 @@ void TestMessageJobs::bringTarget()
     QByteArray xml = channelXml();
     xml.replace(m_id.toUtf8(), "target").replace("<name>raw_raw</name>", "<name>the target</name>");
     QVERIFY(m_engine->importXml(xml).result());
-    QVERIFY(m_engine->deploy(QStringLiteral("target")).result());
+    QVERIFY(m_engine->deploy(u"target"_s).result());
 }
 
 void TestMessageJobs::reprocessesWhatIsQueued()
@@ -337,7 +353,8 @@ void TestMessageJobs::reprocessesWhatIsQueued()
     QTRY_COMPARE(load(id).connectorMessages[1].status, MessageStatus::Sent);
     QTRY_COMPARE(load(other).connectorMessages[1].status, MessageStatus::Sent);
     QCOMPARE(snapshot().statistics.current, (Counters{2, 0, 4, 0, 0}));
-    QCOMPARE(m_engine->messageIds(QStringLiteral("target"), 0, 100).result()->size(), 2u); // each once
+    QCOMPARE(m_engine->messageIds(u"target"_s, 0, 100).result()->size(),
+             2u); // each once
 }
 
 void TestMessageJobs::deletesWhatIsQueued()
@@ -353,7 +370,7 @@ void TestMessageJobs::deletesWhatIsQueued()
     QTRY_COMPARE(load(2).connectorMessages[1].status, MessageStatus::Sent);
     QCOMPARE(send("four"), 4);
     QTRY_COMPARE(load(4).connectorMessages[1].status, MessageStatus::Sent);
-    QCOMPARE(m_engine->messageIds(QStringLiteral("target"), 0, 100).result()->size(), 2u);
+    QCOMPARE(m_engine->messageIds(u"target"_s, 0, 100).result()->size(), 2u);
     QCOMPARE(snapshot().statistics.current.queued, 0);
 }
 
@@ -391,7 +408,8 @@ void TestMessageJobs::deletesOfAnUndeployedChannel()
     QVERIFY(m_engine->undeploy(m_id).result());
     QCOMPARE(*m_engine->deleteMessages({named({1})}).result(), 1);
     QCOMPARE(ids(), (std::vector<MessageId>{2}));
-    QVERIFY(m_engine->deleteAllMessages({m_id, DeleteAllRequest::WhenRunning::Refuse, true}).result());
+    QVERIFY(
+        m_engine->deleteAllMessages({m_id, DeleteAllRequest::WhenRunning::Refuse, true}).result());
     QVERIFY(ids().empty());
     QCOMPARE(snapshot().statistics.current, Counters());
     QCOMPARE(snapshot().connectors[0].statistics.current, Counters()); // decision O18
@@ -423,7 +441,9 @@ void TestMessageJobs::deletesAllAndRestarts()
         QVERIFY(send("one") > 0);
         if (paused)
             QVERIFY(m_engine->pause(m_id).result());
-        QVERIFY(m_engine->deleteAllMessages({m_id, DeleteAllRequest::WhenRunning::StopAndRestart, true}).result());
+        QVERIFY(
+            m_engine->deleteAllMessages({m_id, DeleteAllRequest::WhenRunning::StopAndRestart, true})
+                .result());
         QVERIFY(ids().empty());
         QCOMPARE(snapshot().statistics.current, Counters());
         QCOMPARE(snapshot().state, paused ? ChannelState::Paused : ChannelState::Started);
@@ -435,7 +455,7 @@ void TestMessageJobs::exportedMessagesComeBack()
     send("one");
     send("fail");
     send("three");
-    const QString path = m_folder->filePath(QStringLiteral("out.jsonl"));
+    const QString path = m_folder->filePath(u"out.jsonl"_s);
     QCOMPARE(*m_engine->exportMessages({named({1, 2}), path}).result(), 2);
     const Counters before = snapshot().statistics.lifetime;
     const auto outcome = m_engine->importMessages(m_id, {path}).result();
@@ -463,7 +483,7 @@ void TestMessageJobs::exportedMessagesComeBack()
 void TestMessageJobs::importNamesWhatIsWrong()
 {
     send("one");
-    const QString path = m_folder->filePath(QStringLiteral("out.jsonl"));
+    const QString path = m_folder->filePath(u"out.jsonl"_s);
     QCOMPARE(*m_engine->exportMessages({matching({}), path}).result(), 1);
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
@@ -476,48 +496,53 @@ void TestMessageJobs::importNamesWhatIsWrong()
     QVERIFY(outcome);
     QCOMPARE(outcome->done, 2);
     QCOMPARE(outcome->failed, 2);
-    QVERIFY(outcome->failures[0].reason.contains(QStringLiteral("line 1")));
-    QVERIFY(outcome->failures[1].reason.contains(QStringLiteral("line 4")));
-    QVERIFY(outcome->failures[1].reason.contains(QStringLiteral("newer")));
-    QCOMPARE(m_engine->importMessages(m_id, {QStringLiteral("/no/such/file")}).result().error().code, ErrorCode::Io);
+    QVERIFY(outcome->failures[0].reason.contains(u"line 1"_s));
+    QVERIFY(outcome->failures[1].reason.contains(u"line 4"_s));
+    QVERIFY(outcome->failures[1].reason.contains(u"newer"_s));
+    QCOMPARE(m_engine->importMessages(m_id, {u"/no/such/file"_s}).result().error().code,
+             ErrorCode::Io);
 }
 
 // A value of another type would be a wrong one on SQLite, and none that PostgreSQL takes.
 void TestMessageJobs::importedMetaDataIsWhatTheColumnsHold()
 {
     QByteArray xml = channelXml();
-    xml.replace("<metaDataColumns></metaDataColumns>", "<metaDataColumns><metaDataColumn><name>N</name><type>NUMBER</type></metaDataColumn>"
-                                      "<metaDataColumn><name>S</name><type>STRING</type></metaDataColumn></metaDataColumns>");
+    xml.replace(
+        "<metaDataColumns></metaDataColumns>",
+        "<metaDataColumns><metaDataColumn><name>N</name><type>NUMBER</type></metaDataColumn>"
+        "<metaDataColumn><name>S</name><type>STRING</type></metaDataColumn></metaDataColumns>");
     QVERIFY(m_engine->importXml(xml).result());
     QVERIFY(m_engine->deploy(m_id).result());
     Message message = load(send("one"));
-    message.connectorMessages[0].metaData = {{QStringLiteral("N"), QStringLiteral("12.5")}, {QStringLiteral("S"), QString(300, u'x')}};
-    message.connectorMessages[1].metaData = {{QStringLiteral("N"), QStringLiteral("twelve")}, {QStringLiteral("S"), QStringLiteral("s")}};
-    const QString path = m_folder->filePath(QStringLiteral("in.jsonl"));
+    message.connectorMessages[0].metaData = {{u"N"_s, u"12.5"_s}, {u"S"_s, QString(300, u'x')}};
+    message.connectorMessages[1].metaData = {{u"N"_s, u"twelve"_s}, {u"S"_s, u"s"_s}};
+    const QString path = m_folder->filePath(u"in.jsonl"_s);
     QFile file(path);
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(messageToDocument({message, {}}));
     file.close();
     QCOMPARE(m_engine->importMessages(m_id, {path}).result()->done, 1);
     const Message imported = load(2);
-    const ValueMap first = imported.connectorMessages[0].metaData, second = imported.connectorMessages[1].metaData;
-    QVERIFY(first.value(QStringLiteral("N")).get<double>());
-    QCOMPARE(*first.value(QStringLiteral("N")).get<double>(), 12.5);
-    QCOMPARE(first.value(QStringLiteral("S")).toText(), QString(255, u'x'));
-    QVERIFY(second.value(QStringLiteral("N")).isNull());
-    QCOMPARE(second.value(QStringLiteral("S")).toText(), QStringLiteral("s"));
+    const ValueMap first = imported.connectorMessages[0].metaData,
+                   second = imported.connectorMessages[1].metaData;
+    QVERIFY(first.value(u"N"_s).get<double>());
+    QCOMPARE(*first.value(u"N"_s).get<double>(), 12.5);
+    QCOMPARE(first.value(u"S"_s).toText(), QString(255, u'x'));
+    QVERIFY(second.value(u"N"_s).isNull());
+    QCOMPARE(second.value(u"S"_s).toText(), u"s"_s);
 }
 
 void TestMessageJobs::exportsOneContent()
 {
     send("one");
     send("fail");
-    const QString folder = m_folder->filePath(QStringLiteral("contents"));
+    const QString folder = m_folder->filePath(u"contents"_s);
     ExportRequest request{matching({}), folder};
-    request.content = ExportRequest::SingleContent{ContentType::Encoded, 1, QStringLiteral("${channelName}/${messageId}-${connector}.txt")};
+    request.content = ExportRequest::SingleContent{
+        ContentType::Encoded, 1, u"${channelName}/${messageId}-${connector}.txt"_s};
     QCOMPARE(*m_engine->exportMessages(request).result(), 1); // the other one has no destination
-    QCOMPARE(QDir(folder).entryList(QDir::Files), QStringList{QStringLiteral("raw_raw_1-1.txt")});
-    QFile file(QDir(folder).filePath(QStringLiteral("raw_raw_1-1.txt")));
+    QCOMPARE(QDir(folder).entryList(QDir::Files), QStringList{u"raw_raw_1-1.txt"_s});
+    QFile file(QDir(folder).filePath(u"raw_raw_1-1.txt"_s));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), QByteArray("ONE"));
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Operations on sets of channels (dependencies, global scripts), alerts and the list of events, over a real workspace.
-// spec/engine.md sections 13, 14 and 23.
-#include "tests/support/test_main.h"
+// Operations on sets of channels (dependencies, global scripts), alerts and the list of events,
+// over a real workspace. spec/engine.md sections 13, 14 and 23.
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
+#include "tests/support/test_main.h"
 
 #include <QTcpSocket>
 #include <QTemporaryDir>
@@ -48,30 +49,41 @@ QByteArray channelXml(const Make &make)
     xml.replace("<undeployScript>return;", "<undeployScript>" + escaped(make.undeploy));
     if (const qsizetype old = xml.indexOf("<exportData>"); old >= 0)
         xml.remove(old, xml.indexOf("</exportData>") + 13 - old);
-    xml.replace("</channel>", "<exportData><metadata><enabled>" + make.enabled + "</enabled></metadata><dependencyIds>" + needs
-                                  + "</dependencyIds></exportData></channel>");
+    xml.replace("</channel>",
+                "<exportData><metadata><enabled>" + make.enabled
+                    + "</enabled></metadata><dependencyIds>" + needs
+                    + "</dependencyIds></exportData></channel>");
     if (xml.size() == before)
         qFatal("the case channel is another");
     return xml;
 }
 
-QByteArray globalScriptsXml(const QByteArray &deploy, const QByteArray &undeploy, const QByteArray &preprocessor = {})
+QByteArray globalScriptsXml(const QByteArray &deploy, const QByteArray &undeploy,
+                            const QByteArray &preprocessor = {})
 {
     const auto entry = [](const char *key, const QByteArray &text) {
-        return "<entry><string>" + QByteArray(key) + "</string><string>" + escaped(text) + "</string></entry>";
+        return "<entry><string>" + QByteArray(key) + "</string><string>" + escaped(text)
+            + "</string></entry>";
     };
-    return "<map>" + entry("Deploy", deploy) + entry("Undeploy", undeploy) + entry("Preprocessor", preprocessor) + "</map>";
+    return "<map>" + entry("Deploy", deploy) + entry("Undeploy", undeploy)
+        + entry("Preprocessor", preprocessor) + "</map>";
 }
 
 // Answers every error of every channel.
-QByteArray alertXml(const QByteArray &name, const QByteArray &protocol, const QByteArray &recipient, const QByteArray &text)
+QByteArray alertXml(const QByteArray &name, const QByteArray &protocol, const QByteArray &recipient,
+                    const QByteArray &text)
 {
-    return "<alertModel version=\"4.5.2\"><id>id-" + name + "</id><name>" + name + "</name><enabled>true</enabled>"
-           "<trigger class=\"defaultTrigger\" version=\"4.5.2\"><alertChannels version=\"4.5.2\"><newChannelSource>true</newChannelSource>"
-           "<newChannelDestination>true</newChannelDestination></alertChannels><errorEventTypes><errorEventType>ANY</errorEventType></errorEventTypes>"
-           "<regex></regex></trigger><actionGroups><alertActionGroup><actions><alertAction><protocol>" + protocol + "</protocol><recipient>"
-           + recipient + "</recipient></alertAction></actions><subject></subject><template>" + text
-           + "</template></alertActionGroup></actionGroups><properties/></alertModel>";
+    return "<alertModel version=\"4.5.2\"><id>id-" + name + "</id><name>" + name
+        + "</name><enabled>true</enabled>"
+          "<trigger class=\"defaultTrigger\" version=\"4.5.2\"><alertChannels "
+          "version=\"4.5.2\"><newChannelSource>true</newChannelSource>"
+          "<newChannelDestination>true</newChannelDestination></"
+          "alertChannels><errorEventTypes><errorEventType>ANY</errorEventType></errorEventTypes>"
+          "<regex></regex></"
+          "trigger><actionGroups><alertActionGroup><actions><alertAction><protocol>"
+        + protocol + "</protocol><recipient>" + recipient
+        + "</recipient></alertAction></actions><subject></subject><template>" + text
+        + "</template></alertActionGroup></actionGroups><properties/></alertModel>";
 }
 
 } // namespace
@@ -112,7 +124,7 @@ private:
     {
         m_engine.reset();
         EngineOptions options;
-        options.dataDir = m_folder->filePath(QStringLiteral("data"));
+        options.dataDir = m_folder->filePath(u"data"_s);
         options.access = access;
         auto engine = Engine::open(options);
         if (!engine)
@@ -142,7 +154,7 @@ private:
                 lines << entry.text;
             m_logStart = entry.number;
         }
-        return lines.join(QStringLiteral(", "));
+        return lines.join(u", "_s);
     }
     ChannelSnapshot snapshot(const ChannelId &id)
     {
@@ -163,7 +175,8 @@ private:
         const auto all = m_engine->serverEvents({}).result();
         std::vector<ServerEvent> found;
         if (all)
-            std::copy_if(all->begin(), all->end(), std::back_inserter(found), [&name](const ServerEvent &event) { return event.name == name; });
+            std::copy_if(all->begin(), all->end(), std::back_inserter(found),
+                         [&name](const ServerEvent &event) { return event.name == name; });
         return found;
     }
     static QStringList idsOf(const std::vector<ChannelFailure> &failures)
@@ -182,24 +195,24 @@ private:
 
 void tst_Operations::dependenciesComeUpFirstAndGoDownLast()
 {
-    make({.name = QStringLiteral("a"), .needs = {QStringLiteral("b")}});
-    make({.name = QStringLiteral("b"), .needs = {QStringLiteral("c")}});
-    make({.name = QStringLiteral("c"), .needs = {}});
-    make({.name = QStringLiteral("off"), .needs = {}, .enabled = "false"});
+    make({.name = u"a"_s, .needs = {u"b"_s}});
+    make({.name = u"b"_s, .needs = {u"c"_s}});
+    make({.name = u"c"_s, .needs = {}});
+    make({.name = u"off"_s, .needs = {}, .enabled = "false"});
     import(globalScriptsXml("logger.info('global up');", "logger.info('global down');"));
     QVERIFY(m_engine->deployAll().result().empty());
-    QCOMPARE(said(), QStringLiteral("global up, up c, up b, up a"));
-    QCOMPARE(snapshot(QStringLiteral("off")).state, ChannelState::Undeployed);
+    QCOMPARE(said(), u"global up, up c, up b, up a"_s);
+    QCOMPARE(snapshot(u"off"_s).state, ChannelState::Undeployed);
     QVERIFY(m_engine->redeployAll().result().empty());
-    QCOMPARE(said(), QStringLiteral("down a, down b, down c, global down, global up, up c, up b, up a"));
+    QCOMPARE(said(), u"down a, down b, down c, global down, global up, up c, up b, up a"_s);
     QVERIFY(m_engine->undeployAll().result());
-    QCOMPARE(said(), QStringLiteral("down a, down b, down c, global down"));
+    QCOMPARE(said(), u"down a, down b, down c, global down"_s);
     QVERIFY(m_engine->undeployAll().result());
     QCOMPARE(said(), QString()); // nothing was undeployed
     QVERIFY(m_engine->deployAll().result().empty());
     said();
     m_engine.reset(); // the engine's end is an orderly one too
-    QCOMPARE(said(), QStringLiteral("down a, down b, down c, global down"));
+    QCOMPARE(said(), u"down a, down b, down c, global down"_s);
 }
 
 void tst_Operations::redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo_data()
@@ -214,132 +227,146 @@ void tst_Operations::redeployingEmptiesTheGlobalMapWhereTheSettingsSaySo()
     QFETCH(bool, clears);
     QVERIFY(m_engine->workspaceSettings().clearGlobalMapAtRedeploy); // unless said otherwise
     QVERIFY(m_engine->saveWorkspaceSettings({.clearGlobalMapAtRedeploy = clears}).result());
-    make({.name = QStringLiteral("a"), .needs = {}, .deploy = "logger.info('had ' + globalMap.get('k')); globalMap.put('k', 1);"});
+    make({.name = u"a"_s,
+          .needs = {},
+          .deploy = "logger.info('had ' + globalMap.get('k')); globalMap.put('k', 1);"});
     QVERIFY(m_engine->deployAll().result().empty());
     said();
     QVERIFY(m_engine->redeployAll().result().empty());
-    QCOMPARE(said(), clears ? QStringLiteral("down a, had null") : QStringLiteral("down a, had 1"));
+    QCOMPARE(said(), clears ? u"down a, had null"_s : u"down a, had 1"_s);
 }
 
 void tst_Operations::aFailureHoldsBackWhatDependsOnIt()
 {
-    make({.name = QStringLiteral("top"), .needs = {QStringLiteral("middle")}});
-    make({.name = QStringLiteral("middle"), .needs = {QStringLiteral("bottom")}});
-    make({.name = QStringLiteral("bottom"), .needs = {}, .deploy = "throw 'no';"});
-    make({.name = QStringLiteral("beside"), .needs = {QStringLiteral("other")}});
-    make({.name = QStringLiteral("other"), .needs = {}});
+    make({.name = u"top"_s, .needs = {u"middle"_s}});
+    make({.name = u"middle"_s, .needs = {u"bottom"_s}});
+    make({.name = u"bottom"_s, .needs = {}, .deploy = "throw 'no';"});
+    make({.name = u"beside"_s, .needs = {u"other"_s}});
+    make({.name = u"other"_s, .needs = {}});
     const auto failures = m_engine->deployAll().result();
-    QCOMPARE(idsOf(failures), QStringList({QStringLiteral("bottom"), QStringLiteral("middle"), QStringLiteral("top")}));
-    QCOMPARE(said(), QStringLiteral("up other, up beside"));
-    QCOMPARE(snapshot(QStringLiteral("top")).state, ChannelState::Undeployed);
-    const QString problem = snapshot(QStringLiteral("top")).problem;
-    QVERIFY2(problem.contains(QStringLiteral("\"bottom\"")), qPrintable(problem));
+    QCOMPARE(idsOf(failures), QStringList({u"bottom"_s, u"middle"_s, u"top"_s}));
+    QCOMPARE(said(), u"up other, up beside"_s);
+    QCOMPARE(snapshot(u"top"_s).state, ChannelState::Undeployed);
+    const QString problem = snapshot(u"top"_s).problem;
+    QVERIFY2(problem.contains(u"\"bottom\""_s), qPrintable(problem));
 
-    make({.name = QStringLiteral("bottom"), .needs = {}});
-    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {QStringLiteral("top"), QStringLiteral("middle"), QStringLiteral("bottom")}).result().empty());
-    QCOMPARE(said(), QStringLiteral("up bottom, up middle, up top"));
-    QVERIFY(snapshot(QStringLiteral("top")).problem.isEmpty());
+    make({.name = u"bottom"_s, .needs = {}});
+    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {u"top"_s, u"middle"_s, u"bottom"_s})
+                .result()
+                .empty());
+    QCOMPARE(said(), u"up bottom, up middle, up top"_s);
+    QVERIFY(snapshot(u"top"_s).problem.isEmpty());
 }
 
 void tst_Operations::whatWillNotStopKeepsItsDependenciesRunning()
 {
-    make({.name = QStringLiteral("above"), .needs = {QStringLiteral("below")}});
-    make({.name = QStringLiteral("below"), .needs = {}});
-    make({.name = QStringLiteral("other"), .needs = {}});
-    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {QStringLiteral("below"), QStringLiteral("other")}).result().empty());
+    make({.name = u"above"_s, .needs = {u"below"_s}});
+    make({.name = u"below"_s, .needs = {}});
+    make({.name = u"other"_s, .needs = {}});
+    QVERIFY(
+        m_engine->forChannels(ChannelAction::Deploy, {u"below"_s, u"other"_s}).result().empty());
     // "above" is not deployed: it can't be stopped.
-    const auto failures = m_engine->forChannels(ChannelAction::Stop, {QStringLiteral("above"), QStringLiteral("below"), QStringLiteral("other")}).result();
-    QCOMPARE(idsOf(failures), QStringList({QStringLiteral("above"), QStringLiteral("below")}));
-    QCOMPARE(snapshot(QStringLiteral("below")).state, ChannelState::Started);
-    QCOMPARE(snapshot(QStringLiteral("other")).state, ChannelState::Stopped);
-    QVERIFY(m_engine->forChannels(ChannelAction::Pause, {QStringLiteral("below")}).result().empty());
-    QVERIFY(m_engine->forChannels(ChannelAction::Start, {QStringLiteral("below"), QStringLiteral("other")}).result().empty());
-    QCOMPARE(snapshot(QStringLiteral("below")).state, ChannelState::Started);
-    QCOMPARE(snapshot(QStringLiteral("other")).state, ChannelState::Started);
+    const auto failures =
+        m_engine->forChannels(ChannelAction::Stop, {u"above"_s, u"below"_s, u"other"_s}).result();
+    QCOMPARE(idsOf(failures), QStringList({u"above"_s, u"below"_s}));
+    QCOMPARE(snapshot(u"below"_s).state, ChannelState::Started);
+    QCOMPARE(snapshot(u"other"_s).state, ChannelState::Stopped);
+    QVERIFY(m_engine->forChannels(ChannelAction::Pause, {u"below"_s}).result().empty());
+    QVERIFY(m_engine->forChannels(ChannelAction::Start, {u"below"_s, u"other"_s}).result().empty());
+    QCOMPARE(snapshot(u"below"_s).state, ChannelState::Started);
+    QCOMPARE(snapshot(u"other"_s).state, ChannelState::Started);
 }
 
 void tst_Operations::onlyTheChannelsAskedForAreTouched()
 {
-    make({.name = QStringLiteral("a"), .needs = {QStringLiteral("b")}});
-    make({.name = QStringLiteral("b"), .needs = {QStringLiteral("c")}});
-    make({.name = QStringLiteral("c"), .needs = {}});
-    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {QStringLiteral("a"), QStringLiteral("c")}).result().empty());
-    QCOMPARE(said(), QStringLiteral("up c, up a"));
-    QVERIFY(m_engine->forChannels(ChannelAction::Undeploy, {QStringLiteral("c")}).result().empty());
-    QCOMPARE(snapshot(QStringLiteral("a")).state, ChannelState::Started);
+    make({.name = u"a"_s, .needs = {u"b"_s}});
+    make({.name = u"b"_s, .needs = {u"c"_s}});
+    make({.name = u"c"_s, .needs = {}});
+    QVERIFY(m_engine->forChannels(ChannelAction::Deploy, {u"a"_s, u"c"_s}).result().empty());
+    QCOMPARE(said(), u"up c, up a"_s);
+    QVERIFY(m_engine->forChannels(ChannelAction::Undeploy, {u"c"_s}).result().empty());
+    QCOMPARE(snapshot(u"a"_s).state, ChannelState::Started);
 }
 
 void tst_Operations::oneChannelAloneRunsTheGlobalScriptsToo()
 {
-    make({.name = QStringLiteral("a"), .needs = {}});
+    make({.name = u"a"_s, .needs = {}});
     import(globalScriptsXml("logger.info('global up');", "logger.info('global down');"));
-    QVERIFY(m_engine->deploy(QStringLiteral("a")).result());
-    QCOMPARE(said(), QStringLiteral("global up, up a"));
-    QVERIFY(m_engine->deploy(QStringLiteral("a")).result());
-    QCOMPARE(said(), QStringLiteral("down a, global down, global up, up a"));
-    QVERIFY(m_engine->stop(QStringLiteral("a")).result());
-    QVERIFY(m_engine->start(QStringLiteral("a")).result());
+    QVERIFY(m_engine->deploy(u"a"_s).result());
+    QCOMPARE(said(), u"global up, up a"_s);
+    QVERIFY(m_engine->deploy(u"a"_s).result());
+    QCOMPARE(said(), u"down a, global down, global up, up a"_s);
+    QVERIFY(m_engine->stop(u"a"_s).result());
+    QVERIFY(m_engine->start(u"a"_s).result());
     QCOMPARE(said(), QString());
-    QVERIFY(m_engine->undeploy(QStringLiteral("a")).result());
-    QCOMPARE(said(), QStringLiteral("down a, global down"));
+    QVERIFY(m_engine->undeploy(u"a"_s).result());
+    QCOMPARE(said(), u"down a, global down"_s);
     // Shipped texts are no scripts.
     import(globalScriptsXml("// nothing\nreturn;", "/* nothing */ return;"));
-    QVERIFY(m_engine->deploy(QStringLiteral("a")).result());
-    QCOMPARE(said(), QStringLiteral("up a"));
+    QVERIFY(m_engine->deploy(u"a"_s).result());
+    QCOMPARE(said(), u"up a"_s);
 }
 
 void tst_Operations::aGlobalScriptThatFailsStopsNothing()
 {
-    make({.name = QStringLiteral("a"), .needs = {}});
+    make({.name = u"a"_s, .needs = {}});
     QVERIFY(import(globalScriptsXml("throw 'global no';", {})).warnings.isEmpty());
     QVERIFY(m_engine->deployAll().result().empty());
-    QTRY_COMPARE(events(QStringLiteral("Error executing deploy script")).size(), size_t(1));
-    QVERIFY(events(QStringLiteral("Error executing deploy script"))[0].attributes[QStringLiteral("error")].contains(QStringLiteral("global no")));
+    QTRY_COMPARE(events(u"Error executing deploy script"_s).size(), size_t(1));
+    QVERIFY(events(u"Error executing deploy script"_s)[0].attributes[u"error"_s].contains(
+        u"global no"_s));
 
-    // One that does not compile is kept and named, and only a preprocessor keeps channels from being deployed.
+    // One that does not compile is kept and named, and only a preprocessor keeps channels from
+    // being deployed.
     const QStringList warnings = import(globalScriptsXml("return (;", {}, "var x = ;")).warnings;
     QCOMPARE(warnings.size(), 2);
-    QVERIFY2(warnings[0].contains(QStringLiteral("Global deploy script, line 1")), qPrintable(warnings[0]));
+    QVERIFY2(warnings[0].contains(u"Global deploy script, line 1"_s), qPrintable(warnings[0]));
     const auto failures = m_engine->deployAll().result();
     QCOMPARE(failures.size(), size_t(1));
-    QVERIFY2(failures[0].error.message.contains(QStringLiteral("Global preprocessor, line 1")), qPrintable(failures[0].error.message));
+    QVERIFY2(failures[0].error.message.contains(u"Global preprocessor, line 1"_s),
+             qPrintable(failures[0].error.message));
 }
 
 void tst_Operations::channelsThatWouldDependOnEachOtherAreRefused()
 {
-    make({.name = QStringLiteral("a"), .needs = {QStringLiteral("b")}});
-    make({.name = QStringLiteral("b"), .needs = {QStringLiteral("c")}});
-    const auto refused = m_engine->importXml(channelXml({.name = QStringLiteral("c"), .needs = {QStringLiteral("a")}})).result();
+    make({.name = u"a"_s, .needs = {u"b"_s}});
+    make({.name = u"b"_s, .needs = {u"c"_s}});
+    const auto refused =
+        m_engine->importXml(channelXml({.name = u"c"_s, .needs = {u"a"_s}})).result();
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::Invalid);
-    QVERIFY2(refused.error().message.contains(QStringLiteral("a \u2192 b \u2192 c \u2192 a")), qPrintable(refused.error().message));
+    QVERIFY2(refused.error().message.contains(u"a \u2192 b \u2192 c \u2192 a"_s),
+             qPrintable(refused.error().message));
     QCOMPARE(m_engine->channels().size(), size_t(2));
-    make({.name = QStringLiteral("c"), .needs = {}});
-    QVERIFY(!m_engine->importXml(channelXml({.name = QStringLiteral("c"), .needs = {QStringLiteral("c")}})).result());
+    make({.name = u"c"_s, .needs = {}});
+    QVERIFY(!m_engine->importXml(channelXml({.name = u"c"_s, .needs = {u"c"_s}})).result());
 }
 
 void tst_Operations::undeployingAllCutsADeploymentShort()
 {
-    make({.name = QStringLiteral("gate"), .needs = {}, .step = "globalMap.put('open', 'yes');"});
-    make({.name = QStringLiteral("slow"), .needs = {}, .deploy = "logger.info('slow begins'); while (globalMap.get('open') != 'yes') java.lang.Thread.sleep(5);"});
-    make({.name = QStringLiteral("late"), .needs = {QStringLiteral("slow")}});
+    make({.name = u"gate"_s, .needs = {}, .step = "globalMap.put('open', 'yes');"});
+    make({.name = u"slow"_s,
+          .needs = {},
+          .deploy = "logger.info('slow begins'); while (globalMap.get('open') != 'yes') "
+                    "java.lang.Thread.sleep(5);"});
+    make({.name = u"late"_s, .needs = {u"slow"_s}});
     const auto deploying = m_engine->deployAll();
     QString heard;
-    QTRY_VERIFY((heard += said()).contains(QStringLiteral("slow begins")));
-    QTRY_COMPARE(snapshot(QStringLiteral("gate")).state, ChannelState::Started);
+    QTRY_VERIFY((heard += said()).contains(u"slow begins"_s));
+    QTRY_COMPARE(snapshot(u"gate"_s).state, ChannelState::Started);
     const auto undeploying = m_engine->undeployAll();
-    QVERIFY(send(QStringLiteral("gate"))); // opens it
+    QVERIFY(send(u"gate"_s)); // opens it
     QVERIFY(undeploying.result());
     QVERIFY(deploying.result().empty());
     heard += said();
-    QVERIFY2(!heard.contains(QStringLiteral("up late")), qPrintable(heard));
+    QVERIFY2(!heard.contains(u"up late"_s), qPrintable(heard));
     for (const ChannelSnapshot &channel : m_engine->channels())
         QCOMPARE(channel.state, ChannelState::Undeployed);
 }
 
 void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
 {
-    const QString broken = QStringLiteral("broken"), other = QStringLiteral("other");
+    const QString broken = u"broken"_s, other = u"other"_s;
     make({.name = broken, .needs = {}, .step = "globalMap.put('was', 'first');"});
     make({.name = other, .needs = {}});
     QVERIFY(m_engine->deployAll().result().empty());
@@ -348,23 +375,28 @@ void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
 
     const auto goesOn = [&] {
         const ChannelSnapshot now = snapshot(broken);
-        return now.state == ChannelState::Started && now.deployedRevision != now.revision && now.problem.contains(QStringLiteral("keeps running")) && send(broken).ok();
+        return now.state == ChannelState::Started && now.deployedRevision != now.revision
+            && now.problem.contains(u"keeps running"_s) && send(broken).ok();
     };
     const Result<void> deployed = m_engine->deploy(broken).result();
     QVERIFY(!deployed);
-    QVERIFY2(deployed.error().message.contains(QStringLiteral("the previous version keeps running")), qPrintable(deployed.error().message));
+    QVERIFY2(deployed.error().message.contains(u"the previous version keeps running"_s),
+             qPrintable(deployed.error().message));
     QVERIFY(goesOn());
     QCOMPARE(said(), QString());
 
-    QCOMPARE(idsOf(m_engine->forChannels(ChannelAction::Deploy, {broken, other}).result()), QStringList{broken});
+    QCOMPARE(idsOf(m_engine->forChannels(ChannelAction::Deploy, {broken, other}).result()),
+             QStringList{broken});
     QVERIFY(goesOn());
-    QCOMPARE(said(), QStringLiteral("down other, up other"));
+    QCOMPARE(said(), u"down other, up other"_s);
 
     QCOMPARE(idsOf(m_engine->redeployAll().result()), QStringList{broken});
     QVERIFY(goesOn());
-    QVERIFY(m_engine->sharedMaps().front().values.contains(QStringLiteral("was"))); // it is also that of what goes on
-    QCOMPARE(said(), QStringLiteral("down other, up other"));
-    QTRY_COMPARE(events(QStringLiteral("Deploy channel")).size(), size_t(7)); // two, and refused three times beside "other"
+    QVERIFY(m_engine->sharedMaps().front().values.contains(
+        u"was"_s)); // it is also that of what goes on
+    QCOMPARE(said(), u"down other, up other"_s);
+    QTRY_COMPARE(events(u"Deploy channel"_s).size(),
+                 size_t(7)); // two, and refused three times beside "other"
 
     make({.name = broken, .needs = {}});
     QVERIFY(m_engine->redeployAll().result().empty());
@@ -373,12 +405,12 @@ void tst_Operations::aVersionThatCannotRunLeavesTheOneThatDoes()
 
 void tst_Operations::theGlobalPreprocessorRunsInEachChannel()
 {
-    make({.name = QStringLiteral("a"), .needs = {}, .step = "msg = msg + '!';"});
+    make({.name = u"a"_s, .needs = {}, .step = "msg = msg + '!';"});
     import(globalScriptsXml({}, {}, "return channelName + ':' + message;"));
     QVERIFY(m_engine->deployAll().result().empty());
-    const auto sent = send(QStringLiteral("a"), "x");
+    const auto sent = send(u"a"_s, "x");
     QVERIFY(sent);
-    const auto message = m_engine->loadMessage(QStringLiteral("a"), sent->messageId).result();
+    const auto message = m_engine->loadMessage(u"a"_s, sent->messageId).result();
     QVERIFY(message);
     QCOMPARE(message->connectorMessages[0].processedRaw->data, QByteArray("a:x"));
     QCOMPARE(message->connectorMessages[0].encoded->data, QByteArray("a:x!"));
@@ -386,49 +418,55 @@ void tst_Operations::theGlobalPreprocessorRunsInEachChannel()
 
 void tst_Operations::anAlertIsSentToAChannel()
 {
-    make({.name = QStringLiteral("a"), .needs = {}, .step = "nothing.there = 1;"});
-    make({.name = QStringLiteral("Alarms"), .needs = {}});
-    const auto imported = import(alertXml("down", "Channel", "Alarms",
-        "${alertName}|${alertId}|${channelName}|${channelId}|${connectorName}|${connectorType}|${errorType}|${messageId}|${errorMessage}|${serverId}|${systemTime}|${date}|${error}"));
-    QCOMPARE(imported.alerts, QStringList{QStringLiteral("down")});
+    make({.name = u"a"_s, .needs = {}, .step = "nothing.there = 1;"});
+    make({.name = u"Alarms"_s, .needs = {}});
+    const auto imported = import(alertXml(
+        "down", "Channel", "Alarms",
+        "${alertName}|${alertId}|${channelName}|${channelId}|${connectorName}|${connectorType}|${"
+        "errorType}|${messageId}|${errorMessage}|${serverId}|${systemTime}|${date}|${error}"));
+    QCOMPARE(imported.alerts, QStringList{u"down"_s});
     QVERIFY(imported.warnings.isEmpty());
     QVERIFY(m_engine->deployAll().result().empty());
-    QCOMPARE(send(QStringLiteral("a"))->status, MessageStatus::Error);
-    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(1));
-    const auto message = m_engine->loadMessage(QStringLiteral("Alarms"), 1).result();
+    QCOMPARE(send(u"a"_s)->status, MessageStatus::Error);
+    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
+    const auto message = m_engine->loadMessage(u"Alarms"_s, 1).result();
     QVERIFY(message);
-    const QStringList parts = QString::fromUtf8(message->connectorMessages[0].raw->data).split(QLatin1Char('|'));
-    QCOMPARE(parts.mid(0, 8), QStringList({QStringLiteral("down"), QStringLiteral("id-down"), QStringLiteral("a"), QStringLiteral("a"), QStringLiteral("Source"),
-                                           QStringLiteral("Channel Reader"), QStringLiteral("TRANSFORMER"), QStringLiteral("1")}));
-    QVERIFY2(parts[8].startsWith(QStringLiteral("ReferenceError")), qPrintable(parts[8]));
-    const ServerEvent dispatched = events(QStringLiteral("Alert Dispatched"))[0];
+    const QStringList parts =
+        QString::fromUtf8(message->connectorMessages[0].raw->data).split(QLatin1Char('|'));
+    QCOMPARE(parts.mid(0, 8),
+             QStringList({u"down"_s, u"id-down"_s, u"a"_s, u"a"_s, u"Source"_s, u"Channel Reader"_s,
+                          u"TRANSFORMER"_s, u"1"_s}));
+    QVERIFY2(parts[8].startsWith(u"ReferenceError"_s), qPrintable(parts[8]));
+    const ServerEvent dispatched = events(u"Alert Dispatched"_s)[0];
     QCOMPARE(parts[9], dispatched.serverId);
     QVERIFY(parts[10].toLongLong() > 1600000000000);
-    QVERIFY(parts[11].startsWith(QStringLiteral("20")));
-    QCOMPARE(parts[12], m_engine->loadMessage(QStringLiteral("a"), 1).result()->connectorMessages[0].processingError);
+    QVERIFY(parts[11].startsWith(u"20"_s));
+    QCOMPARE(parts[12],
+             m_engine->loadMessage(u"a"_s, 1).result()->connectorMessages[0].processingError);
     QCOMPARE(dispatched.outcome, EventOutcome::Success);
-    QCOMPARE(dispatched.attributes[QStringLiteral("subject")], QStringLiteral("Millrace Alert")); // decision O23
+    QCOMPARE(dispatched.attributes[u"subject"_s],
+             u"Millrace Alert"_s); // decision O23
 
     // Disabled, it is silent; a message that fails later comes after it in the list.
-    QVERIFY(m_engine->setAlertEnabled(QStringLiteral("id-down"), false).result());
-    QVERIFY(send(QStringLiteral("a")));
+    QVERIFY(m_engine->setAlertEnabled(u"id-down"_s, false).result());
+    QVERIFY(send(u"a"_s));
     m_engine.reset(); // what has come is answered first
     open(EngineOptions::Access::ReadOnly);
-    QCOMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(1));
+    QCOMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
 }
 
 void tst_Operations::anAlertDoesNotAnswerItself()
 {
-    make({.name = QStringLiteral("a"), .needs = {}, .step = "throw 'first';"});
-    make({.name = QStringLiteral("Alarms"), .needs = {}, .step = "throw 'again';"});
+    make({.name = u"a"_s, .needs = {}, .step = "throw 'first';"});
+    make({.name = u"Alarms"_s, .needs = {}, .step = "throw 'again';"});
     import(alertXml("loop", "Channel", "Alarms", "${errorMessage}"));
     QVERIFY(m_engine->deployAll().result().empty());
-    QVERIFY(send(QStringLiteral("a")));
-    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(1));
-    QVERIFY(send(QStringLiteral("a"))); // had the first one been answered again, that would come before this
-    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(2));
-    QVERIFY(m_engine->loadMessage(QStringLiteral("Alarms"), 2).result());
-    QVERIFY(!m_engine->loadMessage(QStringLiteral("Alarms"), 3).result());
+    QVERIFY(send(u"a"_s));
+    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
+    QVERIFY(send(u"a"_s)); // had the first one been answered again, that would come before this
+    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(2));
+    QVERIFY(m_engine->loadMessage(u"Alarms"_s, 2).result());
+    QVERIFY(!m_engine->loadMessage(u"Alarms"_s, 3).result());
 }
 
 void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
@@ -436,9 +474,11 @@ void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
     const quint16 port = testing::freePort();
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/adt_mllp_basic/channel.xml"));
     QVERIFY(file.open(QIODevice::ReadOnly));
-    import(file.readAll().replace("<port>16661</port>", "<port>" + QByteArray::number(port) + "</port>").replace("@OUT@", m_folder->path().toUtf8()));
+    import(file.readAll()
+               .replace("<port>16661</port>", "<port>" + QByteArray::number(port) + "</port>")
+               .replace("@OUT@", m_folder->path().toUtf8()));
     import(alertXml("cut", "Channel", "Alarms", "${errorMessage}"));
-    make({.name = QStringLiteral("Alarms"), .needs = {}});
+    make({.name = u"Alarms"_s, .needs = {}});
     QVERIFY(m_engine->deployAll().result().empty());
     QTcpSocket socket;
     socket.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
@@ -446,25 +486,28 @@ void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
     socket.write("\x0bMSH|");
     QVERIFY(socket.waitForBytesWritten());
     socket.close();
-    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(1));
-    QCOMPARE(events(QStringLiteral("Alert Dispatched"))[0].attributes[QStringLiteral("errorType")], QStringLiteral("SOURCE_CONNECTOR"));
-    QVERIFY(m_engine->loadMessage(QStringLiteral("Alarms"), 1).result()->connectorMessages[0].raw->data.contains("in the middle of a frame"));
+    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(1));
+    QCOMPARE(events(u"Alert Dispatched"_s)[0].attributes[u"errorType"_s], u"SOURCE_CONNECTOR"_s);
+    QVERIFY(m_engine->loadMessage(u"Alarms"_s, 1)
+                .result()
+                ->connectorMessages[0]
+                .raw->data.contains("in the middle of a frame"));
 }
 
 void tst_Operations::whatAnAlertCannotDoIsSaid()
 {
-    make({.name = QStringLiteral("a"), .needs = {}, .step = "alerts.sendAlert('look');"});
+    make({.name = u"a"_s, .needs = {}, .step = "alerts.sendAlert('look');"});
     const QStringList warnings = import(alertXml("mail", "Email", "x@y.test", "t")).warnings;
     QCOMPARE(warnings.size(), 1);
-    QVERIFY2(warnings[0].contains(QStringLiteral("email alerts are not supported")), qPrintable(warnings[0]));
+    QVERIFY2(warnings[0].contains(u"email alerts are not supported"_s), qPrintable(warnings[0]));
     import(alertXml("nowhere", "Channel", "gone", "t"));
     QVERIFY(m_engine->deployAll().result().empty());
-    QVERIFY(send(QStringLiteral("a")));
-    QTRY_COMPARE(events(QStringLiteral("Alert Dispatched")).size(), size_t(2));
-    for (const ServerEvent &event : events(QStringLiteral("Alert Dispatched"))) {
+    QVERIFY(send(u"a"_s));
+    QTRY_COMPARE(events(u"Alert Dispatched"_s).size(), size_t(2));
+    for (const ServerEvent &event : events(u"Alert Dispatched"_s)) {
         QCOMPARE(event.outcome, EventOutcome::Failure);
-        QCOMPARE(event.attributes[QStringLiteral("errorType")], QStringLiteral("USER_DEFINED_TRANSFORMER"));
-        QVERIFY(!event.attributes[QStringLiteral("error")].isEmpty());
+        QCOMPARE(event.attributes[u"errorType"_s], u"USER_DEFINED_TRANSFORMER"_s);
+        QVERIFY(!event.attributes[u"error"_s].isEmpty());
     }
 }
 
@@ -472,47 +515,55 @@ void tst_Operations::alertsAndSettingsSurviveReopening()
 {
     import(alertXml("b", "Channel", "x", "t"));
     import(alertXml("a", "Channel", "x", "t"));
-    const auto taken = m_engine->importXml(QByteArray(alertXml("a", "Channel", "x", "t")).replace("<id>id-a", "<id>another")).result();
+    const auto taken =
+        m_engine
+            ->importXml(
+                QByteArray(alertXml("a", "Channel", "x", "t")).replace("<id>id-a", "<id>another"))
+            .result();
     QVERIFY(!taken);
-    QVERIFY2(taken.error().message.contains(QStringLiteral("already an alert named \"a\"")), qPrintable(taken.error().message));
-    QVERIFY(m_engine->setAlertEnabled(QStringLiteral("id-b"), false).result());
-    QVERIFY(!m_engine->removeAlert(QStringLiteral("none")).result());
-    QVERIFY(m_engine->saveWorkspaceSettings({.deployAtStart = false, .clearGlobalMapAtRedeploy = false}).result());
+    QVERIFY2(taken.error().message.contains(u"already an alert named \"a\""_s),
+             qPrintable(taken.error().message));
+    QVERIFY(m_engine->setAlertEnabled(u"id-b"_s, false).result());
+    QVERIFY(!m_engine->removeAlert(u"none"_s).result());
+    QVERIFY(
+        m_engine->saveWorkspaceSettings({.deployAtStart = false, .clearGlobalMapAtRedeploy = false})
+            .result());
     import(globalScriptsXml("logger.info('x');", {}));
-    const QByteArray file = *m_engine->exportAlert(QStringLiteral("id-b"));
+    const QByteArray file = *m_engine->exportAlert(u"id-b"_s);
     open();
     QCOMPARE(m_engine->alerts().size(), size_t(2));
-    QCOMPARE(m_engine->alerts()[0].name, QStringLiteral("a"));
+    QCOMPARE(m_engine->alerts()[0].name, u"a"_s);
     QVERIFY(m_engine->alerts()[0].enabled);
     QVERIFY(!m_engine->alerts()[1].enabled);
-    QCOMPARE(*m_engine->exportAlert(QStringLiteral("id-b")), file);
+    QCOMPARE(*m_engine->exportAlert(u"id-b"_s), file);
     QVERIFY(!m_engine->workspaceSettings().deployAtStart);
     QVERIFY(!m_engine->workspaceSettings().clearGlobalMapAtRedeploy);
-    QCOMPARE(m_engine->globalScripts().deploy, QStringLiteral("logger.info('x');"));
-    QVERIFY(m_engine->removeAlert(QStringLiteral("id-b")).result());
+    QCOMPARE(m_engine->globalScripts().deploy, u"logger.info('x');"_s);
+    QVERIFY(m_engine->removeAlert(u"id-b"_s).result());
     open();
     QCOMPARE(m_engine->alerts().size(), size_t(1));
 }
 
 void tst_Operations::whatHappensIsListed()
 {
-    make({.name = QStringLiteral("a"), .needs = {}, .undeploy = "throw 'stays';"});
-    make({.name = QStringLiteral("bad"), .needs = {}, .deploy = "throw 'no';"});
+    make({.name = u"a"_s, .needs = {}, .undeploy = "throw 'stays';"});
+    make({.name = u"bad"_s, .needs = {}, .deploy = "throw 'no';"});
     QCOMPARE(m_engine->deployAll().result().size(), size_t(1));
     open(EngineOptions::Access::ReadOnly);
     QStringList all;
     const auto listed = m_engine->serverEvents({}).result();
     QVERIFY(listed);
     for (const ServerEvent &event : *listed)
-        all << event.name + QLatin1Char(' ') + event.attributes[QStringLiteral("channel")] + QLatin1Char(' ') + eventOutcomeName(event.outcome);
-    QCOMPARE(all.first(), QStringLiteral("Server startup  SUCCESS"));
-    QCOMPARE(all.last(), QStringLiteral("Server shutdown  SUCCESS"));
-    QVERIFY(all.contains(QStringLiteral("Import  SUCCESS")));
-    QVERIFY(all.contains(QStringLiteral("Deploy channel a SUCCESS")));
-    QVERIFY(all.contains(QStringLiteral("Deploy channel bad FAILURE")));
-    QVERIFY(all.contains(QStringLiteral("Error executing deploy script bad FAILURE")));
-    QVERIFY(all.contains(QStringLiteral("Error executing undeploy script a FAILURE")));
-    QVERIFY(all.contains(QStringLiteral("Undeploy channel a SUCCESS")));
+        all << event.name + QLatin1Char(' ') + event.attributes[u"channel"_s] + QLatin1Char(' ')
+                + eventOutcomeName(event.outcome);
+    QCOMPARE(all.first(), u"Server startup  SUCCESS"_s);
+    QCOMPARE(all.last(), u"Server shutdown  SUCCESS"_s);
+    QVERIFY(all.contains(u"Import  SUCCESS"_s));
+    QVERIFY(all.contains(u"Deploy channel a SUCCESS"_s));
+    QVERIFY(all.contains(u"Deploy channel bad FAILURE"_s));
+    QVERIFY(all.contains(u"Error executing deploy script bad FAILURE"_s));
+    QVERIFY(all.contains(u"Error executing undeploy script a FAILURE"_s));
+    QVERIFY(all.contains(u"Undeploy channel a SUCCESS"_s));
     EventQuery errors;
     errors.level = EventLevel::Error;
     QCOMPARE(m_engine->serverEvents(errors).result()->size(), size_t(3));

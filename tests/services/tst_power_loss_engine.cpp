@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A positive acknowledgement is a promise: whenever the power goes after it left, the message is in the database with its
-// raw content. Over the whole path: MLLP in, script, two chains, acknowledgement out. (kill -9 is tests/tools/kill_under_load.py.)
-#include "tests/support/test_main.h"
+// A positive acknowledgement is a promise: whenever the power goes after it left, the message is in
+// the database with its raw content. Over the whole path: MLLP in, script, two chains,
+// acknowledgement out. (kill -9 is tests/tools/kill_under_load.py.)
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/power_loss_vfs.h"
+#include "tests/support/test_main.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
@@ -22,7 +24,8 @@ namespace {
 
 QByteArray channelFile(const char *mode, quint16 port, const QString &out)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/bench/channels/load_%1_8.xml").arg(QLatin1String(mode)));
+    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/bench/channels/load_%1_8.xml")
+                   .arg(QLatin1String(mode)));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no %s", qPrintable(file.fileName()));
     QByteArray xml = file.readAll();
@@ -33,7 +36,8 @@ QByteArray channelFile(const char *mode, quint16 port, const QString &out)
 
 QByteArray adt(const QByteArray &controlId)
 {
-    return "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|" + controlId + "|P|2.5\rPID|1||77^^^H||FAM^GIV\rPV1|1|I\r";
+    return "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|" + controlId
+        + "|P|2.5\rPID|1||77^^^H||FAM^GIV\rPV1|1|I\r";
 }
 
 } // namespace
@@ -60,11 +64,12 @@ void TestPowerLossEngine::acknowledgedMessagesAreThere()
     PowerLossVfs disk; // before any database is opened
     const QTemporaryDir folder;
     EngineOptions options;
-    options.dataDir = folder.filePath(QStringLiteral("data"));
+    options.dataDir = folder.filePath(u"data"_s);
     auto engine = Engine::open(options);
     QVERIFY(engine);
     const quint16 port = freePort();
-    const auto imported = (*engine)->importXml(channelFile(mode.constData(), port, folder.path())).result();
+    const auto imported =
+        (*engine)->importXml(channelFile(mode.constData(), port, folder.path())).result();
     QVERIFY(imported);
     const ChannelId id = imported->channels.front();
     const auto deployed = (*engine)->deploy(id).result();
@@ -90,14 +95,19 @@ void TestPowerLossEngine::acknowledgedMessagesAreThere()
     size_t least = 0;
     for (int cut = 0; cut < 6; ++cut) {
         least += 5 + random() % 30;
-        QTRY_VERIFY_WITH_TIMEOUT(([&] { const std::lock_guard lock(mutex); return acknowledged.size() >= least; }()), 60000);
+        QTRY_VERIFY_WITH_TIMEOUT(([&] {
+                                     const std::lock_guard lock(mutex);
+                                     return acknowledged.size() >= least;
+                                 }()),
+                                 60000);
         std::vector<QByteArray> promised;
         {
             const std::lock_guard lock(mutex);
             promised = acknowledged;
         }
         const QTemporaryDir after; // what the disk holds if the power goes now
-        QVERIFY(disk.saveAfterPowerLoss(options.dataDir, after.path(), PowerLossVfs::Lost::EverythingUnsynced));
+        QVERIFY(disk.saveAfterPowerLoss(options.dataDir, after.path(),
+                                        PowerLossVfs::Lost::EverythingUnsynced));
         EngineOptions reopened;
         reopened.dataDir = after.path();
         auto found = Engine::open(reopened);

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Data Pruner of a workspace: settings, which channels, the archive, one run at a time. spec/engine.md section 17; what it takes
-// from a channel is tested in store/tst_data_pruner.
-#include "tests/support/test_main.h"
-#include "engine/services/engine.h"
+// The Data Pruner of a workspace: settings, which channels, the archive, one run at a time.
+// spec/engine.md section 17; what it takes from a channel is tested in store/tst_data_pruner.
+#include "engine/base/literals.h"
 #include "engine/model/message_document.h"
+#include "engine/services/engine.h"
 #include "tests/store/test_database.h"
+#include "tests/support/test_main.h"
 
 #include <QDir>
 #include <QFile>
@@ -41,7 +42,10 @@ private:
     // Everything older than 0 days goes: what has been received in the past.
     ChannelId import(const QByteArray &pruning, const QByteArray &mode = "DEVELOPMENT");
     void send(const ChannelId &id, const QByteArray &content);
-    std::vector<MessageId> ids(const ChannelId &id) { return *m_engine->messageIds(id, 0, 1000).result(); }
+    std::vector<MessageId> ids(const ChannelId &id)
+    {
+        return *m_engine->messageIds(id, 0, 1000).result();
+    }
 
     TestDatabases m_databases;
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -59,7 +63,7 @@ void TestPruner::open()
 {
     m_engine.reset();
     EngineOptions options;
-    options.dataDir = m_folder->filePath(QStringLiteral("data"));
+    options.dataDir = m_folder->filePath(u"data"_s);
     options.database = m_databases.address();
     auto engine = Engine::open(options);
     QVERIFY(engine);
@@ -76,7 +80,9 @@ ChannelId TestPruner::import(const QByteArray &pruning, const QByteArray &mode)
     const qsizetype old = xml.indexOf("<exportData>");
     if (old >= 0)
         xml.remove(old, xml.indexOf("</exportData>") + 13 - old);
-    xml.replace("</channel>", "<exportData><metadata><enabled>true</enabled><pruningSettings>" + pruning + "</pruningSettings></metadata></exportData></channel>");
+    xml.replace("</channel>",
+                "<exportData><metadata><enabled>true</enabled><pruningSettings>" + pruning
+                    + "</pruningSettings></metadata></exportData></channel>");
     const auto imported = m_engine->importXml(xml).result();
     if (!imported)
         qFatal("%s", qPrintable(imported.error().message));
@@ -100,10 +106,10 @@ void TestPruner::settingsAreKept()
     QCOMPARE(*m_engine->prunerSettings().result(), PrunerSettings());
     PrunerSettings settings;
     settings.enabled = true;
-    settings.schedule = QStringLiteral("0 30 2 * * ?");
+    settings.schedule = u"0 30 2 * * ?"_s;
     settings.blockSize = 50;
     settings.archives = true;
-    settings.archiveFolder = QStringLiteral("/archive");
+    settings.archiveFolder = u"/archive"_s;
     settings.eventDays = 90;
     QVERIFY(m_engine->setPrunerSettings(settings).result());
     open();
@@ -141,7 +147,8 @@ void TestPruner::badSettingsAreNamed()
 
 void TestPruner::prunesAndTellsTheFigures()
 {
-    const ChannelId id = import("<pruneMetaDataDays>7</pruneMetaDataDays><pruneContentDays>0</pruneContentDays>");
+    const ChannelId id = import(
+        "<pruneMetaDataDays>7</pruneMetaDataDays><pruneContentDays>0</pruneContentDays>");
     send(id, "one");
     send(id, "two");
     auto reports = m_engine->prune().result();
@@ -150,7 +157,7 @@ void TestPruner::prunesAndTellsTheFigures()
     const PruneReport &report = reports->front();
     QVERIFY2(report.problem.isEmpty(), qPrintable(report.problem));
     QCOMPARE(report.channelId, id);
-    QCOMPARE(report.channelName, QStringLiteral("raw_raw"));
+    QCOMPARE(report.channelName, u"raw_raw"_s);
     QCOMPARE(report.messages, 0);
     QCOMPARE(report.contents, 2);
     QCOMPARE(*report.contentsBefore - *report.messagesBefore, 7 * 86'400'000LL);
@@ -170,9 +177,12 @@ void TestPruner::channelsAreLeftAlone_data()
     QTest::addColumn<QByteArray>("pruning");
     QTest::addColumn<QByteArray>("mode");
     QTest::addColumn<int>("reports");
-    QTest::newRow("nothing said") << QByteArray("<archiveEnabled>true</archiveEnabled>") << QByteArray("DEVELOPMENT") << 0;
-    QTest::newRow("keeps nothing") << QByteArray("<pruneMetaDataDays>0</pruneMetaDataDays>") << QByteArray("DISABLED") << 0;
-    QTest::newRow("no contents in Metadata") << QByteArray("<pruneContentDays>0</pruneContentDays>") << QByteArray("METADATA") << 1;
+    QTest::newRow("nothing said") << QByteArray("<archiveEnabled>true</archiveEnabled>")
+                                  << QByteArray("DEVELOPMENT") << 0;
+    QTest::newRow("keeps nothing")
+        << QByteArray("<pruneMetaDataDays>0</pruneMetaDataDays>") << QByteArray("DISABLED") << 0;
+    QTest::newRow("no contents in Metadata")
+        << QByteArray("<pruneContentDays>0</pruneContentDays>") << QByteArray("METADATA") << 1;
 }
 
 void TestPruner::channelsAreLeftAlone()
@@ -196,7 +206,7 @@ void TestPruner::bug20_archiveCanBeImported()
     const ChannelId id = import("<pruneMetaDataDays>0</pruneMetaDataDays>");
     PrunerSettings settings;
     settings.archives = true;
-    settings.archiveFolder = m_folder->filePath(QStringLiteral("archive"));
+    settings.archiveFolder = m_folder->filePath(u"archive"_s);
     QVERIFY(m_engine->setPrunerSettings(settings).result());
     send(id, "one");
     send(id, "two");
@@ -214,7 +224,8 @@ void TestPruner::bug20_archiveCanBeImported()
     back.message.importId.reset();
     QCOMPARE(messageToDocument(back), before);
 
-    const ChannelId unwilling = import("<pruneMetaDataDays>0</pruneMetaDataDays><archiveEnabled>false</archiveEnabled>");
+    const ChannelId unwilling = import(
+        "<pruneMetaDataDays>0</pruneMetaDataDays><archiveEnabled>false</archiveEnabled>");
     send(unwilling, "three");
     const auto again = m_engine->prune().result();
     QCOMPARE(again->front().messages, 3);
@@ -224,7 +235,7 @@ void TestPruner::bug20_archiveCanBeImported()
 void TestPruner::failedArchivePrunesNothing()
 {
     const ChannelId id = import("<pruneMetaDataDays>0</pruneMetaDataDays>");
-    QFile file(m_folder->filePath(QStringLiteral("archive"))); // where the folder would be
+    QFile file(m_folder->filePath(u"archive"_s)); // where the folder would be
     QVERIFY(file.open(QIODevice::WriteOnly));
     PrunerSettings settings;
     settings.archives = true;
@@ -232,7 +243,7 @@ void TestPruner::failedArchivePrunesNothing()
     QVERIFY(m_engine->setPrunerSettings(settings).result());
     send(id, "one");
     const auto reports = m_engine->prune().result();
-    QVERIFY(reports->front().problem.contains(QStringLiteral("archive")));
+    QVERIFY(reports->front().problem.contains(u"archive"_s));
     QCOMPARE(reports->front().messages, 0);
     QCOMPARE(ids(id).size(), 1u);
 }
@@ -242,7 +253,7 @@ void TestPruner::runsOnSchedule()
     const ChannelId id = import("<pruneMetaDataDays>0</pruneMetaDataDays>");
     send(id, "one");
     PrunerSettings settings;
-    settings.schedule = QStringLiteral("* * * * * ?"); // each second
+    settings.schedule = u"* * * * * ?"_s; // each second
     settings.enabled = true;
     QVERIFY(m_engine->setPrunerSettings(settings).result());
     QTRY_VERIFY_WITH_TIMEOUT(ids(id).empty(), 30'000);
@@ -260,7 +271,7 @@ void TestPruner::bug20_eventHasTheFigures()
         std::vector<ServerEvent> found;
         const auto events = m_engine->serverEvents({}).result();
         for (const ServerEvent &event : *events) {
-            if (event.name == QStringLiteral("Data Pruner"))
+            if (event.name == u"Data Pruner"_s)
                 found.push_back(event);
         }
         return found;
@@ -268,10 +279,10 @@ void TestPruner::bug20_eventHasTheFigures()
     QTRY_COMPARE(told().size(), 1u);
     const ServerEvent event = told().front();
     QCOMPARE(event.outcome, EventOutcome::Success);
-    QCOMPARE(event.attributes.value(QStringLiteral("channelId")), id);
-    QCOMPARE(event.attributes.value(QStringLiteral("messages")), QStringLiteral("2"));
-    QCOMPARE(event.attributes.value(QStringLiteral("contents")), QStringLiteral("0"));
-    QVERIFY(!event.attributes.value(QStringLiteral("messagesBefore")).isEmpty());
+    QCOMPARE(event.attributes.value(u"channelId"_s), id);
+    QCOMPARE(event.attributes.value(u"messages"_s), u"2"_s);
+    QCOMPARE(event.attributes.value(u"contents"_s), u"0"_s);
+    QVERIFY(!event.attributes.value(u"messagesBefore"_s).isEmpty());
 }
 
 void TestPruner::prunesOldEvents()

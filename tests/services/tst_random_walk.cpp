@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sends, queues, fails, reprocesses, deletes, imports and restarts in any order, and looks after each step: what is shown as
-// queued is the number of rows with status Q, and the counters are the sum of the transitions that the rows have made.
-// spec/engine.md sections 15 and 16.
+// Sends, queues, fails, reprocesses, deletes, imports and restarts in any order, and looks after
+// each step: what is shown as queued is the number of rows with status Q, and the counters are the
+// sum of the transitions that the rows have made. spec/engine.md sections 15 and 16.
 //
-// MILLRACE_WALK=STEPS[,SEED] walks that far (10,000 take some minutes); without it a walk that a CI has time for.
-#include "tests/support/test_main.h"
+// MILLRACE_WALK=STEPS[,SEED] walks that far (10,000 take some minutes); without it a walk that a CI
+// has time for.
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/store/test_database.h"
+#include "tests/support/test_main.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -22,20 +24,24 @@ using namespace millrace;
 
 namespace {
 
-// The golden case's channel with a queue of each kind; what its destinations answer is in the message, and in the global map.
+// The golden case's channel with a queue of each kind; what its destinations answer is in the
+// message, and in the global map.
 QByteArray channelFile()
 {
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/queue_retry/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no %s", qPrintable(file.fileName()));
     QByteArray xml = file.readAll();
-    const QByteArray writer = "<script>var t = String(connectorMessage.getEncodedData());"
-                              " var isInline = connectorMessage.getMetaDataId() == 3;" // has no queue: runs when it is told to
-                              " if (isInline &amp;&amp; t.indexOf('|unblock|') > 0) globalMap.remove('blocked');"
-                              " if (isInline &amp;&amp; t.indexOf('|block|') > 0) globalMap.put('blocked', 'yes');"
-                              " if (t.indexOf('|queued|') > 0 &amp;&amp; globalMap.get('blocked')) return new Response(QUEUED, '', 'not yet');"
-                              " if (t.indexOf('|error|') > 0) return new Response(ERROR, '', 'no');"
-                              " return 'taken';</script>";
+    const QByteArray writer =
+        "<script>var t = String(connectorMessage.getEncodedData());"
+        " var isInline = connectorMessage.getMetaDataId() == 3;" // has no queue: runs when it is
+                                                                 // told to
+        " if (isInline &amp;&amp; t.indexOf('|unblock|') > 0) globalMap.remove('blocked');"
+        " if (isInline &amp;&amp; t.indexOf('|block|') > 0) globalMap.put('blocked', 'yes');"
+        " if (t.indexOf('|queued|') > 0 &amp;&amp; globalMap.get('blocked')) return new "
+        "Response(QUEUED, '', 'not yet');"
+        " if (t.indexOf('|error|') > 0) return new Response(ERROR, '', 'no');"
+        " return 'taken';</script>";
     for (qsizetype at = 0; (at = xml.indexOf("<script>", at)) >= 0; at += writer.size()) {
         const qsizetype end = xml.indexOf("</script>", at) + 9;
         xml.replace(at, end - at, writer);
@@ -44,11 +50,16 @@ QByteArray channelFile()
     const qsizetype filter = xml.indexOf(none); // the source's
     if (filter < 0)
         qFatal("the case's channel has changed");
-    xml.replace(filter, none.size(), "<filter version=\"4.5.2\"><elements><com.mirth.connect.plugins.javascriptrule.JavaScriptRule version=\"4.5.2\">"
-                                     "<name>word</name><sequenceNumber>0</sequenceNumber><enabled>true</enabled><operator>NONE</operator>"
-                                     "<script>var t = String(connectorMessage.getRawData()); if (t.indexOf('|throw|') > 0) throw 'no';"
-                                     " return t.indexOf('|reject|') &lt; 0;</script>"
-                                     "</com.mirth.connect.plugins.javascriptrule.JavaScriptRule></elements>");
+    xml.replace(filter, none.size(),
+                "<filter "
+                "version=\"4.5.2\"><elements><com.mirth.connect.plugins.javascriptrule."
+                "JavaScriptRule version=\"4.5.2\">"
+                "<name>word</name><sequenceNumber>0</sequenceNumber><enabled>true</"
+                "enabled><operator>NONE</operator>"
+                "<script>var t = String(connectorMessage.getRawData()); if (t.indexOf('|throw|') > "
+                "0) throw 'no';"
+                " return t.indexOf('|reject|') &lt; 0;</script>"
+                "</com.mirth.connect.plugins.javascriptrule.JavaScriptRule></elements>");
     xml.replace("<retryIntervalMillis>10000<", "<retryIntervalMillis>5<");
     return xml;
 }
@@ -144,7 +155,7 @@ void TestRandomWalk::cleanup()
 void TestRandomWalk::open()
 {
     EngineOptions options;
-    options.dataDir = m_folder->filePath(QStringLiteral("data"));
+    options.dataDir = m_folder->filePath(u"data"_s);
     options.database = m_databases.address();
     auto engine = Engine::open(options);
     if (!engine)
@@ -176,7 +187,8 @@ void TestRandomWalk::step()
     if (isFull || dice < 12)
         remove();
     else if (dice < 40)
-        send(QByteArrayList{"sent", "queued", "queued", "error", "reject", "throw"}.at(int(m_random() % 6)));
+        send(QByteArrayList{"sent", "queued", "queued", "error", "reject", "throw"}.at(
+            int(m_random() % 6)));
     else if (dice < 50)
         send(m_isBlocked ? "unblock" : "block");
     else if (dice < 64)
@@ -196,7 +208,7 @@ void TestRandomWalk::step()
 
 void TestRandomWalk::send(const QByteArray &word)
 {
-    m_last = QStringLiteral("send ") + QLatin1String(word);
+    m_last = u"send "_s + QLatin1String(word);
     RawMessage raw;
     raw.content = "MSH|^~\\&|" + word + "|B|C|D|20260102||ADT^A01|1|P|2.5\rPID|1||77\r";
     const auto sent = m_engine->send(m_id, raw).result();
@@ -207,7 +219,8 @@ void TestRandomWalk::send(const QByteArray &word)
 
 void TestRandomWalk::reprocess(ReprocessRequest::Target target)
 {
-    m_last = target == ReprocessRequest::Target::Overwrite ? QStringLiteral("reprocess in place") : QStringLiteral("reprocess as new");
+    m_last = target == ReprocessRequest::Target::Overwrite ? u"reprocess in place"_s
+                                                           : u"reprocess as new"_s;
     const auto id = anyMessage();
     if (!id)
         return;
@@ -215,17 +228,21 @@ void TestRandomWalk::reprocess(ReprocessRequest::Target target)
     request.messages.query.channelId = m_id;
     request.messages.ids = std::vector<MessageId>{*id};
     request.target = target;
-    // An imported message is run anew whole: rows of it that stay would be taken back one day without ever having counted.
+    // An imported message is run anew whole: rows of it that stay would be taken back one day
+    // without ever having counted.
     if (m_random() % 3 == 0 && !m_imported.contains(*id))
         request.destinations = std::vector<MetaDataId>{1, 3};
     const auto outcome = m_engine->reprocess(request).result();
     QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().message));
     // What is reprocessed may be one that blocks or lets go.
     const auto message = m_engine->loadMessage(m_id, *id).result();
-    const QByteArray raw = message && message->connectorMessages.front().raw ? message->connectorMessages.front().raw->data : QByteArray();
+    const QByteArray raw = message && message->connectorMessages.front().raw
+        ? message->connectorMessages.front().raw->data
+        : QByteArray();
     if (outcome->done == 1 && (raw.contains("|block|") || raw.contains("|unblock|")))
         m_isBlocked = raw.contains("|block|");
-    if (target == ReprocessRequest::Target::Overwrite && outcome->done == 1 && m_imported.erase(*id) > 0) {
+    if (target == ReprocessRequest::Target::Overwrite && outcome->done == 1
+        && m_imported.erase(*id) > 0) {
         // From now on it counts, and what it was before never did.
         std::erase_if(m_rows, [id](const auto &row) { return row.first.first == *id; });
     }
@@ -233,7 +250,7 @@ void TestRandomWalk::reprocess(ReprocessRequest::Target target)
 
 void TestRandomWalk::remove()
 {
-    m_last = QStringLiteral("delete");
+    m_last = u"delete"_s;
     DeleteRequest request;
     request.messages.query.channelId = m_id;
     request.messages.ids.emplace();
@@ -247,7 +264,7 @@ void TestRandomWalk::remove()
 
 void TestRandomWalk::removeConnectors()
 {
-    m_last = QStringLiteral("delete connector messages");
+    m_last = u"delete connector messages"_s;
     const auto id = anyMessage();
     if (!id)
         return;
@@ -261,14 +278,14 @@ void TestRandomWalk::removeConnectors()
 
 void TestRandomWalk::exportAndImport()
 {
-    m_last = QStringLiteral("export and import");
+    m_last = u"export and import"_s;
     const auto id = anyMessage();
     if (!id)
         return;
     ExportRequest request;
     request.messages.query.channelId = m_id;
     request.messages.ids = std::vector<MessageId>{*id};
-    request.path = m_folder->filePath(QStringLiteral("message"));
+    request.path = m_folder->filePath(u"message"_s);
     QFile::remove(request.path);
     const auto exported = m_engine->exportMessages(request).result();
     QVERIFY2(exported, exported ? "" : qPrintable(exported.error().message));
@@ -282,7 +299,7 @@ void TestRandomWalk::exportAndImport()
 
 void TestRandomWalk::restart()
 {
-    m_last = QStringLiteral("restart");
+    m_last = u"restart"_s;
     m_engine.reset(); // undeploys in order
     open();
     m_isBlocked = false; // the global map is memory
@@ -309,27 +326,35 @@ Rows TestRandomWalk::rows()
     }
 }
 
-// Unblocked, the queues run dry. Blocked, a queue stands still as long as one that is blocked is in it: its thread keeps the
-// message it tried last, so others may wait behind it.
+// Unblocked, the queues run dry. Blocked, a queue stands still as long as one that is blocked is in
+// it: its thread keeps the message it tried last, so others may wait behind it.
 bool TestRandomWalk::isQuiet(const Rows &now)
 {
     std::map<MetaDataId, bool> isHeldUp;
     for (const auto &[row, status] : now) {
-        if (status == MessageStatus::Received || status == MessageStatus::Pending || (status == MessageStatus::Queued && !m_isBlocked))
+        if (status == MessageStatus::Received || status == MessageStatus::Pending
+            || (status == MessageStatus::Queued && !m_isBlocked))
             return false;
         if (status != MessageStatus::Queued || isHeldUp[row.second])
             continue;
         const auto message = m_engine->loadMessage(m_id, row.first).result();
-        isHeldUp[row.second] = message && message->connectorMessages.front().encoded && message->connectorMessages.front().encoded->data.contains("|queued|");
+        isHeldUp[row.second] = message && message->connectorMessages.front().encoded
+            && message->connectorMessages.front().encoded->data.contains("|queued|");
     }
-    return std::all_of(isHeldUp.begin(), isHeldUp.end(), [](const auto &connector) { return connector.second; });
+    return std::all_of(isHeldUp.begin(), isHeldUp.end(),
+                       [](const auto &connector) { return connector.second; });
 }
 
 void TestRandomWalk::compare()
 {
     QString why;
-    const bool agrees = QTest::qWaitFor([&] { why = disagreement(); return why.isEmpty(); }, 20000);
-    QVERIFY2(agrees, qPrintable(m_last + QStringLiteral(": ") + why));
+    const bool agrees = QTest::qWaitFor(
+        [&] {
+            why = disagreement();
+            return why.isEmpty();
+        },
+        20000);
+    QVERIFY2(agrees, qPrintable(m_last + u": "_s + why));
 }
 
 // Rows and counters at one moment; empty where they agree, which is then the new starting point.
@@ -338,30 +363,44 @@ QString TestRandomWalk::disagreement()
     const Rows now = rows();
     const ChannelSnapshot shown = snapshot();
     if (rows() != now || !isQuiet(now))
-        return QStringLiteral("the channel does not come to rest");
+        return u"the channel does not come to rest"_s;
     const Expected expected = following(now);
     const auto differs = [](const Counters &counters, const Counters &wanted, qint64 queued) {
-        return counters.received != wanted.received || counters.filtered != wanted.filtered || counters.sent != wanted.sent
-               || counters.error != wanted.error || counters.queued != queued;
+        return counters.received != wanted.received || counters.filtered != wanted.filtered
+            || counters.sent != wanted.sent || counters.error != wanted.error
+            || counters.queued != queued;
     };
-    const auto told = [](const QString &where, const Counters &counters, const Counters &wanted, qint64 queued) {
-        return QStringLiteral("%1: received %2/%3 filtered %4/%5 sent %6/%7 error %8/%9 queued %10/%11 (shown/expected)").arg(where)
-            .arg(counters.received).arg(wanted.received).arg(counters.filtered).arg(wanted.filtered)
-            .arg(counters.sent).arg(wanted.sent).arg(counters.error).arg(wanted.error).arg(counters.queued).arg(queued);
+    const auto told = [](const QString &where, const Counters &counters, const Counters &wanted,
+                         qint64 queued) {
+        return u"%1: received %2/%3 filtered %4/%5 sent %6/%7 error %8/%9 queued "
+               "%10/%11 (shown/expected)"_s.arg(where)
+                   .arg(counters.received)
+                   .arg(wanted.received)
+                   .arg(counters.filtered)
+                   .arg(wanted.filtered)
+                   .arg(counters.sent)
+                   .arg(wanted.sent)
+                   .arg(counters.error)
+                   .arg(wanted.error)
+                   .arg(counters.queued)
+                   .arg(queued);
     };
     std::map<MetaDataId, qint64> queued;
     for (const auto &[row, status] : now) {
         queued[row.second] += status == MessageStatus::Queued;
         queued[-1] += status == MessageStatus::Queued;
     }
-    const auto wanted = [&expected](MetaDataId id) { const auto found = expected.counters.find(id); return found == expected.counters.end() ? Counters() : found->second; };
+    const auto wanted = [&expected](MetaDataId id) {
+        const auto found = expected.counters.find(id);
+        return found == expected.counters.end() ? Counters() : found->second;
+    };
     for (const ConnectorSnapshot &connector : shown.connectors) {
         const MetaDataId id = connector.metaDataId;
         if (differs(connector.statistics.current, wanted(id), queued[id]))
             return told(connector.name, connector.statistics.current, wanted(id), queued[id]);
     }
     if (differs(shown.statistics.current, wanted(-1), queued[-1]))
-        return told(QStringLiteral("channel"), shown.statistics.current, wanted(-1), queued[-1]);
+        return told(u"channel"_s, shown.statistics.current, wanted(-1), queued[-1]);
     m_rows = now;
     m_expected = expected;
     return {};
@@ -383,8 +422,8 @@ Expected TestRandomWalk::following(const Rows &now) const
             expected.add(row.second, status, 1);
         }
     }
-    // A row that is gone: deleted, which counts nothing; or not made again when its message was reprocessed in place, which
-    // takes back what it counted.
+    // A row that is gone: deleted, which counts nothing; or not made again when its message was
+    // reprocessed in place, which takes back what it counted.
     if (m_last == QLatin1String("reprocess in place")) {
         for (const auto &[row, status] : m_rows) {
             if (now.contains(row) || m_imported.contains(row.first))

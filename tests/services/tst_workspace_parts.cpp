@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a workspace holds besides channels, over a real one: groups, tags, code template libraries, configuration map, settings.
-#include "tests/support/test_main.h"
+// What a workspace holds besides channels, over a real one: groups, tags, code template libraries,
+// configuration map, settings.
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/services/engine.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
+#include "tests/support/test_main.h"
 
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -22,7 +24,8 @@ QByteArray escaped(QByteArray text)
 }
 
 // A channel whose id is its name; its one step sends on what `result` is.
-QByteArray channelXml(const QByteArray &name, const QByteArray &result, const QByteArray &exportData = {})
+QByteArray channelXml(const QByteArray &name, const QByteArray &result,
+                      const QByteArray &exportData = {})
 {
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
@@ -30,32 +33,44 @@ QByteArray channelXml(const QByteArray &name, const QByteArray &result, const QB
     QByteArray xml = file.readAll();
     xml.replace("4a74058f-3e2d-5b31-9ff5-15ddc38540e1", name);
     xml.replace("<name>raw_raw</name>", "<name>" + name + "</name>");
-    xml.replace("channelMap.put('len', msg.length); msg = msg.toUpperCase();", escaped("msg = " + result + ";"));
+    xml.replace("channelMap.put('len', msg.length); msg = msg.toUpperCase();",
+                escaped("msg = " + result + ";"));
     if (const qsizetype old = xml.indexOf("<exportData>"); old >= 0)
         xml.remove(old, xml.indexOf("</exportData>") + 13 - old);
-    return xml.replace("</channel>", "<exportData><metadata><enabled>true</enabled></metadata>" + exportData + "</exportData></channel>");
+    return xml.replace("</channel>",
+                       "<exportData><metadata><enabled>true</enabled></metadata>" + exportData
+                           + "</exportData></channel>");
 }
 
 CodeTemplateLibrary library(const QString &id, const QByteArray &code)
 {
     CodeTemplateLibrary result;
     result.id = id;
-    result.name = QStringLiteral("Library ") + id;
-    result.templates = {{QStringLiteral("f"), code, allCodeContexts(), QStringLiteral("template-") + id}};
+    result.name = u"Library "_s + id;
+    result.templates = {{u"f"_s, code, allCodeContexts(), u"template-"_s + id}};
     return result;
 }
 
 // As a channel's export has it.
 QByteArray bundled(const QByteArray &id, const QByteArray &code)
 {
-    return "<codeTemplateLibraries><codeTemplateLibrary version=\"4.5.2\"><id>" + id + "</id><name>Library " + id
-           + "</name><revision>1</revision><includeNewChannels>false</includeNewChannels><enabledChannelIds/><disabledChannelIds/><codeTemplates>"
-             "<codeTemplate version=\"4.5.2\"><id>template-" + id + "</id><name>f</name><revision>1</revision><contextSet><delegate>"
-             "<contextType>SOURCE_FILTER_TRANSFORMER</contextType></delegate></contextSet>"
-             "<properties class=\"com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties\"><type>FUNCTION</type><code>" + escaped(code)
-           + "</code></properties></codeTemplate></codeTemplates></codeTemplateLibrary></codeTemplateLibraries>"
-             "<channelTags><channelTag><id>tag-1</id><name>Urgent</name><channelIds/><backgroundColor><red>1</red><green>2</green><blue>3</blue>"
-             "<alpha>255</alpha></backgroundColor></channelTag></channelTags>";
+    return "<codeTemplateLibraries><codeTemplateLibrary version=\"4.5.2\"><id>" + id
+        + "</id><name>Library " + id
+        + "</name><revision>1</revision><includeNewChannels>false</"
+          "includeNewChannels><enabledChannelIds/><disabledChannelIds/><codeTemplates>"
+          "<codeTemplate version=\"4.5.2\"><id>template-"
+        + id
+        + "</id><name>f</name><revision>1</revision><contextSet><delegate>"
+          "<contextType>SOURCE_FILTER_TRANSFORMER</contextType></delegate></contextSet>"
+          "<properties "
+          "class=\"com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties\"><type>"
+          "FUNCTION</type><code>"
+        + escaped(code)
+        + "</code></properties></codeTemplate></codeTemplates></codeTemplateLibrary></"
+          "codeTemplateLibraries>"
+          "<channelTags><channelTag><id>tag-1</id><name>Urgent</name><channelIds/"
+          "><backgroundColor><red>1</red><green>2</green><blue>3</blue>"
+          "<alpha>255</alpha></backgroundColor></channelTag></channelTags>";
 }
 
 } // namespace
@@ -68,7 +83,7 @@ private Q_SLOTS:
     void init()
     {
         m_folder = std::make_unique<QTemporaryDir>();
-        open(QStringLiteral("data"));
+        open(u"data"_s);
     }
     void cleanup() { m_engine.reset(); }
 
@@ -115,7 +130,7 @@ private:
     std::unique_ptr<SqlMessageStore> openStore()
     {
         m_engine.reset();
-        const auto database = workspaceDatabase(m_folder->filePath(QStringLiteral("data")), {});
+        const auto database = workspaceDatabase(m_folder->filePath(u"data"_s), {});
         auto store = database ? SqlMessageStore::open({*database}) : database.error();
         if (!store)
             qFatal("%s", qPrintable(store.error().message));
@@ -145,7 +160,9 @@ private:
         if (!message)
             return message.error().message;
         const ConnectorMessage &source = message->connectorMessages.front();
-        return sent->status == MessageStatus::Error ? source.processingError : QString::fromUtf8(source.transformed.value_or(Content()).data);
+        return sent->status == MessageStatus::Error
+            ? source.processingError
+            : QString::fromUtf8(source.transformed.value_or(Content()).data);
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -156,26 +173,26 @@ void tst_WorkspaceParts::channelsShareTheWorkspacesLibraries()
 {
     import(channelXml("one", "f()"));
     import(channelXml("two", "typeof f"));
-    CodeTemplateLibrary dates = library(QStringLiteral("dates"), "function f() { return 'first'; }");
-    dates.setEnabledFor(QStringLiteral("one"), true);
+    CodeTemplateLibrary dates = library(u"dates"_s, "function f() { return 'first'; }");
+    dates.setEnabledFor(u"one"_s, true);
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
-    deploy(QStringLiteral("one"));
-    deploy(QStringLiteral("two"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("first"));
-    QCOMPARE(made(QStringLiteral("two")), QStringLiteral("undefined"));
+    deploy(u"one"_s);
+    deploy(u"two"_s);
+    QCOMPARE(made(u"one"_s), u"first"_s);
+    QCOMPARE(made(u"two"_s), u"undefined"_s);
 
     // A change is there from the next deployment on, and counts as a revision.
     dates.templates[0].code = "function f() { return 'second'; }";
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("first"));
-    deploy(QStringLiteral("one"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("second"));
+    QCOMPARE(made(u"one"_s), u"first"_s);
+    deploy(u"one"_s);
+    QCOMPARE(made(u"one"_s), u"second"_s);
     QCOMPARE(m_engine->codeTemplateLibraries()[0].templates[0].revision, 2);
-    open(QStringLiteral("data"));
+    open(u"data"_s);
     QCOMPARE(m_engine->codeTemplateLibraries()[0].templates[0].code, dates.templates[0].code);
-    const auto file = m_engine->exportCodeTemplateLibrary(QStringLiteral("dates"));
+    const auto file = m_engine->exportCodeTemplateLibrary(u"dates"_s);
     QVERIFY(file && file->contains("return &apos;second&apos;"));
-    QVERIFY(!m_engine->exportCodeTemplateLibrary(QStringLiteral("other")));
+    QVERIFY(!m_engine->exportCodeTemplateLibrary(u"other"_s));
 }
 
 // Side by side, the earlier of two could win.
@@ -186,9 +203,9 @@ void tst_WorkspaceParts::theLastSavingStands()
     std::vector<QFuture<Result<QStringList>>> savedScripts;
     for (int number = 1; number <= last; ++number) {
         const QString name = QString::number(number);
-        saved.push_back(m_engine->saveChannelGroups({{QStringLiteral("g"), name, {}, 1, {}}}));
-        saved.push_back(m_engine->saveChannelTags({{QStringLiteral("t"), name, {}, {}}}));
-        saved.push_back(m_engine->saveConfigurationMap({{QStringLiteral("key"), name, {}}}));
+        saved.push_back(m_engine->saveChannelGroups({{u"g"_s, name, {}, 1, {}}}));
+        saved.push_back(m_engine->saveChannelTags({{u"t"_s, name, {}, {}}}));
+        saved.push_back(m_engine->saveConfigurationMap({{u"key"_s, name, {}}}));
         ChannelScripts scripts;
         scripts.deploy = name;
         savedScripts.push_back(m_engine->saveGlobalScripts(scripts));
@@ -210,91 +227,113 @@ void tst_WorkspaceParts::codeChangedSinceDeployedIsTold()
     import(channelXml("two", "typeof f"));
     const auto snapshot = [this](const char *id) {
         const std::vector<ChannelSnapshot> all = m_engine->channels();
-        return *std::find_if(all.begin(), all.end(), [id](const ChannelSnapshot &shot) { return shot.id == QLatin1String(id); });
+        return *std::find_if(all.begin(), all.end(), [id](const ChannelSnapshot &shot) {
+            return shot.id == QLatin1String(id);
+        });
     };
-    CodeTemplateLibrary dates = library(QStringLiteral("dates"), "function f() { return 'first'; }");
-    dates.setEnabledFor(QStringLiteral("one"), true);
+    CodeTemplateLibrary dates = library(u"dates"_s, "function f() { return 'first'; }");
+    dates.setEnabledFor(u"one"_s, true);
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
-    deploy(QStringLiteral("one"));
-    deploy(QStringLiteral("two"));
+    deploy(u"one"_s);
+    deploy(u"two"_s);
     QVERIFY(!snapshot("one").isChangedSinceDeployed());
 
     QSignalSpy told(m_engine.get(), &Engine::channelsChanged);
-    const QString name = QStringLiteral("%1 / %2").arg(dates.name, dates.templates[0].name);
+    const QString name = u"%1 / %2"_s.arg(dates.name, dates.templates[0].name);
     dates.templates[0].code = "function f() { return 'second'; }";
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode, QStringList(name));
     QVERIFY(snapshot("one").isChangedSinceDeployed());
     QCOMPARE(snapshot("one").deployedRevision, snapshot("one").revision);
     QVERIFY2(!snapshot("two").isChangedSinceDeployed(), "it is off for this one");
-    QTRY_VERIFY_WITH_TIMEOUT(std::any_of(told.begin(), told.end(), [](const QList<QVariant> &signal) {
-        const auto changed = signal.front().value<std::vector<ChannelSnapshot>>();
-        return std::any_of(changed.begin(), changed.end(), [](const ChannelSnapshot &shot) { return shot.id == QLatin1String("one") && shot.isChangedSinceDeployed(); });
-    }), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        std::any_of(
+            told.begin(), told.end(),
+            [](const QList<QVariant> &signal) {
+                const auto changed = signal.front().value<std::vector<ChannelSnapshot>>();
+                return std::any_of(changed.begin(), changed.end(), [](const ChannelSnapshot &shot) {
+                    return shot.id == QLatin1String("one") && shot.isChangedSinceDeployed();
+                });
+            }),
+        30000);
 
     // Put back it is no change; nor are another name and a snippet; a library that is off is one.
     dates.templates[0].code = "function f() { return 'first'; }";
-    dates.templates[0].name = QStringLiteral("g");
-    CodeTemplate snippet{QStringLiteral("snippet"), "x", allCodeContexts(), QStringLiteral("s"), CodeTemplateType::DragAndDropCode};
-    CodeTemplate global{QStringLiteral("global"), "var y;", {CodeContext::GlobalDeploy}, QStringLiteral("g")};
+    dates.templates[0].name = u"g"_s;
+    CodeTemplate snippet{u"snippet"_s, "x", allCodeContexts(), u"s"_s,
+                         CodeTemplateType::DragAndDropCode};
+    CodeTemplate global{u"global"_s, "var y;", {CodeContext::GlobalDeploy}, u"g"_s};
     dates.templates.push_back(snippet);
     dates.templates.push_back(global);
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode, QStringList());
     const auto on = m_engine->exportCodeTemplateLibrary(dates.id);
-    dates.setEnabledFor(QStringLiteral("one"), false);
+    dates.setEnabledFor(u"one"_s, false);
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode.size(), 1);
-    deploy(QStringLiteral("one"));
+    deploy(u"one"_s);
     QCOMPARE(snapshot("one").changedCode, QStringList());
     // A file that brings it back.
     import(*on);
     QCOMPARE(snapshot("one").changedCode.size(), 1);
-    dates.setEnabledFor(QStringLiteral("one"), false);
+    dates.setEnabledFor(u"one"_s, false);
     QVERIFY(m_engine->saveCodeTemplateLibraries({dates}).result());
     QCOMPARE(snapshot("one").changedCode, QStringList());
 
     // Global pre- and postprocessor are in all channels; the deploy script is in none.
     ChannelScripts scripts;
-    scripts.deploy = QStringLiteral("var z;");
+    scripts.deploy = u"var z;"_s;
     QVERIFY(m_engine->saveGlobalScripts(scripts).result());
     QVERIFY(!snapshot("one").isChangedSinceDeployed());
-    scripts.preprocessing = QStringLiteral("return message;");
+    scripts.preprocessing = u"return message;"_s;
     QVERIFY(m_engine->saveGlobalScripts(scripts).result());
-    QCOMPARE(snapshot("two").changedCode, QStringList(QStringLiteral("Global preprocessor")));
-    deploy(QStringLiteral("two"));
+    QCOMPARE(snapshot("two").changedCode, QStringList(u"Global preprocessor"_s));
+    deploy(u"two"_s);
     QVERIFY(!snapshot("two").isChangedSinceDeployed());
-    QVERIFY(m_engine->undeploy(QStringLiteral("one")).result());
+    QVERIFY(m_engine->undeploy(u"one"_s).result());
     QVERIFY(!snapshot("one").isChangedSinceDeployed());
 }
 
 void tst_WorkspaceParts::columnsOfNewChannelsComeWithABackup()
 {
     QCOMPARE(m_engine->workspaceSettings().newChannelColumns.size(), size_t(2));
-    import("<serverConfiguration version=\"4.5.2\"><channelTags><channelTag><id>t</id><name>T</name></channelTag></channelTags><serverSettings version=\"4.5.2\">"
-           "<defaultMetaDataColumns><metaDataColumn><name>MRN</name><type>NUMBER</type><mappingName>mrn</mappingName></metaDataColumn></defaultMetaDataColumns>"
+    import("<serverConfiguration "
+           "version=\"4.5.2\"><channelTags><channelTag><id>t</id><name>T</name></channelTag></"
+           "channelTags><serverSettings version=\"4.5.2\">"
+           "<defaultMetaDataColumns><metaDataColumn><name>MRN</name><type>NUMBER</"
+           "type><mappingName>mrn</mappingName></metaDataColumn></defaultMetaDataColumns>"
            "</serverSettings></serverConfiguration>");
-    const std::vector<MetaDataColumn> mrn{{QStringLiteral("MRN"), MetaDataColumnType::Number, QStringLiteral("mrn")}};
+    const std::vector<MetaDataColumn> mrn{{u"MRN"_s, MetaDataColumnType::Number, u"mrn"_s}};
     QCOMPARE(m_engine->workspaceSettings().newChannelColumns, mrn);
-    open(QStringLiteral("data"));
+    open(u"data"_s);
     QCOMPARE(m_engine->workspaceSettings().newChannelColumns, mrn);
     const auto backup = m_engine->exportWorkspace().result();
     QVERIFY(backup);
-    open(QStringLiteral("other"));
+    open(u"other"_s);
     import(*backup);
     QCOMPARE(m_engine->workspaceSettings().newChannelColumns, mrn);
 }
 
 void tst_WorkspaceParts::templatesWithoutALibraryAreRead()
 {
-    const auto one = Engine::readCodeTemplates("<codeTemplate version=\"4.5.2\"><id>t</id><name>pad</name><revision>3</revision><properties><type>FUNCTION</type><code>1</code></properties></codeTemplate>");
+    const auto one = Engine::readCodeTemplates(
+        "<codeTemplate "
+        "version=\"4.5.2\"><id>t</id><name>pad</name><revision>3</"
+        "revision><properties><type>FUNCTION</type><code>1</code></properties></codeTemplate>");
     QVERIFY(one && one->size() == 1);
     QCOMPARE(one->front().revision, 3);
     QCOMPARE(one->front().code, QByteArray("1"));
-    const auto none = Engine::readCodeTemplates("<codeTemplateLibrary><id>l</id><codeTemplates><codeTemplate><id>t</id></codeTemplate></codeTemplates></codeTemplateLibrary>");
+    const auto none = Engine::readCodeTemplates(
+        "<codeTemplateLibrary><id>l</id><codeTemplates><codeTemplate><id>t</id></codeTemplate></"
+        "codeTemplates></codeTemplateLibrary>");
     QVERIFY(none && none->empty());
-    QCOMPARE(Engine::readCodeTemplates("<list><codeTemplate><id>a</id></codeTemplate><codeTemplate><id>b</id></codeTemplate></list>")->size(), size_t(2));
-    QCOMPARE(Engine::readCodeTemplates("<codeTemplate><name>x</name></codeTemplate>").error().code, ErrorCode::Invalid);
+    QCOMPARE(
+        Engine::readCodeTemplates("<list><codeTemplate><id>a</id></"
+                                  "codeTemplate><codeTemplate><id>b</id></codeTemplate></list>")
+            ->size(),
+        size_t(2));
+    QCOMPARE(Engine::readCodeTemplates("<codeTemplate><name>x</name></codeTemplate>").error().code,
+             ErrorCode::Invalid);
     QCOMPARE(Engine::readCodeTemplates("junk").error().code, ErrorCode::Invalid);
 }
 
@@ -302,15 +341,15 @@ void tst_WorkspaceParts::libraryOfAChannelsFileGoesToTheWorkspace()
 {
     import(channelXml("one", "f()", bundled("lib", "function f() { return 'bundled'; }")));
     QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(QStringLiteral("one")));
+    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(u"one"_s));
     QCOMPARE(m_engine->channelTags().size(), size_t(1));
-    QVERIFY(m_engine->channelTags()[0].channels.contains(QStringLiteral("one")));
-    QVERIFY(!m_engine->channelConfig(QStringLiteral("one"))->document.find("exportData/codeTemplateLibraries"));
-    deploy(QStringLiteral("one"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("bundled"));
+    QVERIFY(m_engine->channelTags()[0].channels.contains(u"one"_s));
+    QVERIFY(!m_engine->channelConfig(u"one"_s)->document.find("exportData/codeTemplateLibraries"));
+    deploy(u"one"_s);
+    QCOMPARE(made(u"one"_s), u"bundled"_s);
 
     // Exporting brings both back; importing that again changes nothing.
-    const QByteArray exported = *m_engine->exportChannel(QStringLiteral("one"));
+    const QByteArray exported = *m_engine->exportChannel(u"one"_s);
     QVERIFY(exported.contains("return &apos;bundled&apos;"));
     QVERIFY(exported.contains("Urgent"));
     import(exported);
@@ -318,59 +357,77 @@ void tst_WorkspaceParts::libraryOfAChannelsFileGoesToTheWorkspace()
     QCOMPARE(m_engine->channels()[0].revision, m_engine->channels()[0].deployedRevision);
 
     // Another channel with the same library: one library for both.
-    QVERIFY(import(channelXml("two", "f()", bundled("lib", "function f() { return 'bundled'; }"))).warnings.isEmpty());
+    QVERIFY(import(channelXml("two", "f()", bundled("lib", "function f() { return 'bundled'; }")))
+                .warnings.isEmpty());
     QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(QStringLiteral("two")));
-    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(QStringLiteral("one")));
+    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(u"two"_s));
+    QVERIFY(m_engine->codeTemplateLibraries()[0].isEnabledFor(u"one"_s));
 }
 
 // Each was changed on a server of its own: no code is lost, and each channel goes on with its own.
 void tst_WorkspaceParts::otherCodeOfTheSameRevisionIsKeptBeside()
 {
-    const QByteArray ours = channelXml("one", "f()", bundled("lib", "function f() { return 'ours'; }"));
-    const QByteArray theirs = channelXml("two", "f()", bundled("lib", "function f() { return 'theirs'; }"));
+    const QByteArray ours = channelXml("one", "f()",
+                                       bundled("lib", "function f() { return 'ours'; }"));
+    const QByteArray theirs = channelXml("two", "f()",
+                                         bundled("lib", "function f() { return 'theirs'; }"));
     import(ours);
     for (int i = 0; i < 2; ++i) { // again, and all stays as it is
         const ImportOutcome outcome = import(theirs);
         QCOMPARE(outcome.warnings.size(), 1);
-        QVERIFY2(outcome.warnings[0].contains(QStringLiteral("\"Library lib (2)\"")) && outcome.warnings[0].contains(QStringLiteral("\"f\"")), qPrintable(outcome.warnings[0]));
+        QVERIFY2(outcome.warnings[0].contains(u"\"Library lib (2)\""_s)
+                     && outcome.warnings[0].contains(u"\"f\""_s),
+                 qPrintable(outcome.warnings[0]));
         QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(2));
-        deploy(QStringLiteral("one"));
-        deploy(QStringLiteral("two"));
-        QCOMPARE(made(QStringLiteral("one")), QStringLiteral("ours"));
-        QCOMPARE(made(QStringLiteral("two")), QStringLiteral("theirs"));
+        deploy(u"one"_s);
+        deploy(u"two"_s);
+        QCOMPARE(made(u"one"_s), u"ours"_s);
+        QCOMPARE(made(u"two"_s), u"theirs"_s);
     }
     // Ours goes on; their unchanged file stays what it is.
-    import(channelXml("one", "f()", bundled("lib", "function f() { return 'edited'; }").replace("<revision>1<", "<revision>2<")));
+    import(channelXml("one", "f()",
+                      bundled("lib", "function f() { return 'edited'; }")
+                          .replace("<revision>1<", "<revision>2<")));
     import(theirs);
-    deploy(QStringLiteral("one"));
-    deploy(QStringLiteral("two"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("edited"));
-    QCOMPARE(made(QStringLiteral("two")), QStringLiteral("theirs"));
-    import(channelXml("one", "f()", bundled("lib", "function f() { return 'ours'; }").replace("<revision>1<", "<revision>3<")));
+    deploy(u"one"_s);
+    deploy(u"two"_s);
+    QCOMPARE(made(u"one"_s), u"edited"_s);
+    QCOMPARE(made(u"two"_s), u"theirs"_s);
+    import(channelXml(
+        "one", "f()",
+        bundled("lib", "function f() { return 'ours'; }").replace("<revision>1<", "<revision>3<")));
     // The other file of that channel brings the other library back.
-    import(channelXml("two", "f()", bundled("lib", "function f() { return 'ours'; }").replace("<revision>1<", "<revision>3<")));
-    deploy(QStringLiteral("two"));
-    QCOMPARE(made(QStringLiteral("two")), QStringLiteral("ours"));
+    import(channelXml(
+        "two", "f()",
+        bundled("lib", "function f() { return 'ours'; }").replace("<revision>1<", "<revision>3<")));
+    deploy(u"two"_s);
+    QCOMPARE(made(u"two"_s), u"ours"_s);
     QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(2));
     // A newer revision is everybody's.
-    import(channelXml("two", "f()", bundled("lib", "function f() { return 'newer'; }").replace("<revision>1<", "<revision>9<")));
-    deploy(QStringLiteral("one"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("newer"));
+    import(channelXml("two", "f()",
+                      bundled("lib", "function f() { return 'newer'; }")
+                          .replace("<revision>1<", "<revision>9<")));
+    deploy(u"one"_s);
+    QCOMPARE(made(u"one"_s), u"newer"_s);
 }
 
 void tst_WorkspaceParts::librariesOfOneNameAreBothKept()
 {
-    QVERIFY(import(channelXml("one", "f()", bundled("lib", "function f() { return 'first'; }"))).warnings.isEmpty());
-    const ImportOutcome outcome = import(channelXml("two", "f()", bundled("other", "function f() { return 'second'; }").replace("Library other", "LIBRARY LIB")));
-    QCOMPARE(outcome.channels, std::vector<ChannelId>{QStringLiteral("two")});
+    QVERIFY(import(channelXml("one", "f()", bundled("lib", "function f() { return 'first'; }")))
+                .warnings.isEmpty());
+    const ImportOutcome outcome = import(
+        channelXml("two", "f()",
+                   bundled("other", "function f() { return 'second'; }")
+                       .replace("Library other", "LIBRARY LIB")));
+    QCOMPARE(outcome.channels, std::vector<ChannelId>{u"two"_s});
     QCOMPARE(outcome.warnings.size(), 1);
-    QVERIFY2(outcome.warnings[0].contains(QStringLiteral("\"LIBRARY LIB (2)\"")), qPrintable(outcome.warnings[0]));
+    QVERIFY2(outcome.warnings[0].contains(u"\"LIBRARY LIB (2)\""_s),
+             qPrintable(outcome.warnings[0]));
     QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(2));
-    deploy(QStringLiteral("one"));
-    deploy(QStringLiteral("two"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("first"));
-    QCOMPARE(made(QStringLiteral("two")), QStringLiteral("second"));
+    deploy(u"one"_s);
+    deploy(u"two"_s);
+    QCOMPARE(made(u"one"_s), u"first"_s);
+    QCOMPARE(made(u"two"_s), u"second"_s);
 }
 
 void tst_WorkspaceParts::anOlderLibraryReplacesNothing()
@@ -379,98 +436,110 @@ void tst_WorkspaceParts::anOlderLibraryReplacesNothing()
     std::vector<CodeTemplateLibrary> libraries = m_engine->codeTemplateLibraries();
     libraries[0].templates[0].code = "function f() { return 'edited'; }";
     QVERIFY(m_engine->saveCodeTemplateLibraries(libraries).result());
-    const ImportOutcome outcome = import(channelXml("two", "f()", bundled("lib", "function f() { return 'first'; }")));
+    const ImportOutcome outcome = import(
+        channelXml("two", "f()", bundled("lib", "function f() { return 'first'; }")));
     QCOMPARE(outcome.warnings.size(), 1);
-    QVERIFY2(outcome.warnings[0].contains(QStringLiteral("\"f\"")), qPrintable(outcome.warnings[0]));
-    deploy(QStringLiteral("two"));
-    QCOMPARE(made(QStringLiteral("two")), QStringLiteral("edited"));
+    QVERIFY2(outcome.warnings[0].contains(u"\"f\""_s), qPrintable(outcome.warnings[0]));
+    deploy(u"two"_s);
+    QCOMPARE(made(u"two"_s), u"edited"_s);
 }
 
 void tst_WorkspaceParts::aLibraryThatCannotBeReadIsNamedAndStays()
 {
     QByteArray libraries = bundled("lib", "function f() { return 'kept'; }");
-    libraries.replace("<codeTemplateLibraries>", "<codeTemplateLibraries><codeTemplateLibrary><id>nameless</id></codeTemplateLibrary>");
+    libraries.replace(
+        "<codeTemplateLibraries>",
+        "<codeTemplateLibraries><codeTemplateLibrary><id>nameless</id></codeTemplateLibrary>");
     const ImportOutcome outcome = import(channelXml("one", "f()", libraries));
     QCOMPARE(outcome.warnings.size(), 1);
-    QVERIFY2(outcome.warnings[0].contains(QStringLiteral("Channel \"one\"")), qPrintable(outcome.warnings[0]));
+    QVERIFY2(outcome.warnings[0].contains(u"Channel \"one\""_s), qPrintable(outcome.warnings[0]));
     QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QVERIFY(m_engine->exportChannel(QStringLiteral("one"))->contains("nameless"));
-    deploy(QStringLiteral("one"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("kept"));
+    QVERIFY(m_engine->exportChannel(u"one"_s)->contains("nameless"));
+    deploy(u"one"_s);
+    QCOMPARE(made(u"one"_s), u"kept"_s);
 }
 
-// They are stored with each channel; here two of one name with templates of one id, and other code of one id and revision.
+// They are stored with each channel; here two of one name with templates of one id, and other code
+// of one id and revision.
 void tst_WorkspaceParts::channelsOfEarlierVersionsKeepTheirTemplates()
 {
     {
         const auto store = openStore();
         const QByteArray first = bundled("lib", "function f() { return 'first'; }");
-        const QByteArray second = bundled("other", "function f() { return 'second'; }").replace("Library other", "Library lib").replace("template-other", "template-lib");
-        QVERIFY(store->saveChannel({QStringLiteral("one"), QStringLiteral("one"), 1, channelXml("one", "f()", first)}));
-        QVERIFY(store->saveChannel({QStringLiteral("two"), QStringLiteral("two"), 1, channelXml("two", "f()", second)}));
+        const QByteArray second = bundled("other", "function f() { return 'second'; }")
+                                      .replace("Library other", "Library lib")
+                                      .replace("template-other", "template-lib");
+        QVERIFY(store->saveChannel({u"one"_s, u"one"_s, 1, channelXml("one", "f()", first)}));
+        QVERIFY(store->saveChannel({u"two"_s, u"two"_s, 1, channelXml("two", "f()", second)}));
         const QByteArray third = bundled("lib", "function f() { return 'third'; }");
-        QVERIFY(store->saveChannel({QStringLiteral("three"), QStringLiteral("three"), 1, channelXml("three", "f()", third)}));
+        QVERIFY(store->saveChannel({u"three"_s, u"three"_s, 1, channelXml("three", "f()", third)}));
     }
     // An engine that may only read leaves all where it is, and exports it.
-    open(QStringLiteral("data"), EngineOptions::Access::ReadOnly);
+    open(u"data"_s, EngineOptions::Access::ReadOnly);
     QCOMPARE(m_engine->channels().size(), size_t(3));
-    QVERIFY(m_engine->exportChannel(QStringLiteral("one"))->contains("return &apos;first&apos;"));
-    QVERIFY(m_engine->exportChannel(QStringLiteral("two"))->contains("return &apos;second&apos;"));
+    QVERIFY(m_engine->exportChannel(u"one"_s)->contains("return &apos;first&apos;"));
+    QVERIFY(m_engine->exportChannel(u"two"_s)->contains("return &apos;second&apos;"));
 
     for (int i = 0; i < 2; ++i) {
-        open(QStringLiteral("data"));
+        open(u"data"_s);
         QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(3));
-        QVERIFY(!m_engine->channelConfig(QStringLiteral("two"))->document.find("exportData/codeTemplateLibraries"));
-        deploy(QStringLiteral("one"));
-        deploy(QStringLiteral("two"));
-        deploy(QStringLiteral("three"));
-        QCOMPARE(made(QStringLiteral("one")), QStringLiteral("first"));
-        QCOMPARE(made(QStringLiteral("two")), QStringLiteral("second"));
-        QCOMPARE(made(QStringLiteral("three")), QStringLiteral("third"));
+        QVERIFY(
+            !m_engine->channelConfig(u"two"_s)->document.find("exportData/codeTemplateLibraries"));
+        deploy(u"one"_s);
+        deploy(u"two"_s);
+        deploy(u"three"_s);
+        QCOMPARE(made(u"one"_s), u"first"_s);
+        QCOMPARE(made(u"two"_s), u"second"_s);
+        QCOMPARE(made(u"three"_s), u"third"_s);
     }
 }
 
 void tst_WorkspaceParts::globalScriptsSeeLibraries()
 {
     import(channelXml("one", "globalMap.get('deployed')"));
-    QVERIFY(m_engine->saveCodeTemplateLibraries({library(QStringLiteral("l"), "function f() { return 'by f'; }")}).result());
-    QVERIFY(m_engine->saveGlobalScripts({{}, {}, QStringLiteral("globalMap.put('deployed', f());"), {}}).result());
-    deploy(QStringLiteral("one"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("by f"));
+    QVERIFY(
+        m_engine->saveCodeTemplateLibraries({library(u"l"_s, "function f() { return 'by f'; }")})
+            .result());
+    QVERIFY(
+        m_engine->saveGlobalScripts({{}, {}, u"globalMap.put('deployed', f());"_s, {}}).result());
+    deploy(u"one"_s);
+    QCOMPARE(made(u"one"_s), u"by f"_s);
 }
 
 void tst_WorkspaceParts::scriptsSeeTheConfigurationMapAtOnce()
 {
     import(channelXml("one", "$cfg('host') + '/' + configurationMap.get('none')"));
-    QVERIFY(m_engine->saveConfigurationMap({{QStringLiteral("host"), QStringLiteral("lab.test"), QStringLiteral("the lab")}}).result());
-    deploy(QStringLiteral("one"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("lab.test/null"));
-    QVERIFY(m_engine->saveConfigurationMap({{QStringLiteral("host"), QStringLiteral("ward.test"), {}}}).result());
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("ward.test/null"));
-    open(QStringLiteral("data"));
-    QCOMPARE(m_engine->configurationMap(), (ConfigurationMap{{QStringLiteral("host"), QStringLiteral("ward.test"), {}}}));
-    deploy(QStringLiteral("one"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("ward.test/null"));
+    QVERIFY(m_engine->saveConfigurationMap({{u"host"_s, u"lab.test"_s, u"the lab"_s}}).result());
+    deploy(u"one"_s);
+    QCOMPARE(made(u"one"_s), u"lab.test/null"_s);
+    QVERIFY(m_engine->saveConfigurationMap({{u"host"_s, u"ward.test"_s, {}}}).result());
+    QCOMPARE(made(u"one"_s), u"ward.test/null"_s);
+    open(u"data"_s);
+    QCOMPARE(m_engine->configurationMap(), (ConfigurationMap{{u"host"_s, u"ward.test"_s, {}}}));
+    deploy(u"one"_s);
+    QCOMPARE(made(u"one"_s), u"ward.test/null"_s);
 
     // A file of it is put to what there is.
-    const ImportOutcome outcome = import("<map><entry><string>host</string><com.mirth.connect.util.ConfigurationProperty><value>new.test</value>"
-                                         "<comment>c</comment></com.mirth.connect.util.ConfigurationProperty></entry></map>");
+    const ImportOutcome outcome = import(
+        "<map><entry><string>host</"
+        "string><com.mirth.connect.util.ConfigurationProperty><value>new.test</value>"
+        "<comment>c</comment></com.mirth.connect.util.ConfigurationProperty></entry></map>");
     QCOMPARE(outcome.configurationEntries, 1);
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("new.test/null"));
+    QCOMPARE(made(u"one"_s), u"new.test/null"_s);
 }
 
 void tst_WorkspaceParts::scriptsAreKeptFromWhatTheSettingsForbid()
 {
     const QByteArray exists = "new java.io.File('/').exists()";
     import(channelXml("one", exists));
-    deploy(QStringLiteral("one"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("true"));
+    deploy(u"one"_s);
+    QCOMPARE(made(u"one"_s), u"true"_s);
     QVERIFY(m_engine->saveWorkspaceSettings({.scriptsMayUseFiles = false}).result());
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("true")); // until it is deployed again
-    deploy(QStringLiteral("one"));
-    const QString refused = made(QStringLiteral("one"));
-    QVERIFY2(refused.contains(QStringLiteral("SecurityException")), qPrintable(refused));
-    open(QStringLiteral("data"));
+    QCOMPARE(made(u"one"_s), u"true"_s); // until it is deployed again
+    deploy(u"one"_s);
+    const QString refused = made(u"one"_s);
+    QVERIFY2(refused.contains(u"SecurityException"_s), qPrintable(refused));
+    open(u"data"_s);
     QVERIFY(!m_engine->workspaceSettings().scriptsMayUseFiles);
     QVERIFY(m_engine->workspaceSettings().scriptsMayUseNetwork);
 }
@@ -479,27 +548,28 @@ void tst_WorkspaceParts::scriptsThatTakeTooLongAreEnded()
 {
     import(channelXml("one", "(function () { for (;;) {} })()"));
     QVERIFY(m_engine->saveWorkspaceSettings({.scriptSeconds = 1}).result());
-    deploy(QStringLiteral("one"));
-    const QString error = made(QStringLiteral("one"));
-    QVERIFY2(error.contains(QStringLiteral("time limit")), qPrintable(error));
+    deploy(u"one"_s);
+    const QString error = made(u"one"_s);
+    QVERIFY2(error.contains(u"time limit"_s), qPrintable(error));
 }
 
 void tst_WorkspaceParts::groupsAndTagsAreKept()
 {
     import(channelXml("one", "1"));
     import(channelXml("two", "1"));
-    std::vector<ChannelGroup> groups{{QStringLiteral("g1"), QStringLiteral("Lab"), {}, 1, {QStringLiteral("one")}}, {QStringLiteral("g2"), QStringLiteral("Ward"), {}, 1, {}}};
+    std::vector<ChannelGroup> groups{{u"g1"_s, u"Lab"_s, {}, 1, {u"one"_s}},
+                                     {u"g2"_s, u"Ward"_s, {}, 1, {}}};
     QVERIFY(m_engine->saveChannelGroups(groups).result());
-    moveToGroup(groups, {QStringLiteral("one"), QStringLiteral("two")}, QStringLiteral("g2"));
-    groups[0].name = QStringLiteral("Laboratory");
+    moveToGroup(groups, {u"one"_s, u"two"_s}, u"g2"_s);
+    groups[0].name = u"Laboratory"_s;
     QVERIFY(m_engine->saveChannelGroups(groups).result());
-    QVERIFY(m_engine->saveChannelTags({{QStringLiteral("t"), QStringLiteral("Test"), {9, 8, 7, 255}, {QStringLiteral("two")}}}).result());
-    open(QStringLiteral("data"));
+    QVERIFY(m_engine->saveChannelTags({{u"t"_s, u"Test"_s, {9, 8, 7, 255}, {u"two"_s}}}).result());
+    open(u"data"_s);
     const auto kept = m_engine->channelGroups();
     QCOMPARE(kept.size(), size_t(2));
-    QCOMPARE(kept[0].name, QStringLiteral("Laboratory"));
+    QCOMPARE(kept[0].name, u"Laboratory"_s);
     QCOMPARE(kept[0].revision, 2);
-    QCOMPARE(kept[1].channels, (std::vector<ChannelId>{QStringLiteral("one"), QStringLiteral("two")}));
+    QCOMPARE(kept[1].channels, (std::vector<ChannelId>{u"one"_s, u"two"_s}));
     QCOMPARE(m_engine->channelTags()[0].colour, (TagColor{9, 8, 7, 255}));
 }
 
@@ -507,24 +577,24 @@ void tst_WorkspaceParts::groupsAreExportedWithTheirChannels()
 {
     import(channelXml("one", "1", bundled("lib", "function f() {}")));
     import(channelXml("two", "1"));
-    QVERIFY(m_engine->saveChannelGroups({{QStringLiteral("g1"), QStringLiteral("Lab"), QStringLiteral("text"), 1, {QStringLiteral("one")}}}).result());
-    const auto file = m_engine->exportChannelGroup(QStringLiteral("g1"));
+    QVERIFY(m_engine->saveChannelGroups({{u"g1"_s, u"Lab"_s, u"text"_s, 1, {u"one"_s}}}).result());
+    const auto file = m_engine->exportChannelGroup(u"g1"_s);
     QVERIFY(file);
-    QVERIFY(!m_engine->exportChannelGroup(QStringLiteral("g2")));
-    open(QStringLiteral("other"));
+    QVERIFY(!m_engine->exportChannelGroup(u"g2"_s));
+    open(u"other"_s);
     const ImportOutcome outcome = import(*file);
-    QCOMPARE(outcome.groups, QStringList(QStringLiteral("Lab")));
-    QCOMPARE(outcome.channels, std::vector<ChannelId>{QStringLiteral("one")});
-    QCOMPARE(m_engine->channelGroups()[0].channels, std::vector<ChannelId>{QStringLiteral("one")});
+    QCOMPARE(outcome.groups, QStringList(u"Lab"_s));
+    QCOMPARE(outcome.channels, std::vector<ChannelId>{u"one"_s});
+    QCOMPARE(m_engine->channelGroups()[0].channels, std::vector<ChannelId>{u"one"_s});
     QCOMPARE(m_engine->codeTemplateLibraries().size(), size_t(1));
-    QCOMPARE(*m_engine->exportChannelGroup(QStringLiteral("g1")), *file);
+    QCOMPARE(*m_engine->exportChannelGroup(u"g1"_s), *file);
 }
 
 void tst_WorkspaceParts::aRemovedChannelIsForgotten()
 {
     import(channelXml("one", "1", bundled("lib", "function f() {}")));
-    QVERIFY(m_engine->saveChannelGroups({{QStringLiteral("g1"), QStringLiteral("Lab"), {}, 1, {QStringLiteral("one")}}}).result());
-    QVERIFY(m_engine->removeChannel(QStringLiteral("one")).result());
+    QVERIFY(m_engine->saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"one"_s}}}).result());
+    QVERIFY(m_engine->removeChannel(u"one"_s).result());
     QVERIFY(m_engine->channelGroups()[0].channels.empty());
     QVERIFY(m_engine->channelTags()[0].channels.empty());
     QVERIFY(m_engine->codeTemplateLibraries()[0].enabledChannels.empty());
@@ -534,24 +604,27 @@ void tst_WorkspaceParts::disablingAChannelIsNoNewRevision()
 {
     import(channelXml("one", "1"));
     const int revision = m_engine->channels()[0].revision;
-    QVERIFY(m_engine->setChannelEnabled(QStringLiteral("one"), false).result());
+    QVERIFY(m_engine->setChannelEnabled(u"one"_s, false).result());
     QVERIFY(!m_engine->channels()[0].enabled);
     QCOMPARE(m_engine->channels()[0].revision, revision);
     QVERIFY(m_engine->deployAll().result().empty());
     QCOMPARE(m_engine->channels()[0].state, ChannelState::Undeployed);
-    open(QStringLiteral("data"));
+    open(u"data"_s);
     QVERIFY(!m_engine->channels()[0].enabled);
-    QVERIFY(!m_engine->setChannelEnabled(QStringLiteral("none"), true).result());
+    QVERIFY(!m_engine->setChannelEnabled(u"none"_s, true).result());
 }
 
 void tst_WorkspaceParts::aBackupMakesTheSameWorkspace()
 {
     import(channelXml("one", "f()", bundled("lib", "function f() { return 'kept'; }")));
     import(channelXml("two", "1", "<dependencyIds><string>one</string></dependencyIds>"));
-    QVERIFY(m_engine->saveChannelGroups({{QStringLiteral("g1"), QStringLiteral("Lab"), {}, 1, {QStringLiteral("two")}}}).result());
-    QVERIFY(m_engine->saveConfigurationMap({{QStringLiteral("k"), QStringLiteral("v"), QStringLiteral("c")}}).result());
-    QVERIFY(m_engine->saveGlobalScripts({{}, {}, QStringLiteral("logger.info('up');"), {}}).result());
-    const WorkspaceSettings settings{.deployAtStart = false, .scriptsMayRunPrograms = false, .scriptSeconds = 20, .scriptMegabytes = 64};
+    QVERIFY(m_engine->saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {u"two"_s}}}).result());
+    QVERIFY(m_engine->saveConfigurationMap({{u"k"_s, u"v"_s, u"c"_s}}).result());
+    QVERIFY(m_engine->saveGlobalScripts({{}, {}, u"logger.info('up');"_s, {}}).result());
+    const WorkspaceSettings settings{.deployAtStart = false,
+                                     .scriptsMayRunPrograms = false,
+                                     .scriptSeconds = 20,
+                                     .scriptMegabytes = 64};
     QVERIFY(m_engine->saveWorkspaceSettings(settings).result());
     PrunerSettings pruner;
     pruner.blockSize = 500;
@@ -559,7 +632,7 @@ void tst_WorkspaceParts::aBackupMakesTheSameWorkspace()
     const auto backup = m_engine->exportWorkspace().result();
     QVERIFY(backup);
 
-    open(QStringLiteral("other"));
+    open(u"other"_s);
     const ImportOutcome outcome = import(*backup);
     QCOMPARE(outcome.channels.size(), size_t(2));
     QVERIFY(outcome.globalScripts);
@@ -569,14 +642,14 @@ void tst_WorkspaceParts::aBackupMakesTheSameWorkspace()
     QVERIFY(again);
     const auto withoutDate = [](const QByteArray &xml) { return xml.mid(xml.indexOf("</date>")); };
     QCOMPARE(withoutDate(*again), withoutDate(*backup));
-    deploy(QStringLiteral("one"));
-    QCOMPARE(made(QStringLiteral("one")), QStringLiteral("kept"));
+    deploy(u"one"_s);
+    QCOMPARE(made(u"one"_s), u"kept"_s);
 }
 
 void tst_WorkspaceParts::changesAreTold()
 {
     QSignalSpy changed(m_engine.get(), &Engine::workspaceChanged);
-    QVERIFY(m_engine->saveChannelGroups({{QStringLiteral("g1"), QStringLiteral("Lab"), {}, 1, {}}}).result());
+    QVERIFY(m_engine->saveChannelGroups({{u"g1"_s, u"Lab"_s, {}, 1, {}}}).result());
     QTRY_COMPARE(changed.count(), 1);
     import("<channelTag><id>t</id><name>Tag</name></channelTag>");
     QTRY_COMPARE(changed.count(), 2);
@@ -584,21 +657,27 @@ void tst_WorkspaceParts::changesAreTold()
 
 void tst_WorkspaceParts::whatIsWrongIsRefused()
 {
-    QVERIFY(!m_engine->saveChannelGroups({{QStringLiteral("g1"), QStringLiteral(" "), {}, 1, {}}}).result());
-    QVERIFY(!m_engine->saveCodeTemplateLibraries({library(QStringLiteral("a"), {}), library(QStringLiteral("a"), {})}).result());
-    QVERIFY(!m_engine->saveConfigurationMap({{QStringLiteral(" "), {}, {}}}).result());
+    QVERIFY(!m_engine->saveChannelGroups({{u"g1"_s, u" "_s, {}, 1, {}}}).result());
+    QVERIFY(
+        !m_engine->saveCodeTemplateLibraries({library(u"a"_s, {}), library(u"a"_s, {})}).result());
+    QVERIFY(!m_engine->saveConfigurationMap({{u" "_s, {}, {}}}).result());
     QVERIFY(!m_engine->saveWorkspaceSettings({.scriptMegabytes = 1}).result());
     QVERIFY(m_engine->channelGroups().empty());
     // Of a file with one bad and one good part, the good one is taken.
-    CodeTemplateLibrary other = library(QStringLiteral("b"), {});
-    other.name = QStringLiteral("Library lib");
+    CodeTemplateLibrary other = library(u"b"_s, {});
+    other.name = u"Library lib"_s;
     QVERIFY(m_engine->saveCodeTemplateLibraries({other}).result());
-    const auto outcome = m_engine->importXml("<serverConfiguration version=\"4.5.2\"><channelGroups><channelGroup version=\"4.5.2\"><id>g</id><name>G</name>"
-                                             "</channelGroup></channelGroups>" + bundled("lib", "1;") + "</serverConfiguration>").result();
+    const auto outcome =
+        m_engine
+            ->importXml("<serverConfiguration version=\"4.5.2\"><channelGroups><channelGroup "
+                        "version=\"4.5.2\"><id>g</id><name>G</name>"
+                        "</channelGroup></channelGroups>"
+                        + bundled("lib", "1;") + "</serverConfiguration>")
+            .result();
     QVERIFY(outcome);
-    QCOMPARE(outcome->groups, QStringList(QStringLiteral("G")));
+    QCOMPARE(outcome->groups, QStringList(u"G"_s));
     QVERIFY(outcome->libraries.isEmpty());
-    QVERIFY(!outcome->warnings.filter(QStringLiteral("already a code template library")).isEmpty());
+    QVERIFY(!outcome->warnings.filter(u"already a code template library"_s).isEmpty());
 }
 
 void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave_data()
@@ -609,16 +688,25 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave_data()
 
     const auto rows = [](const char *name, const QByteArray &good, const QByteArray &bad) {
         const QByteArray whole = "<list>" + good + bad + "</list>";
-        QTest::addRow("%s, one of them", name) << QString::fromLatin1(name) << whole << QByteArray("preserved but not used");
+        QTest::addRow("%s, one of them", name)
+            << QString::fromLatin1(name) << whole << QByteArray("preserved but not used");
         const QByteArray broken = whole.chopped(3);
-        QTest::addRow("%s, no XML", name) << QString::fromLatin1(name) << broken << broken.toBase64();
+        QTest::addRow("%s, no XML", name)
+            << QString::fromLatin1(name) << broken << broken.toBase64();
     };
-    rows("channelGroups", "<channelGroup><id>g</id><name>Good</name></channelGroup>", "<channelGroup><id>kept as it is</id></channelGroup>");
-    rows("channelTags", "<channelTag><id>t</id><name>Good</name></channelTag>", "<channelTag><id>kept as it is</id></channelTag>");
-    rows("codeTemplateLibraries", "<codeTemplateLibrary><id>l</id><name>Good</name></codeTemplateLibrary>",
-         "<codeTemplateLibrary><id>b</id><name>Bad</name><codeTemplates><codeTemplate><properties><code>kept as it is</code></properties></codeTemplate>"
+    rows("channelGroups", "<channelGroup><id>g</id><name>Good</name></channelGroup>",
+         "<channelGroup><id>kept as it is</id></channelGroup>");
+    rows("channelTags", "<channelTag><id>t</id><name>Good</name></channelTag>",
+         "<channelTag><id>kept as it is</id></channelTag>");
+    rows("codeTemplateLibraries",
+         "<codeTemplateLibrary><id>l</id><name>Good</name></codeTemplateLibrary>",
+         "<codeTemplateLibrary><id>b</id><name>Bad</"
+         "name><codeTemplates><codeTemplate><properties><code>kept as it "
+         "is</code></properties></codeTemplate>"
          "</codeTemplates></codeTemplateLibrary>");
-    rows("configurationMap", "<entry><string>Good</string><com.mirth.connect.util.ConfigurationProperty><value>v</value></com.mirth.connect.util.ConfigurationProperty></entry>",
+    rows("configurationMap",
+         "<entry><string>Good</string><com.mirth.connect.util.ConfigurationProperty><value>v</"
+         "value></com.mirth.connect.util.ConfigurationProperty></entry>",
          "<entry><string>kept as it is</string></entry>");
 }
 
@@ -627,15 +715,17 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave()
     QFETCH(QString, name);
     QFETCH(QByteArray, stored);
     QFETCH(QByteArray, kept);
-    const QString category = QStringLiteral("workspace");
+    const QString category = u"workspace"_s;
     QVERIFY(openStore()->saveSetting(category, name, QString::fromUtf8(stored)));
     const bool isRead = stored.endsWith("</list>");
 
     for (int i = 0; i < 2; ++i) { // each time the workspace is opened
         const std::vector<LogEntry> before = Log::after(0);
-        open(QStringLiteral("data"));
+        open(u"data"_s);
         const std::vector<LogEntry> lines = Log::after(before.empty() ? 0 : before.back().number);
-        const bool isTold = std::any_of(lines.begin(), lines.end(), [&name](const LogEntry &line) { return line.level == LogLevel::Error && line.text.contains(name); });
+        const bool isTold = std::any_of(lines.begin(), lines.end(), [&name](const LogEntry &line) {
+            return line.level == LogLevel::Error && line.text.contains(name);
+        });
         QVERIFY(isTold);
         const size_t expected = (isRead ? 1 : 0) + size_t(i);
         if (name == QLatin1String("channelGroups")) {
@@ -668,9 +758,9 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave()
 void tst_WorkspaceParts::aChannelThatCannotBeReadIsToldAndStays()
 {
     const QByteArray broken = "<channel><name>cut o";
-    QVERIFY(openStore()->saveChannel({QStringLiteral("one"), QStringLiteral("Broken"), 1, broken}));
+    QVERIFY(openStore()->saveChannel({u"one"_s, u"Broken"_s, 1, broken}));
     const std::vector<LogEntry> before = Log::after(0);
-    open(QStringLiteral("data"));
+    open(u"data"_s);
     const std::vector<LogEntry> lines = Log::after(before.empty() ? 0 : before.back().number);
     const bool isTold = std::any_of(lines.begin(), lines.end(), [](const LogEntry &line) {
         return line.level == LogLevel::Error && line.field(u"channel") == QLatin1String("Broken");
@@ -686,17 +776,17 @@ void tst_WorkspaceParts::aChannelThatCannotBeReadIsToldAndStays()
 // A new one could not decrypt what the old one encrypted.
 void tst_WorkspaceParts::aDamagedEncryptionKeyIsNotReplaced()
 {
-    const QString category = QStringLiteral("core");
-    const QString name = QStringLiteral("encryption.key");
-    QVERIFY(openStore()->saveSetting(category, name, QStringLiteral("cut o")));
-    open(QStringLiteral("data"));
+    const QString category = u"core"_s;
+    const QString name = u"encryption.key"_s;
+    QVERIFY(openStore()->saveSetting(category, name, u"cut o"_s));
+    open(u"data"_s);
     import(channelXml("one", "EncryptionUtil.encrypt('x')"));
-    deploy(QStringLiteral("one"));
-    const QString refused = made(QStringLiteral("one"));
+    deploy(u"one"_s);
+    const QString refused = made(u"one"_s);
     QVERIFY2(refused.contains(name), qPrintable(refused));
     const auto stored = openStore()->setting(category, name);
     QVERIFY(stored);
-    QCOMPARE(*stored, QStringLiteral("cut o"));
+    QCOMPARE(*stored, u"cut o"_s);
 }
 
 MILLRACE_TEST(tst_WorkspaceParts)

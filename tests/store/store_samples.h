@@ -3,6 +3,7 @@
 
 // What the store's tests share: sample messages and a check of a Result that prints its error.
 
+#include "engine/base/literals.h"
 #include "engine/model/content_type.h"
 #include "engine/store/sql_message_store.h"
 
@@ -10,25 +11,27 @@
 
 #include <future>
 
-#define QVERIFY_OK(result) \
-    do { \
-        const auto &resultToVerify = (result); \
-        QVERIFY2(resultToVerify.ok(), resultToVerify.ok() ? "" : qPrintable(resultToVerify.error().message)); \
+#define QVERIFY_OK(result)                                                                         \
+    do {                                                                                           \
+        const auto &resultToVerify = (result);                                                     \
+        QVERIFY2(resultToVerify.ok(),                                                              \
+                 resultToVerify.ok() ? "" : qPrintable(resultToVerify.error().message));           \
     } while (false)
 
 namespace millrace {
 
-inline const ChannelId channelA = QStringLiteral("channel-a");
-inline const ChannelId channelB = QStringLiteral("channel-b");
+inline const ChannelId channelA = u"channel-a"_s;
+inline const ChannelId channelB = u"channel-b"_s;
 inline constexpr Timestamp someTime = 1'700'000'000'123;
 
-inline ConnectorMessage connectorMessage(MessageId id, MetaDataId connector, const ChannelId &channel = channelA)
+inline ConnectorMessage connectorMessage(MessageId id, MetaDataId connector,
+                                         const ChannelId &channel = channelA)
 {
     ConnectorMessage message;
     message.messageId = id;
     message.metaDataId = connector;
     message.channelId = channel;
-    message.connectorName = connector == 0 ? QStringLiteral("Source") : QStringLiteral("d%1").arg(connector);
+    message.connectorName = connector == 0 ? u"Source"_s : u"d%1"_s.arg(connector);
     message.chainId = connector;
     message.orderId = connector == 0 ? 0 : 1;
     message.receivedDate = someTime + connector;
@@ -43,14 +46,15 @@ inline MessageQuery everythingOf(const ChannelId &channel)
 }
 
 // The receive transaction of message `id`: its rows and its Raw.
-inline WriteBatch received(MessageId id, const QByteArray &raw = "raw", const ChannelId &channel = channelA,
+inline WriteBatch received(MessageId id, const QByteArray &raw = "raw",
+                           const ChannelId &channel = channelA,
                            StorageMode mode = StorageMode::Development)
 {
     WriteBatch batch(channel, StorageSettings::forMode(mode));
     const ConnectorMessage source = connectorMessage(id, 0, channel);
     batch.insertMessage(id, someTime);
     batch.insertConnectorMessage(source);
-    batch.storeContent(source, ContentType::Raw, raw, QStringLiteral("RAW"));
+    batch.storeContent(source, ContentType::Raw, raw, u"RAW"_s);
     return batch;
 }
 

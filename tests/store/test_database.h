@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The databases that the store's tests run on, each test on each: SQLite in a temporary folder, and PostgreSQL where a server is
-// installed. A test class, of the store or of the engine on top of it, has
+// The databases that the store's tests run on, each test on each: SQLite in a temporary folder, and
+// PostgreSQL where a server is installed. A test class, of the store or of the engine on top of it,
+// has
 //     void initTestCase_data() { TestDatabases::addRows(); }
 //     void init() { NEW_DATABASE(m_databases); … m_databases.current() … }
 
+#include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/support/postgres_server.h"
@@ -29,13 +31,14 @@ public:
         QTest::newRow("PostgreSQL") << Kind::Postgres;
     }
 
-    // An empty one, of the kind that this run is for. Error: NotFound (not here; skip the test), Io.
+    // An empty one, of the kind that this run is for. Error: NotFound (not here; skip the test),
+    // Io.
     Result<void> make(Kind kind)
     {
         m_kind = kind;
         m_folder = std::make_unique<QTemporaryDir>();
         if (kind == Kind::Sqlite) {
-            m_current = m_folder->filePath(QStringLiteral("millrace.db"));
+            m_current = m_folder->filePath(u"millrace.db"_s);
             return {};
         }
         if (!m_server)
@@ -50,7 +53,10 @@ public:
     }
 
     const QString &current() const { return m_current; }
-    QString address() const { return isPostgres() ? m_current : QString(); } // for EngineOptions::database
+    QString address() const
+    {
+        return isPostgres() ? m_current : QString();
+    } // for EngineOptions::database
     bool isPostgres() const { return m_kind == Kind::Postgres; }
     PostgresServer &server() { return ***m_server; }
     const QTemporaryDir &folder() const { return *m_folder; }
@@ -77,11 +83,11 @@ private:
 Q_DECLARE_METATYPE(millrace::TestDatabases::Kind)
 
 // In init(): an empty database, or the test is skipped with the reason.
-#define NEW_DATABASE(databases) \
-    do { \
-        QFETCH_GLOBAL(millrace::TestDatabases::Kind, database); \
-        const Result<void> made = (databases).make(database); \
-        if (!made && made.error().code == ErrorCode::NotFound) \
-            QSKIP(qPrintable(made.error().message)); \
-        QVERIFY_OK(made); \
+#define NEW_DATABASE(databases)                                                                    \
+    do {                                                                                           \
+        QFETCH_GLOBAL(millrace::TestDatabases::Kind, database);                                    \
+        const Result<void> made = (databases).make(database);                                      \
+        if (!made && made.error().code == ErrorCode::NotFound)                                     \
+            QSKIP(qPrintable(made.error().message));                                               \
+        QVERIFY_OK(made);                                                                          \
     } while (false)

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The conformance suite of MessageStore for attachments. spec/engine.md sections 2, 18 and 22.
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
+#include "tests/support/test_main.h"
 
 #include <QRegularExpression>
 
@@ -32,7 +33,10 @@ private Q_SLOTS:
     void idsAreUnique();
 
 private:
-    Result<void> commit(WriteBatch batch) { return m_store->commit(std::move(batch), Durability::Relaxed); }
+    Result<void> commit(WriteBatch batch)
+    {
+        return m_store->commit(std::move(batch), Durability::Relaxed);
+    }
     Result<void> store(MessageId messageId, const Attachment &attachment)
     {
         WriteBatch batch(channelA, StorageSettings::forMode(StorageMode::Development));
@@ -63,8 +67,11 @@ std::vector<std::pair<int, qint64>> TestAttachments::segments(MessageId messageI
 {
     std::vector<std::pair<int, qint64>> found;
     auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly);
-    auto rows = (*connection)->query(QStringLiteral("SELECT segment_id, attachment_size FROM d_ma1 WHERE message_id = ? AND"
-                                                    " attachment_size = length(content) ORDER BY segment_id"), {messageId});
+    auto rows = (*connection)
+                    ->query(
+                        u"SELECT segment_id, attachment_size FROM d_ma1 WHERE message_id = ? AND"
+                        " attachment_size = length(content) ORDER BY segment_id"_s,
+                        {messageId});
     while (rows->next())
         found.emplace_back(rows->value(0).toInt(), rows->value(1).toLongLong());
     return found;
@@ -74,9 +81,10 @@ void TestAttachments::comesBackAsItWas_data()
 {
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("type");
-    QTest::newRow("text") << QByteArray("whole <message> & \xc3\xa9") << QStringLiteral("text/plain");
-    QTest::newRow("empty") << QByteArray("") << QStringLiteral("text/plain");
-    QTest::newRow("any bytes") << QByteArray("\0\xff\xfe\r\n\x80", 6) << QStringLiteral("application/octet-stream");
+    QTest::newRow("text") << QByteArray("whole <message> & \xc3\xa9") << u"text/plain"_s;
+    QTest::newRow("empty") << QByteArray("") << u"text/plain"_s;
+    QTest::newRow("any bytes") << QByteArray("\0\xff\xfe\r\n\x80", 6)
+                               << u"application/octet-stream"_s;
     QTest::newRow("no type") << QByteArray("x") << QString();
 }
 
@@ -102,16 +110,17 @@ void TestAttachments::largeOnesAreKeptInSegments()
     QByteArray content(50'000'001, 'x');
     for (qsizetype i = 0; i < content.size(); i += 997)
         content[i] = char(i);
-    QVERIFY_OK(store(1, {QStringLiteral("large"), QStringLiteral("application/pdf"), content}));
+    QVERIFY_OK(store(1, {u"large"_s, u"application/pdf"_s, content}));
     const qint64 full = 10'000'000;
-    const std::vector<std::pair<int, qint64>> expected{{1, full}, {2, full}, {3, full}, {4, full}, {5, full}, {6, 1}};
+    const std::vector<std::pair<int, qint64>> expected{{1, full}, {2, full}, {3, full},
+                                                       {4, full}, {5, full}, {6, 1}};
     QCOMPARE(segments(1), expected);
-    const auto read = m_reader->attachment(channelA, 1, QStringLiteral("large"));
+    const auto read = m_reader->attachment(channelA, 1, u"large"_s);
     QVERIFY_OK(read);
     QVERIFY(read->content == content);
 
     // One that fills its segment has no empty one behind it.
-    QVERIFY_OK(store(1, {QStringLiteral("large"), QStringLiteral("application/pdf"), content.left(full)}));
+    QVERIFY_OK(store(1, {u"large"_s, u"application/pdf"_s, content.left(full)}));
     const std::vector<std::pair<int, qint64>> one{{1, full}};
     QCOMPARE(segments(1), one);
 }
@@ -119,12 +128,12 @@ void TestAttachments::largeOnesAreKeptInSegments()
 void TestAttachments::replacedAsAWhole()
 {
     const QString id = Attachment::newId();
-    QVERIFY_OK(store(1, {id, QStringLiteral("text/plain"), "before"}));
-    QVERIFY_OK(store(1, {id, QStringLiteral("text/html"), "now"}));
+    QVERIFY_OK(store(1, {id, u"text/plain"_s, "before"}));
+    QVERIFY_OK(store(1, {id, u"text/html"_s, "now"}));
     const auto listed = m_reader->attachments(channelA, 1);
     QVERIFY_OK(listed);
     QCOMPARE(listed->size(), size_t(1));
-    QCOMPARE(listed->front().type, QStringLiteral("text/html"));
+    QCOMPARE(listed->front().type, u"text/html"_s);
     QCOMPARE(listed->front().size, 3);
     QCOMPARE(m_reader->attachment(channelA, 1, id)->content, "now");
 }
@@ -135,10 +144,10 @@ void TestAttachments::listedInTheOrderTheyWereMade()
     WriteBatch batch(channelA, StorageSettings::forMode(StorageMode::Development));
     for (int i = 0; i < 20; ++i) {
         ids << Attachment::newId();
-        batch.storeAttachment(1, {ids.last(), QStringLiteral("text/plain"), QByteArray::number(i)});
+        batch.storeAttachment(1, {ids.last(), u"text/plain"_s, QByteArray::number(i)});
     }
     QVERIFY_OK(commit(std::move(batch)));
-    QVERIFY_OK(store(1, {ids[3], QStringLiteral("text/plain"), "changed"})); // keeps its place
+    QVERIFY_OK(store(1, {ids[3], u"text/plain"_s, "changed"})); // keeps its place
     const auto listed = m_reader->attachments(channelA, 1);
     QVERIFY_OK(listed);
     QStringList found;
@@ -149,20 +158,20 @@ void TestAttachments::listedInTheOrderTheyWereMade()
 
 void TestAttachments::unknownIsNotFound()
 {
-    QVERIFY_OK(store(1, {QStringLiteral("a"), {}, "x"}));
-    QCOMPARE(m_reader->attachment(channelA, 1, QStringLiteral("b")).error().code, ErrorCode::NotFound);
-    QCOMPARE(m_reader->attachment(channelA, 2, QStringLiteral("a")).error().code, ErrorCode::NotFound);
-    QCOMPARE(m_reader->attachment(channelB, 1, QStringLiteral("a")).error().code, ErrorCode::NotFound);
+    QVERIFY_OK(store(1, {u"a"_s, {}, "x"}));
+    QCOMPARE(m_reader->attachment(channelA, 1, u"b"_s).error().code, ErrorCode::NotFound);
+    QCOMPARE(m_reader->attachment(channelA, 2, u"a"_s).error().code, ErrorCode::NotFound);
+    QCOMPARE(m_reader->attachment(channelB, 1, u"a"_s).error().code, ErrorCode::NotFound);
     QCOMPARE(m_reader->attachments(channelB, 1).error().code, ErrorCode::NotFound);
     QCOMPARE(m_reader->attachments(channelA, 2)->size(), size_t(0));
 }
 
 void TestAttachments::neverWithoutItsMessage()
 {
-    QCOMPARE(store(7, {QStringLiteral("a"), {}, "x"}).error().code, ErrorCode::NotFound);
+    QCOMPARE(store(7, {u"a"_s, {}, "x"}).error().code, ErrorCode::NotFound);
     QCOMPARE(m_reader->attachments(channelA, 7)->size(), size_t(0));
     WriteBatch batch = received(7); // in one batch with the message itself
-    batch.storeAttachment(7, {QStringLiteral("a"), {}, "x"});
+    batch.storeAttachment(7, {u"a"_s, {}, "x"});
     QVERIFY_OK(commit(std::move(batch)));
     QCOMPARE(m_reader->attachments(channelA, 7)->size(), size_t(1));
 }
@@ -186,7 +195,7 @@ void TestAttachments::notStored()
     StorageSettings settings = StorageSettings::forMode(mode);
     settings.storeAttachments = wanted;
     WriteBatch batch(channelA, settings);
-    batch.storeAttachment(1, {QStringLiteral("a"), {}, "x"});
+    batch.storeAttachment(1, {u"a"_s, {}, "x"});
     QVERIFY_OK(commit(std::move(batch)));
     QCOMPARE(m_reader->attachments(channelA, 1)->size(), stored);
 }
@@ -194,19 +203,20 @@ void TestAttachments::notStored()
 void TestAttachments::removed()
 {
     QVERIFY_OK(commit(received(2)));
-    QVERIFY_OK(store(1, {QStringLiteral("a"), {}, QByteArray(10'000'001, 'x')}));
-    QVERIFY_OK(store(2, {QStringLiteral("a"), {}, "other"}));
+    QVERIFY_OK(store(1, {u"a"_s, {}, QByteArray(10'000'001, 'x')}));
+    QVERIFY_OK(store(2, {u"a"_s, {}, "other"}));
     WriteBatch batch(channelA, StorageSettings::forMode(StorageMode::Development));
     batch.removeAttachments(1);
     QVERIFY_OK(commit(std::move(batch)));
     QCOMPARE(segments(1).size(), size_t(0));
-    QCOMPARE(m_reader->attachment(channelA, 2, QStringLiteral("a"))->content, "other");
+    QCOMPARE(m_reader->attachment(channelA, 2, u"a"_s)->content, "other");
 }
 
 void TestAttachments::idsAreUnique()
 {
     QString last;
-    const QRegularExpression form(QStringLiteral("^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$"));
+    const QRegularExpression form(
+        u"^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$"_s);
     for (int i = 0; i < 1000; ++i) {
         const QString id = Attachment::newId();
         QVERIFY2(form.match(id).hasMatch(), qPrintable(id));

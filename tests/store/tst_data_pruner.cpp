@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the Data Pruner takes from a channel, and what it leaves: spec/engine.md section 17, cases/bugs.md 20.
+// What the Data Pruner takes from a channel, and what it leaves: spec/engine.md section 17,
+// cases/bugs.md 20.
 
-#include "tests/support/test_main.h"
-#include "engine/store/data_pruner.h"
+#include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
+#include "engine/store/data_pruner.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
+#include "tests/support/test_main.h"
 
 #include <thread>
 
@@ -39,10 +41,14 @@ private Q_SLOTS:
 private:
     // Received `days` ago, with contents and an attachment; processed.
     void storeMessage(MessageId id, int days, MessageStatus destination = Sent);
-    PruneStatistics prune(PruneRules rules, const DataPruner::Archive &archive = {}, const std::stop_token &stop = {});
+    PruneStatistics prune(PruneRules rules, const DataPruner::Archive &archive = {},
+                          const std::stop_token &stop = {});
     PruneRules rules(std::optional<int> metadataDays, std::optional<int> contentDays);
     std::vector<MessageId> ids() { return *m_reader->ids(channelA, 0, 100'000); }
-    bool hasContent(MessageId id) { return m_reader->load(channelA, id)->connectorMessages[0].raw.has_value(); }
+    bool hasContent(MessageId id)
+    {
+        return m_reader->load(channelA, id)->connectorMessages[0].raw.has_value();
+    }
     bool hasAttachment(MessageId id) { return !m_reader->attachments(channelA, id)->empty(); }
     int orphans();
     void settle()
@@ -75,7 +81,7 @@ void TestDataPruner::init()
     auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
-    QVERIFY_OK(m_store->openChannel(channelA, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}}}));
+    QVERIFY_OK(m_store->openChannel(channelA, {{u"MRN"_s, MetaDataColumnType::String, {}}}));
     m_reader = m_store->openReader();
     m_last = {};
 }
@@ -91,13 +97,13 @@ void TestDataPruner::storeMessage(MessageId id, int days, MessageStatus status)
     WriteBatch batch(channelA, development());
     ConnectorMessage source = connectorMessage(id, 0), destination = connectorMessage(id, 1);
     source.receivedDate = now - days * day;
-    source.metaData.insert(QStringLiteral("MRN"), QStringLiteral("100001"));
-    destination.processingError = status == Error ? QStringLiteral("refused") : QString();
+    source.metaData.insert(u"MRN"_s, u"100001"_s);
+    destination.processingError = status == Error ? u"refused"_s : QString();
     batch.insertMessage(id, source.receivedDate);
     batch.insertConnectorMessage(source);
-    batch.storeContent(source, ContentType::Raw, "raw", QStringLiteral("RAW"));
+    batch.storeContent(source, ContentType::Raw, "raw", u"RAW"_s);
     batch.storeMetaData(source);
-    batch.storeAttachment(id, {QStringLiteral("a%1").arg(id), QStringLiteral("text/plain"), "attached"});
+    batch.storeAttachment(id, {u"a%1"_s.arg(id), u"text/plain"_s, "attached"});
     source.status = Transformed;
     batch.updateStatus(source, Received);
     batch.insertConnectorMessage(destination);
@@ -105,7 +111,8 @@ void TestDataPruner::storeMessage(MessageId id, int days, MessageStatus status)
     batch.updateStatus(destination, Received);
     batch.storeErrors(destination);
     batch.markProcessed(id);
-    m_last = m_store->submit(std::move(batch), Durability::Relaxed); // in order: settle() waits for all
+    m_last = m_store->submit(std::move(batch),
+                             Durability::Relaxed); // in order: settle() waits for all
 }
 
 PruneRules TestDataPruner::rules(std::optional<int> metadataDays, std::optional<int> contentDays)
@@ -119,7 +126,8 @@ PruneRules TestDataPruner::rules(std::optional<int> metadataDays, std::optional<
     return rules;
 }
 
-PruneStatistics TestDataPruner::prune(PruneRules rules, const DataPruner::Archive &archive, const std::stop_token &stop)
+PruneStatistics TestDataPruner::prune(PruneRules rules, const DataPruner::Archive &archive,
+                                      const std::stop_token &stop)
 {
     settle();
     PruneStatistics figures;
@@ -135,7 +143,11 @@ int TestDataPruner::orphans()
     auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly);
     int found = 0;
     for (const char *table : {"d_mm1", "d_mc1", "d_mcm1", "d_ma1"}) {
-        auto rows = (*connection)->query(QStringLiteral("SELECT count(*) FROM %1 WHERE message_id NOT IN (SELECT id FROM d_m1)").arg(QLatin1String(table)));
+        auto rows =
+            (*connection)
+                ->query(
+                    u"SELECT count(*) FROM %1 WHERE message_id NOT IN (SELECT id FROM d_m1)"_s.arg(
+                        QLatin1String(table)));
         rows->next();
         found += rows->value(0).toInt();
     }
@@ -158,7 +170,7 @@ void TestDataPruner::bug20_contentGoesWithItsAttachments()
     QVERIFY(kept.processed);
     QCOMPARE(kept.connectorMessages.size(), 2u);
     QCOMPARE(kept.connectorMessages[1].status, Sent);
-    QCOMPARE(kept.connectorMessages[0].metaData.value(QStringLiteral("MRN")).toText(), QStringLiteral("100001"));
+    QCOMPARE(kept.connectorMessages[0].metaData.value(u"MRN"_s).toText(), u"100001"_s);
     QVERIFY(hasContent(3));
     QVERIFY(hasAttachment(3));
     QCOMPARE(orphans(), 0);
@@ -211,12 +223,13 @@ void TestDataPruner::bug20_haltedRunLeavesNoOrphans()
     std::stop_source halt;
     PruneStatistics figures;
     {
-        const std::jthread user([this, &halt](const std::stop_token &given) { // halts when it sees that something went
-            const auto reader = m_store->openReader();
-            while (!given.stop_requested() && *reader->count(channelA) == old + newer)
-                std::this_thread::yield();
-            halt.request_stop();
-        });
+        const std::jthread user(
+            [this, &halt](const std::stop_token &given) { // halts when it sees that something went
+                const auto reader = m_store->openReader();
+                while (!given.stop_requested() && *reader->count(channelA) == old + newer)
+                    std::this_thread::yield();
+                halt.request_stop();
+            });
         PruneRules some = rules(3, 1);
         some.blockSize = 50;
         figures = prune(some, {}, halt.get_token());
@@ -243,15 +256,18 @@ void TestDataPruner::bug20_archiveHoldsAllThatLeft()
     storeMessage(4, 0);
     storeMessage(5, 4, Queued);
     std::vector<MessageId> archived;
-    const PruneStatistics figures = prune(rules(3, 1), [&](MessageReader &reader, const std::vector<MessageId> &going) -> Result<void> {
-        archived = going;
-        for (const MessageId id : going) { // all still there
-            const Result<Message> message = reader.load(channelA, id);
-            if (!message || !message->connectorMessages[0].raw || message->attachments.empty())
-                return millrace::Error{ErrorCode::Corrupt, QStringLiteral("message %1 is not whole").arg(id)};
-        }
-        return {};
-    });
+    const PruneStatistics figures = prune(
+        rules(3, 1),
+        [&](MessageReader &reader, const std::vector<MessageId> &going) -> Result<void> {
+            archived = going;
+            for (const MessageId id : going) { // all still there
+                const Result<Message> message = reader.load(channelA, id);
+                if (!message || !message->connectorMessages[0].raw || message->attachments.empty())
+                    return millrace::Error{ErrorCode::Corrupt,
+                                           u"message %1 is not whole"_s.arg(id)};
+            }
+            return {};
+        });
     QCOMPARE(archived, (std::vector<MessageId>{1, 2, 3}));
     QCOMPARE(figures.messages, 2);
     QCOMPARE(figures.contents, 1);
@@ -264,9 +280,12 @@ void TestDataPruner::failedArchivePrunesNothing()
     storeMessage(2, 2);
     settle();
     PruneStatistics figures;
-    const Result<void> pruned = DataPruner(*m_store).prune(rules(3, 1), [](MessageReader &, const std::vector<MessageId> &) -> Result<void> {
-        return millrace::Error{ErrorCode::Io, QStringLiteral("disk full")};
-    }, {}, figures);
+    const Result<void> pruned = DataPruner(*m_store).prune(
+        rules(3, 1),
+        [](MessageReader &, const std::vector<MessageId> &) -> Result<void> {
+            return millrace::Error{ErrorCode::Io, u"disk full"_s};
+        },
+        {}, figures);
     QVERIFY(!pruned);
     QCOMPARE(pruned.error().code, ErrorCode::Io);
     QCOMPARE(figures.messages + figures.contents, 0);
@@ -290,14 +309,16 @@ void TestDataPruner::secondRunFindsNothing()
     storeMessage(1, 4);
     storeMessage(2, 2);
     QCOMPARE(prune(rules(3, 1)).contents, 1);
-    const PruneStatistics again = prune(rules(3, 1), [](MessageReader &, const std::vector<MessageId> &) -> Result<void> {
-        return millrace::Error{ErrorCode::Invalid, QStringLiteral("there is nothing to archive")};
-    });
+    const PruneStatistics again = prune(
+        rules(3, 1), [](MessageReader &, const std::vector<MessageId> &) -> Result<void> {
+            return millrace::Error{ErrorCode::Invalid, u"there is nothing to archive"_s};
+        });
     QCOMPARE(again.messages + again.contents, 0);
     PruneStatistics figures;
     PruneRules unknown = rules(3, 1);
-    unknown.channelId = QStringLiteral("unknown");
-    QCOMPARE(DataPruner(*m_store).prune(unknown, {}, {}, figures).error().code, ErrorCode::NotFound);
+    unknown.channelId = u"unknown"_s;
+    QCOMPARE(DataPruner(*m_store).prune(unknown, {}, {}, figures).error().code,
+             ErrorCode::NotFound);
 }
 
 void TestDataPruner::contentThatCameBackIsFoundAgain() // only an attachment is left, say
@@ -305,7 +326,7 @@ void TestDataPruner::contentThatCameBackIsFoundAgain() // only an attachment is 
     storeMessage(1, 2);
     QCOMPARE(prune(rules({}, 1)).contents, 1);
     WriteBatch batch(channelA, development());
-    batch.storeAttachment(1, {QStringLiteral("late"), QStringLiteral("text/plain"), "x"});
+    batch.storeAttachment(1, {u"late"_s, u"text/plain"_s, "x"});
     QVERIFY_OK(m_store->commit(std::move(batch), Durability::Relaxed));
     QCOMPARE(prune(rules({}, 1)).contents, 1);
     QVERIFY(!hasAttachment(1));
@@ -315,15 +336,16 @@ void TestDataPruner::messageThatIsRunAnewMeanwhileStays()
 {
     storeMessage(1, 4);
     storeMessage(2, 4);
-    const PruneStatistics figures = prune(rules(3, {}), [this](MessageReader &, const std::vector<MessageId> &) {
-        ConnectorMessage source = connectorMessage(1, 0);
-        source.receivedDate = now;
-        WriteBatch batch(channelA, development());
-        batch.reopenMessage(1, std::nullopt);
-        batch.insertConnectorMessage(source);
-        batch.markProcessed(1);
-        return m_store->commit(std::move(batch), Durability::Relaxed);
-    });
+    const PruneStatistics figures = prune(
+        rules(3, {}), [this](MessageReader &, const std::vector<MessageId> &) {
+            ConnectorMessage source = connectorMessage(1, 0);
+            source.receivedDate = now;
+            WriteBatch batch(channelA, development());
+            batch.reopenMessage(1, std::nullopt);
+            batch.insertConnectorMessage(source);
+            batch.markProcessed(1);
+            return m_store->commit(std::move(batch), Durability::Relaxed);
+        });
     QCOMPARE(figures.messages, 1);
     QCOMPARE(ids(), (std::vector<MessageId>{1}));
     QCOMPARE(prune(rules(3, {})).messages, 0); // its source was received today

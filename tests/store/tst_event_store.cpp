@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The workspace's list of events and its named settings.
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
+#include "tests/support/test_main.h"
 
 namespace tst_event_store {
-
 
 using namespace millrace;
 
@@ -25,11 +25,11 @@ private Q_SLOTS:
     void eventsComeBackWhole()
     {
         ServerEvent event = at(1000, EventLevel::Error);
-        event.name = QStringLiteral("Deploy channel");
+        event.name = u"Deploy channel"_s;
         event.outcome = EventOutcome::Failure;
-        event.attributes = {{QStringLiteral("channel"), QStringLiteral("Ä \"b\"")}, {QStringLiteral("error"), QStringLiteral("two\nlines")}};
+        event.attributes = {{u"channel"_s, u"Ä \"b\""_s}, {u"error"_s, u"two\nlines"_s}};
         event.userId = 3;
-        event.ipAddress = QStringLiteral("::1");
+        event.ipAddress = u"::1"_s;
         QVERIFY(m_store->appendEvents({event, at(2000)}));
         const auto events = m_store->events({});
         QVERIFY(events);
@@ -43,7 +43,7 @@ private Q_SLOTS:
         QCOMPARE(stored.attributes, event.attributes);
         QCOMPARE(stored.userId, 3);
         QCOMPARE(stored.ipAddress, event.ipAddress);
-        QCOMPARE(stored.serverId, m_store->setting(QStringLiteral("core"), QStringLiteral("server.id"))->value_or(QString()));
+        QCOMPARE(stored.serverId, m_store->setting(u"core"_s, u"server.id"_s)->value_or(QString()));
     }
 
     void queries_data()
@@ -51,7 +51,8 @@ private Q_SLOTS:
         QTest::addColumn<EventQuery>("query");
         QTest::addColumn<QList<qint64>>("ids");
         QTest::newRow("all") << EventQuery() << QList<qint64>{1, 2, 3, 4};
-        QTest::newRow("warnings and worse") << EventQuery{.level = EventLevel::Warning} << QList<qint64>{2, 3};
+        QTest::newRow("warnings and worse")
+            << EventQuery{.level = EventLevel::Warning} << QList<qint64>{2, 3};
         QTest::newRow("errors") << EventQuery{.level = EventLevel::Error} << QList<qint64>{3};
         QTest::newRow("since") << EventQuery{.since = 3000} << QList<qint64>{3, 4};
         QTest::newRow("a page") << EventQuery{.after = 1, .limit = 2} << QList<qint64>{2, 3};
@@ -88,7 +89,8 @@ private Q_SLOTS:
     void anOldWorkspaceGetsItsTable()
     {
         m_store.reset();
-        QVERIFY((*SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite))->execute("DROP TABLE event"));
+        QVERIFY((*SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite))
+                    ->execute("DROP TABLE event"));
         open(DatabaseAccess::ReadWrite);
         QVERIFY(m_store->appendEvents({at(1)}));
     }
@@ -104,14 +106,14 @@ private Q_SLOTS:
 
     void settingsByCategory()
     {
-        QVERIFY(m_store->saveSetting(QStringLiteral("alert"), QStringLiteral("b"), QStringLiteral("2")));
-        QVERIFY(m_store->saveSetting(QStringLiteral("alert"), QStringLiteral("a"), QStringLiteral("1")));
-        QVERIFY(m_store->saveSetting(QStringLiteral("other"), QStringLiteral("c"), QStringLiteral("3")));
+        QVERIFY(m_store->saveSetting(u"alert"_s, u"b"_s, u"2"_s));
+        QVERIFY(m_store->saveSetting(u"alert"_s, u"a"_s, u"1"_s));
+        QVERIFY(m_store->saveSetting(u"other"_s, u"c"_s, u"3"_s));
         using Settings = std::map<QString, QString>;
-        QCOMPARE(*m_store->settings(QStringLiteral("alert")), (Settings{{QStringLiteral("a"), QStringLiteral("1")}, {QStringLiteral("b"), QStringLiteral("2")}}));
-        QVERIFY(m_store->removeSetting(QStringLiteral("alert"), QStringLiteral("a")));
-        QCOMPARE(*m_store->settings(QStringLiteral("alert")), (Settings{{QStringLiteral("b"), QStringLiteral("2")}}));
-        QVERIFY(m_store->settings(QStringLiteral("none"))->empty());
+        QCOMPARE(*m_store->settings(u"alert"_s), (Settings{{u"a"_s, u"1"_s}, {u"b"_s, u"2"_s}}));
+        QVERIFY(m_store->removeSetting(u"alert"_s, u"a"_s));
+        QCOMPARE(*m_store->settings(u"alert"_s), (Settings{{u"b"_s, u"2"_s}}));
+        QVERIFY(m_store->settings(u"none"_s)->empty());
     }
 
 private:
@@ -120,7 +122,7 @@ private:
         ServerEvent event;
         event.time = time;
         event.level = level;
-        event.name = QStringLiteral("event");
+        event.name = u"event"_s;
         return event;
     }
     void open(DatabaseAccess access)

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a MessageStore removes, replaces and takes in again: spec/engine.md sections 15, 16 and 17.
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
+#include "tests/support/test_main.h"
 
 namespace tst_message_removal {
 
@@ -51,9 +52,14 @@ private Q_SLOTS:
 
 private:
     void open();
-    Result<void> commit(WriteBatch batch) { return m_store->commit(std::move(batch), Durability::Relaxed); }
-    // A processed message with contents, maps, an error, custom metadata and an attachment of each kind of row.
-    void storeMessage(MessageId id, std::vector<MessageStatus> destinations = {Sent, Sent}, MessageStatus source = Transformed);
+    Result<void> commit(WriteBatch batch)
+    {
+        return m_store->commit(std::move(batch), Durability::Relaxed);
+    }
+    // A processed message with contents, maps, an error, custom metadata and an attachment of each
+    // kind of row.
+    void storeMessage(MessageId id, std::vector<MessageStatus> destinations = {Sent, Sent},
+                      MessageStatus source = Transformed);
     Message load(MessageId id);
     qint64 rowsOf(const char *table, MessageId id);
     std::vector<MessageId> allIds() { return *m_store->openReader()->ids(channelA, 0, 10'000); }
@@ -64,7 +70,7 @@ private:
 
 namespace {
 
-const QString mrn = QStringLiteral("MRN");
+const QString mrn = u"MRN"_s;
 
 StorageSettings development()
 {
@@ -101,21 +107,22 @@ void TestMessageRemoval::open()
     m_store = std::move(opened).value();
 }
 
-void TestMessageRemoval::storeMessage(MessageId id, std::vector<MessageStatus> destinations, MessageStatus sourceStatus)
+void TestMessageRemoval::storeMessage(MessageId id, std::vector<MessageStatus> destinations,
+                                      MessageStatus sourceStatus)
 {
     WriteBatch batch = received(id);
     ConnectorMessage source = connectorMessage(id, 0);
     source.status = sourceStatus;
-    source.sourceMap.insert(QStringLiteral("k"), QStringLiteral("v"));
-    source.metaData.insert(mrn, QStringLiteral("100001"));
+    source.sourceMap.insert(u"k"_s, u"v"_s);
+    source.metaData.insert(mrn, u"100001"_s);
     batch.updateStatus(source, Received);
     batch.storeSourceMap(source);
     batch.storeMetaData(source);
     MetaDataId connector = 0;
     for (const MessageStatus status : destinations) {
         ConnectorMessage destination = connectorMessage(id, ++connector);
-        destination.metaData.insert(mrn, QStringLiteral("100001"));
-        destination.processingError = QStringLiteral("once");
+        destination.metaData.insert(mrn, u"100001"_s);
+        destination.processingError = u"once"_s;
         batch.insertConnectorMessage(destination);
         destination.status = status;
         batch.updateStatus(destination, Received);
@@ -126,8 +133,10 @@ void TestMessageRemoval::storeMessage(MessageId id, std::vector<MessageStatus> d
     batch.markProcessed(id);
     QVERIFY_OK(commit(std::move(batch)));
     auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite);
-    QVERIFY_OK((*connection)->execute("INSERT INTO d_ma1 (id, message_id, type, segment_id, attachment_size, content) VALUES ('a', "
-                                      + QByteArray::number(id) + ", 'text/plain', 1, 3, 'abc')"));
+    QVERIFY_OK((*connection)
+                   ->execute("INSERT INTO d_ma1 (id, message_id, type, segment_id, "
+                             "attachment_size, content) VALUES ('a', "
+                             + QByteArray::number(id) + ", 'text/plain', 1, 3, 'abc')"));
 }
 
 Message TestMessageRemoval::load(MessageId id)
@@ -141,8 +150,11 @@ Message TestMessageRemoval::load(MessageId id)
 qint64 TestMessageRemoval::rowsOf(const char *table, MessageId id)
 {
     auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly);
-    auto query = (*connection)->query(QStringLiteral("SELECT count(*) FROM %1 WHERE %2 = ?")
-                                          .arg(QLatin1String(table), qstrcmp(table, "d_m1") == 0 ? QStringLiteral("id") : QStringLiteral("message_id")), {id});
+    auto query = (*connection)
+                     ->query(u"SELECT count(*) FROM %1 WHERE %2 = ?"_s.arg(
+                                 QLatin1String(table),
+                                 qstrcmp(table, "d_m1") == 0 ? u"id"_s : u"message_id"_s),
+                             {id});
     query->next();
     return query->value(0).toLongLong();
 }
@@ -162,7 +174,7 @@ void TestMessageRemoval::removesWholeMessages()
         QVERIFY(rowsOf(table, 3) > 0);
     }
     QCOMPARE(m_store->statistics(channelA), before);
-    QCOMPARE(m_store->removeMessages({.channelId = QStringLiteral("unknown"), .ids = {1}}).error().code,
+    QCOMPARE(m_store->removeMessages({.channelId = u"unknown"_s, .ids = {1}}).error().code,
              ErrorCode::NotFound);
 }
 
@@ -191,7 +203,7 @@ void TestMessageRemoval::removesContentsOnly()
     const Message left = load(1);
     QCOMPARE(left.connectorMessages.size(), 3u);
     QVERIFY(!left.connectorMessages[0].raw);
-    QCOMPARE(left.connectorMessages[0].metaData.value(mrn).toText(), QStringLiteral("100001"));
+    QCOMPARE(left.connectorMessages[0].metaData.value(mrn).toText(), u"100001"_s);
     QVERIFY(left.attachments.empty());
     QCOMPARE(rowsOf("d_mc1", 1), 0);
 }
@@ -204,7 +216,8 @@ void TestMessageRemoval::sparesWhatIsNotDone_data()
     QTest::newRow("nothing") << int(Spare::Nothing) << QList<qint64>{};
     QTest::newRow("unprocessed") << int(Spare::Unprocessed) << QList<qint64>{5};
     QTest::newRow("waiting") << int(Spare::Waiting) << QList<qint64>{2, 3, 5};
-    QTest::newRow("waiting or errored") << int(Spare::WaitingOrErrored) << QList<qint64>{2, 3, 4, 5, 6};
+    QTest::newRow("waiting or errored")
+        << int(Spare::WaitingOrErrored) << QList<qint64>{2, 3, 4, 5, 6};
 }
 
 void TestMessageRemoval::sparesWhatIsNotDone()
@@ -346,16 +359,16 @@ void TestMessageRemoval::removeAllKeepsIdsCountersAndColumns()
     QCOMPARE(*m_store->nextMessageId(channelA), 7);
     WriteBatch batch = received(7);
     ConnectorMessage source = connectorMessage(7, 0);
-    source.metaData.insert(mrn, QStringLiteral("still there"));
+    source.metaData.insert(mrn, u"still there"_s);
     batch.storeMetaData(source);
     QVERIFY_OK(commit(std::move(batch)));
-    QCOMPARE(load(7).connectorMessages[0].metaData.value(mrn).toText(), QStringLiteral("still there"));
+    QCOMPARE(load(7).connectorMessages[0].metaData.value(mrn).toText(), u"still there"_s);
     QCOMPARE(m_store->statistics(channelA).channel.lifetime.received, 6);
     open();
     QVERIFY_OK(m_store->openChannel(channelA, {{mrn, MetaDataColumnType::String, {}}}));
     QCOMPARE(*m_store->nextMessageId(channelA), 8);
     QCOMPARE(m_store->statistics(channelA).channel.lifetime.received, 6);
-    QCOMPARE(m_store->removeAllMessages(QStringLiteral("unknown")).error().code, ErrorCode::NotFound);
+    QCOMPARE(m_store->removeAllMessages(u"unknown"_s).error().code, ErrorCode::NotFound);
 }
 
 void TestMessageRemoval::removeAllOfAChannelThatIsNotOpen()
@@ -488,7 +501,8 @@ void TestMessageRemoval::failedReopeningCountsNothing()
     QVERIFY(!m_store->wait(tickets[0]));
     QVERIFY_OK(m_store->wait(tickets[1]));
     QCOMPARE(load(1).connectorMessages.size(), 1u);
-    QCOMPARE(m_store->statistics(channelA).channel.current.received, before.channel.current.received);
+    QCOMPARE(m_store->statistics(channelA).channel.current.received,
+             before.channel.current.received);
     QCOMPARE(m_store->statistics(channelA).channel.current.sent, 0);
 }
 
@@ -512,18 +526,18 @@ void TestMessageRemoval::importedMessageIsProcessedAndNotCounted()
         row.status = status;
         row.sendAttempts = 3;
         row.sendDate = someTime + 5;
-        row.encoded = Content{"encoded", QStringLiteral("XML")};
-        row.response = Response{Sent, "ACK", QStringLiteral("fine"), {}};
-        row.responseDataType = QStringLiteral("HL7V2");
-        row.channelMap.insert(QStringLiteral("k"), 5);
-        row.metaData.insert(mrn, QStringLiteral("100001"));
-        row.processingError = QStringLiteral("once");
+        row.encoded = Content{"encoded", u"XML"_s};
+        row.response = Response{Sent, "ACK", u"fine"_s, {}};
+        row.responseDataType = u"HL7V2"_s;
+        row.channelMap.insert(u"k"_s, 5);
+        row.metaData.insert(mrn, u"100001"_s);
+        row.processingError = u"once"_s;
         message.connectorMessages.push_back(std::move(row));
     }
-    message.connectorMessages[0].raw = Content{"raw", QStringLiteral("HL7V2")};
-    message.connectorMessages[0].sourceMap.insert(QStringLiteral("port"), 6661);
+    message.connectorMessages[0].raw = Content{"raw", u"HL7V2"_s};
+    message.connectorMessages[0].sourceMap.insert(u"port"_s, 6661);
     WriteBatch batch(channelA, development());
-    batch.importMessage(message, {{QStringLiteral("a1"), QStringLiteral("text/plain"), "attached"}}, 99, channelB);
+    batch.importMessage(message, {{u"a1"_s, u"text/plain"_s, "attached"}}, 99, channelB);
     QVERIFY_OK(commit(std::move(batch)));
     QCOMPARE(m_store->statistics(channelA), ChannelStatistics());
 
@@ -538,19 +552,24 @@ void TestMessageRemoval::importedMessageIsProcessedAndNotCounted()
         QCOMPARE(row.status, expected[i]);
         QCOMPARE(row.encoded->data, QByteArray("encoded"));
         QCOMPARE(row.response->message, QByteArray("ACK"));
-        QCOMPARE(row.responseDataType, QStringLiteral("HL7V2"));
-        QCOMPARE(row.channelMap.value(QStringLiteral("k")).toText(), QStringLiteral("5"));
-        QCOMPARE(row.metaData.value(mrn).toText(), QStringLiteral("100001"));
-        QCOMPARE(row.processingError, QStringLiteral("once"));
+        QCOMPARE(row.responseDataType, u"HL7V2"_s);
+        QCOMPARE(row.channelMap.value(u"k"_s).toText(), u"5"_s);
+        QCOMPARE(row.metaData.value(mrn).toText(), u"100001"_s);
+        QCOMPARE(row.processingError, u"once"_s);
         QCOMPARE(row.sendAttempts, 3);
         QCOMPARE(row.sendDate, someTime + 5);
         QCOMPARE(row.sourceMap.size(), 1);
     }
     QCOMPARE(imported.connectorMessages[0].raw->data, QByteArray("raw"));
-    QCOMPARE(m_store->openReader()->attachment(channelA, 4, QStringLiteral("a1"))->content, QByteArray("attached"));
-    QCOMPARE(*m_store->nextMessageId(channelA), 1); // the batch says which id; the caller takes it from the counter
+    QCOMPARE(m_store->openReader()->attachment(channelA, 4, u"a1"_s)->content,
+             QByteArray("attached"));
+    QCOMPARE(*m_store->nextMessageId(channelA),
+             1); // the batch says which id; the caller takes it from the counter
     auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadOnly);
-    auto query = (*connection)->query(QStringLiteral("SELECT import_channel_id, (SELECT error_code FROM d_mm1 WHERE id = 1) FROM d_m1"));
+    auto query =
+        (*connection)
+            ->query(
+                u"SELECT import_channel_id, (SELECT error_code FROM d_mm1 WHERE id = 1) FROM d_m1"_s);
     QVERIFY(query->next());
     QCOMPARE(query->value(0).toString(), channelB);
     QCOMPARE(query->value(1).toInt(), 1);
@@ -569,9 +588,9 @@ void TestMessageRemoval::importKeepsContentsAsTheModeDoes()
     const Message imported = load(2);
     QVERIFY(!imported.connectorMessages[0].raw);
     QVERIFY(!imported.connectorMessages[1].encoded);
-    QCOMPARE(imported.connectorMessages[0].sourceMap.value(QStringLiteral("k")).toText(), QStringLiteral("v"));
-    QCOMPARE(imported.connectorMessages[1].processingError, QStringLiteral("once"));
-    QCOMPARE(imported.connectorMessages[0].metaData.value(mrn).toText(), QStringLiteral("100001"));
+    QCOMPARE(imported.connectorMessages[0].sourceMap.value(u"k"_s).toText(), u"v"_s);
+    QCOMPARE(imported.connectorMessages[1].processingError, u"once"_s);
+    QCOMPARE(imported.connectorMessages[0].metaData.value(mrn).toText(), u"100001"_s);
 
     WriteBatch nothing(channelA, StorageSettings::forMode(StorageMode::Disabled));
     nothing.importMessage(message, {}, 1, {});

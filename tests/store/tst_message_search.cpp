@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What MessageReader::find takes a message for: every condition of a MessageQuery, alone and together, on each database.
+// What MessageReader::find takes a message for: every condition of a MessageQuery, alone and
+// together, on each database.
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
+#include "tests/support/test_main.h"
 
 namespace tst_message_search {
 
@@ -14,17 +16,20 @@ namespace {
 using Comparison = ColumnCondition::Comparison;
 using Ids = std::vector<MessageId>;
 
-ContentCondition text(const char *utf8, std::vector<ContentType> types = {}, Wanted wanted = Wanted::Present)
+ContentCondition text(const char *utf8, std::vector<ContentType> types = {},
+                      Wanted wanted = Wanted::Present)
 {
     return {QString::fromUtf8(utf8), ContentCondition::Kind::Text, std::move(types), wanted};
 }
 
-ContentCondition pattern(const char *utf8, std::vector<ContentType> types = {}, Wanted wanted = Wanted::Present)
+ContentCondition pattern(const char *utf8, std::vector<ContentType> types = {},
+                         Wanted wanted = Wanted::Present)
 {
     return {QString::fromUtf8(utf8), ContentCondition::Kind::Pattern, std::move(types), wanted};
 }
 
-ColumnCondition column(const char *name, Comparison comparison, Value value, Wanted wanted = Wanted::Present)
+ColumnCondition column(const char *name, Comparison comparison, Value value,
+                       Wanted wanted = Wanted::Present)
 {
     return {QString::fromUtf8(name), comparison, std::move(value), {}, Qt::CaseInsensitive, wanted};
 }
@@ -68,10 +73,11 @@ void TestMessageSearch::init()
     auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
-    QVERIFY_OK(m_store->openChannel(channelA, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}},
-                                               {QStringLiteral("WEIGHT"), MetaDataColumnType::Number, {}},
-                                               {QStringLiteral("URGENT"), MetaDataColumnType::Boolean, {}},
-                                               {QStringLiteral("ADMITTED"), MetaDataColumnType::Timestamp, {}}}));
+    QVERIFY_OK(m_store->openChannel(channelA,
+                                    {{u"MRN"_s, MetaDataColumnType::String, {}},
+                                     {u"WEIGHT"_s, MetaDataColumnType::Number, {}},
+                                     {u"URGENT"_s, MetaDataColumnType::Boolean, {}},
+                                     {u"ADMITTED"_s, MetaDataColumnType::Timestamp, {}}}));
     fill();
 }
 
@@ -79,9 +85,9 @@ void TestMessageSearch::init()
 //   1  T, S               MRN 123        weight 70.5  urgent   admitted 1000
 //   2  T, E with errors   MRN 1234       weight 80             admitted 2000   3 attempts
 //   3  F                  MRN abc                     not urgent               original 1
-//   4  T, Q               MRN Ärger 50%                                        an attachment, 1 attempt
-//   5  R, not processed   no columns
-//   6  T, S               MRN ABC        weight -1                             original 2
+//   4  T, Q               MRN Ärger 50%                                        an attachment, 1
+//   attempt 5  R, not processed   no columns 6  T, S               MRN ABC        weight -1
+//   original 2
 void TestMessageSearch::fill()
 {
     using enum MessageStatus;
@@ -93,12 +99,25 @@ void TestMessageSearch::fill()
         QByteArray raw;
         int attempts = 0;
     };
-    const QString mrn = QStringLiteral("MRN"), weight = QStringLiteral("WEIGHT"), urgent = QStringLiteral("URGENT"), admitted = QStringLiteral("ADMITTED");
+    const QString mrn = u"MRN"_s, weight = u"WEIGHT"_s, urgent = u"URGENT"_s,
+                  admitted = u"ADMITTED"_s;
     const Sample samples[] = {
-        {Transformed, Sent, {{mrn, words("123")}, {weight, 70.5}, {urgent, true}, {admitted, DateValue{1000}}}, "MSH|A\rPV1|1|I\r", 1},
-        {Transformed, Error, {{mrn, words("1234")}, {weight, 80.0}, {admitted, DateValue{2000}}}, "MSH|B\rPV1|2|O\r", 3},
+        {Transformed,
+         Sent,
+         {{mrn, words("123")}, {weight, 70.5}, {urgent, true}, {admitted, DateValue{1000}}},
+         "MSH|A\rPV1|1|I\r",
+         1},
+        {Transformed,
+         Error,
+         {{mrn, words("1234")}, {weight, 80.0}, {admitted, DateValue{2000}}},
+         "MSH|B\rPV1|2|O\r",
+         3},
         {Filtered, {}, {{mrn, words("abc")}, {urgent, false}}, "MSH|C\rPV1|3|I\r"},
-        {Transformed, Queued, {{mrn, words("Ärger 50%")}}, QByteArray(5000, 'x') + " STRASSE M\u00fcller", 1},
+        {Transformed,
+         Queued,
+         {{mrn, words("Ärger 50%")}},
+         QByteArray(5000, 'x') + " STRASSE M\u00fcller",
+         1},
         {Received, {}, {}, "MSH|E"},
         {Transformed, Sent, {{mrn, words("ABC")}, {weight, -1.0}}, "MSH|F\nNTE|a\n"},
     };
@@ -106,9 +125,12 @@ void TestMessageSearch::fill()
     for (const Sample &sample : samples) {
         WriteBatch batch(channelA, StorageSettings::forMode(StorageMode::Development));
         ConnectorMessage source = connectorMessage(++id, 0), destination = connectorMessage(id, 1);
-        batch.insertMessage(id, 100 * id, id == 3 ? std::optional<MessageId>(1) : id == 6 ? std::optional<MessageId>(2) : std::nullopt);
+        batch.insertMessage(id, 100 * id,
+                            id == 3       ? std::optional<MessageId>(1)
+                                : id == 6 ? std::optional<MessageId>(2)
+                                          : std::nullopt);
         batch.insertConnectorMessage(source);
-        batch.storeContent(source, ContentType::Raw, sample.raw, QStringLiteral("HL7V2"));
+        batch.storeContent(source, ContentType::Raw, sample.raw, u"HL7V2"_s);
         const MessageStatus before = std::exchange(source.status, sample.source);
         batch.updateStatus(source, before);
         source.metaData = sample.columns;
@@ -116,17 +138,19 @@ void TestMessageSearch::fill()
         if (sample.destination) {
             batch.insertConnectorMessage(destination);
             destination.sendAttempts = sample.attempts;
-            const MessageStatus wasReceived = std::exchange(destination.status, *sample.destination);
+            const MessageStatus wasReceived = std::exchange(destination.status,
+                                                            *sample.destination);
             batch.updateStatus(destination, wasReceived);
             batch.updateSend(destination);
-            batch.storeContent(destination, ContentType::Sent, "sent to lab " + QByteArray::number(id), {});
+            batch.storeContent(destination, ContentType::Sent,
+                               "sent to lab " + QByteArray::number(id), {});
         }
         if (id == 2) {
-            destination.processingError = QStringLiteral("Refused by the lab");
+            destination.processingError = u"Refused by the lab"_s;
             batch.storeErrors(destination);
         }
         if (id == 4)
-            batch.storeAttachment(id, {QStringLiteral("att"), QStringLiteral("text/plain"), "attached"});
+            batch.storeAttachment(id, {u"att"_s, u"text/plain"_s, "attached"});
         if (id != 5)
             batch.markProcessed(id);
         QVERIFY_OK(m_store->commit(std::move(batch), Durability::Relaxed));
@@ -155,7 +179,8 @@ Ids TestMessageSearch::find(std::vector<ColumnCondition> columns)
     return find(query);
 }
 
-Ids TestMessageSearch::find(std::vector<ContentCondition> contents, std::vector<MetaDataId> connectors)
+Ids TestMessageSearch::find(std::vector<ContentCondition> contents,
+                            std::vector<MetaDataId> connectors)
 {
     MessageQuery query = everythingOf(channelA);
     query.contents = std::move(contents);
@@ -173,24 +198,61 @@ void TestMessageSearch::finds()
     };
     QCOMPARE(with([](MessageQuery &) {}), (Ids{6, 5, 4, 3, 2, 1}));
     QCOMPARE(with([](MessageQuery &q) { q.ids = {2, 4, 99}; }), (Ids{4, 2}));
-    QCOMPARE(with([](MessageQuery &q) { q.ids = {2, 4, 6}; q.statuses = {Error, Queued}; q.before = 4; }), (Ids{2}));
+    QCOMPARE(with([](MessageQuery &q) {
+                 q.ids = {2, 4, 6};
+                 q.statuses = {Error, Queued};
+                 q.before = 4;
+             }),
+             (Ids{2}));
     QCOMPARE(with([](MessageQuery &q) { q.withoutStatuses = {Sent}; }), (Ids{5, 4, 3, 2}));
-    QCOMPARE(with([](MessageQuery &q) { q.statuses = {Transformed}; q.withoutStatuses = {Error, Queued}; }), (Ids{6, 1}));
+    QCOMPARE(with([](MessageQuery &q) {
+                 q.statuses = {Transformed};
+                 q.withoutStatuses = {Error, Queued};
+             }),
+             (Ids{6, 1}));
     QCOMPARE(with([](MessageQuery &q) { q.connectors = {1}; }), (Ids{6, 4, 2, 1}));
-    QCOMPARE(with([](MessageQuery &q) { q.connectors = {1}; q.statuses = {Transformed}; }), Ids());
-    QCOMPARE(with([](MessageQuery &q) { q.connectors = {0, 1}; q.statuses = {Error, Filtered}; }), (Ids{3, 2}));
+    QCOMPARE(with([](MessageQuery &q) {
+                 q.connectors = {1};
+                 q.statuses = {Transformed};
+             }),
+             Ids());
+    QCOMPARE(with([](MessageQuery &q) {
+                 q.connectors = {0, 1};
+                 q.statuses = {Error, Filtered};
+             }),
+             (Ids{3, 2}));
     QCOMPARE(with([](MessageQuery &q) { q.attempts = {2, {}}; }), (Ids{2}));
-    QCOMPARE(with([](MessageQuery &q) { q.attempts = {1, 1}; q.statuses = {Queued}; }), (Ids{4}));
-    QCOMPARE(with([](MessageQuery &q) { q.attempts = {0, 0}; q.connectors = {1}; }), (Ids{6}));
+    QCOMPARE(with([](MessageQuery &q) {
+                 q.attempts = {1, 1};
+                 q.statuses = {Queued};
+             }),
+             (Ids{4}));
+    QCOMPARE(with([](MessageQuery &q) {
+                 q.attempts = {0, 0};
+                 q.connectors = {1};
+             }),
+             (Ids{6}));
     QCOMPARE(with([](MessageQuery &q) { q.originalId = {1, 1}; }), (Ids{3}));
     QCOMPARE(with([](MessageQuery &q) { q.originalId = {1, {}}; }), (Ids{6, 3}));
     QCOMPARE(with([](MessageQuery &q) { q.hasAttachment = true; }), (Ids{4}));
-    QCOMPARE(with([](MessageQuery &q) { q.hasAttachment = false; q.isProcessed = true; }), (Ids{6, 3, 2, 1}));
+    QCOMPARE(with([](MessageQuery &q) {
+                 q.hasAttachment = false;
+                 q.isProcessed = true;
+             }),
+             (Ids{6, 3, 2, 1}));
     QCOMPARE(with([](MessageQuery &q) { q.hasError = true; }), (Ids{2}));
-    QCOMPARE(with([](MessageQuery &q) { q.hasError = true; q.connectors = {0}; }), Ids());
+    QCOMPARE(with([](MessageQuery &q) {
+                 q.hasError = true;
+                 q.connectors = {0};
+             }),
+             Ids());
     QCOMPARE(with([](MessageQuery &q) { q.hasError = false; }), (Ids{6, 5, 4, 3, 1}));
     QCOMPARE(with([](MessageQuery &q) { q.isProcessed = false; }), (Ids{5}));
-    QCOMPARE(with([](MessageQuery &q) { q.isProcessed = false; q.statuses = {Error}; }), Ids());
+    QCOMPARE(with([](MessageQuery &q) {
+                 q.isProcessed = false;
+                 q.statuses = {Error};
+             }),
+             Ids());
     QCOMPARE(with([](MessageQuery &q) {
                  q.statuses = {Error, Filtered};
                  q.receivedFrom = 200;
@@ -308,15 +370,16 @@ void TestMessageSearch::badPatternIsAnError()
     QCOMPARE(m_store->openReader()->findIds(query).error().code, ErrorCode::Invalid);
 }
 
-// PCRE gives up on it. That is no "it is not in there", by which a search for what lacks it would find the message.
+// PCRE gives up on it. That is no "it is not in there", by which a search for what lacks it would
+// find the message.
 void TestMessageSearch::aPatternThatNeedsTooMuchIsAnError()
 {
     WriteBatch batch(channelA, StorageSettings::forMode(StorageMode::Development));
     ConnectorMessage source = connectorMessage(7, 0);
     batch.insertMessage(7, 700, {});
     batch.insertConnectorMessage(source);
-    batch.storeContent(source, ContentType::Raw, QByteArray(60, 'z') + '!', QStringLiteral("RAW"));
-    source.metaData = {{QStringLiteral("MRN"), QString(60, u'z') + u'!'}};
+    batch.storeContent(source, ContentType::Raw, QByteArray(60, 'z') + '!', u"RAW"_s);
+    source.metaData = {{u"MRN"_s, QString(60, u'z') + u'!'}};
     batch.storeMetaData(source);
     QVERIFY_OK(m_store->commit(std::move(batch), Durability::Relaxed));
 
@@ -329,7 +392,8 @@ void TestMessageSearch::aPatternThatNeedsTooMuchIsAnError()
             const Result<std::vector<MessageId>> ids = m_store->openReader()->findIds(query);
             QVERIFY(!ids);
             QCOMPARE(ids.error().code, ErrorCode::Invalid);
-            QVERIFY2(ids.error().message.contains(QStringLiteral("Message 7: ")) && ids.error().message.contains(QString::fromLatin1(costly)),
+            QVERIFY2(ids.error().message.contains(u"Message 7: "_s)
+                         && ids.error().message.contains(QString::fromLatin1(costly)),
                      qPrintable(ids.error().message));
             QCOMPARE(m_store->openReader()->find(query).error().code, ErrorCode::Invalid);
         }
@@ -347,7 +411,8 @@ void TestMessageSearch::knowsWhatIsASearch()
         query.statuses = statuses;
         QVERIFY(!query.isSearch());
     }
-    for (const std::vector<MessageStatus> &statuses : {std::vector{Sent}, {Transformed, Error}, {Received, Error}}) {
+    for (const std::vector<MessageStatus> &statuses :
+         {std::vector{Sent}, {Transformed, Error}, {Received, Error}}) {
         query.statuses = statuses;
         QVERIFY(query.isSearch());
     }

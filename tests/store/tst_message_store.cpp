@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The conformance suite of MessageStore: what it must do on each database. spec/engine.md sections 1, 3, 15, 19 and 22.
+// The conformance suite of MessageStore: what it must do on each database. spec/engine.md sections
+// 1, 3, 15, 19 and 22.
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
+#include "tests/support/test_main.h"
 
 #include <array>
 #include <atomic>
@@ -64,7 +66,10 @@ private Q_SLOTS:
 
 private:
     void reopen();
-    Result<void> commit(WriteBatch batch) { return m_store->commit(std::move(batch), Durability::Relaxed); }
+    Result<void> commit(WriteBatch batch)
+    {
+        return m_store->commit(std::move(batch), Durability::Relaxed);
+    }
     Message load(MessageId id);
 
     TestDatabases m_databases;
@@ -73,7 +78,7 @@ private:
 
 namespace {
 
-const QString mrn = QStringLiteral("MRN");
+const QString mrn = u"MRN"_s;
 
 StorageSettings development()
 {
@@ -135,7 +140,7 @@ void TestMessageStore::idsStartAtOneAndGoOn()
     reopen();
     QCOMPARE(*m_store->nextMessageId(channelA), 3);
     QCOMPARE(*m_store->nextMessageId(channelB), 1);
-    QCOMPARE(m_store->nextMessageId(QStringLiteral("unknown")).error().code, ErrorCode::NotFound);
+    QCOMPARE(m_store->nextMessageId(u"unknown"_s).error().code, ErrorCode::NotFound);
     // Opening a running channel again, as a redeploy does, must not start over.
     QVERIFY_OK(m_store->openChannel(channelA, {}));
     QCOMPARE(*m_store->nextMessageId(channelA), 4);
@@ -165,9 +170,9 @@ void TestMessageStore::idsAreNotReusedByThreads()
 void TestMessageStore::messageComesBackWhole()
 {
     ConnectorMessage source = connectorMessage(1, 0);
-    source.sourceMap.insert(QStringLiteral("port"), 6661);
-    source.channelMap.insert(QStringLiteral("k"), QStringLiteral("v"));
-    source.metaData.insert(mrn, QStringLiteral("100001"));
+    source.sourceMap.insert(u"port"_s, 6661);
+    source.channelMap.insert(u"k"_s, u"v"_s);
+    source.metaData.insert(mrn, u"100001"_s);
     source.status = MessageStatus::Transformed;
     const QByteArray big(5000, 'x');
 
@@ -177,23 +182,23 @@ void TestMessageStore::messageComesBackWhole()
     batch.storeSourceMap(source);
     batch.storeMaps(source);
     batch.storeMetaData(source);
-    batch.storeContent(source, ContentType::Raw, "raw", QStringLiteral("HL7V2"));
-    batch.storeContent(source, ContentType::Encoded, big, QStringLiteral("XML"));
+    batch.storeContent(source, ContentType::Raw, "raw", u"HL7V2"_s);
+    batch.storeContent(source, ContentType::Encoded, big, u"XML"_s);
     ConnectorMessage destination = connectorMessage(1, 1);
     destination.status = MessageStatus::Sent;
     destination.sendAttempts = 2;
     destination.sendDate = someTime + 5;
     destination.responseDate = someTime + 6;
-    destination.processingError = QStringLiteral("once it failed\nand how");
-    const Response response{MessageStatus::Sent, "ACK", QStringLiteral("fine"), {}};
+    destination.processingError = u"once it failed\nand how"_s;
+    const Response response{MessageStatus::Sent, "ACK", u"fine"_s, {}};
     batch.insertConnectorMessage(destination);
     batch.storeContent(destination, ContentType::Raw, "never stored");
-    batch.storeContent(destination, ContentType::Response, response.toStored(), QStringLiteral("HL7V2"));
+    batch.storeContent(destination, ContentType::Response, response.toStored(), u"HL7V2"_s);
     batch.storeErrors(destination);
     batch.updateSend(destination);
     batch.markProcessed(1);
     QVERIFY_OK(m_store->commit(std::move(batch), Durability::Durable));
-    QVERIFY_OK(m_store->saveChannel({channelA, QStringLiteral("ADT in"), 1, "<channel/>"}));
+    QVERIFY_OK(m_store->saveChannel({channelA, u"ADT in"_s, 1, "<channel/>"}));
 
     const auto reader = m_store->openReader();
     const Result<Message> loaded = reader->load(channelA, 1);
@@ -203,32 +208,32 @@ void TestMessageStore::messageComesBackWhole()
     QVERIFY(!loaded->originalId);
     QCOMPARE(loaded->connectorMessages.size(), 2u);
     const ConnectorMessage &first = loaded->connectorMessages[0];
-    QCOMPARE(first.channelName, QStringLiteral("ADT in"));
-    QCOMPARE(first.connectorName, QStringLiteral("Source"));
+    QCOMPARE(first.channelName, u"ADT in"_s);
+    QCOMPARE(first.connectorName, u"Source"_s);
     QCOMPARE(first.status, MessageStatus::Transformed);
     QCOMPARE(first.receivedDate, someTime);
     QCOMPARE(first.raw->data, QByteArray("raw"));
-    QCOMPARE(first.raw->dataType, QStringLiteral("HL7V2"));
+    QCOMPARE(first.raw->dataType, u"HL7V2"_s);
     QCOMPARE(first.encoded->data, big);
     QVERIFY(!first.transformed);
-    QCOMPARE(first.sourceMap.value(QStringLiteral("port")).toText(), QStringLiteral("6661"));
-    QCOMPARE(first.channelMap.value(QStringLiteral("k")).toText(), QStringLiteral("v"));
-    QCOMPARE(first.metaData.value(mrn).toText(), QStringLiteral("100001"));
+    QCOMPARE(first.sourceMap.value(u"port"_s).toText(), u"6661"_s);
+    QCOMPARE(first.channelMap.value(u"k"_s).toText(), u"v"_s);
+    QCOMPARE(first.metaData.value(mrn).toText(), u"100001"_s);
     const ConnectorMessage &second = loaded->connectorMessages[1];
     QCOMPARE(second.chainId, 1);
     QCOMPARE(second.orderId, 1);
     QCOMPARE(second.raw->data, big); // the source's Encoded
-    QCOMPARE(second.raw->dataType, QStringLiteral("XML"));
-    QCOMPARE(second.sourceMap.value(QStringLiteral("port")).toText(), QStringLiteral("6661"));
+    QCOMPARE(second.raw->dataType, u"XML"_s);
+    QCOMPARE(second.sourceMap.value(u"port"_s).toText(), u"6661"_s);
     QCOMPARE(second.response->message, QByteArray("ACK"));
-    QCOMPARE(second.responseDataType, QStringLiteral("HL7V2"));
+    QCOMPARE(second.responseDataType, u"HL7V2"_s);
     QCOMPARE(second.sendAttempts, 2);
     QCOMPARE(second.sendDate, someTime + 5);
     QCOMPARE(second.responseDate, someTime + 6);
     QCOMPARE(second.processingError, destination.processingError);
     QVERIFY(second.metaData.isEmpty());
     QCOMPARE(reader->load(channelA, 2).error().code, ErrorCode::NotFound);
-    QCOMPARE(reader->load(QStringLiteral("unknown"), 1).error().code, ErrorCode::NotFound);
+    QCOMPARE(reader->load(u"unknown"_s, 1).error().code, ErrorCode::NotFound);
 
     const Result<MessagePage> page = reader->find(everythingOf(channelA));
     QVERIFY_OK(page);
@@ -236,10 +241,10 @@ void TestMessageStore::messageComesBackWhole()
     const MessageSummary &row = page->messages[0];
     QVERIFY(row.processed);
     QCOMPARE(row.rawSize, 3);
-    QCOMPARE(row.note, QStringLiteral("once it failed"));
-    QCOMPARE(row.metaData.value(mrn).toText(), QStringLiteral("100001"));
+    QCOMPARE(row.note, u"once it failed"_s);
+    QCOMPARE(row.metaData.value(mrn).toText(), u"100001"_s);
     QCOMPARE(row.connectors.size(), 2u);
-    QCOMPARE(row.connectors[1].connectorName, QStringLiteral("d1"));
+    QCOMPARE(row.connectors[1].connectorName, u"d1"_s);
     QCOMPARE(row.connectors[1].status, MessageStatus::Sent);
     QCOMPARE(row.connectors[1].errorCode, 1);
     QCOMPARE(row.connectors[1].sendAttempts, 2);
@@ -249,7 +254,8 @@ void TestMessageStore::aNoteSaysWhatFailedAndWhy()
 {
     ConnectorMessage source = connectorMessage(1, 0);
     source.status = MessageStatus::Error;
-    source.processingError = QStringLiteral("Transformer error\nERROR SOURCE:\tstep 1, line 2\nERROR MESSAGE:\tno ward for this patient\n at f");
+    source.processingError = u"Transformer error\nERROR SOURCE:\tstep 1, line "
+                             "2\nERROR MESSAGE:\tno ward for this patient\n at f"_s;
     WriteBatch batch(channelA, development());
     batch.insertMessage(1, someTime);
     batch.insertConnectorMessage(source);
@@ -258,7 +264,7 @@ void TestMessageStore::aNoteSaysWhatFailedAndWhy()
     const Result<MessagePage> page = m_store->openReader()->find(everythingOf(channelA));
     QVERIFY_OK(page);
     QCOMPARE(page->messages.size(), 1u);
-    QCOMPARE(page->messages[0].note, QStringLiteral("Transformer error: no ward for this patient"));
+    QCOMPARE(page->messages[0].note, u"Transformer error: no ward for this patient"_s);
 }
 
 void TestMessageStore::contentKeepsItsBytes_data()
@@ -284,41 +290,44 @@ void TestMessageStore::contentKeepsItsBytes()
     const Message loaded = load(1);
     QVERIFY(loaded.connectorMessages[0].raw);
     QVERIFY(loaded.connectorMessages[0].raw->data == content); // QCOMPARE would print megabytes
-    QCOMPARE(m_store->openReader()->find(everythingOf(channelA))->messages[0].rawSize, content.size());
+    QCOMPARE(m_store->openReader()->find(everythingOf(channelA))->messages[0].rawSize,
+             content.size());
 }
 
 void TestMessageStore::contentIsReplacedAndRemoved()
 {
     QVERIFY_OK(commit(received(1, QByteArray(2000, 'a'))));
     ConnectorMessage source = connectorMessage(1, 0);
-    source.processingError = QStringLiteral("failed");
+    source.processingError = u"failed"_s;
     WriteBatch second(channelA, development());
-    second.storeContent(source, ContentType::Raw, "short", QStringLiteral("XML"));
+    second.storeContent(source, ContentType::Raw, "short", u"XML"_s);
     second.storeErrors(source);
     QVERIFY_OK(commit(std::move(second)));
     QCOMPARE(load(1).connectorMessages[0].raw->data, QByteArray("short"));
-    QCOMPARE(load(1).connectorMessages[0].raw->dataType, QStringLiteral("XML"));
-    QCOMPARE(load(1).connectorMessages[0].processingError, QStringLiteral("failed"));
+    QCOMPARE(load(1).connectorMessages[0].raw->dataType, u"XML"_s);
+    QCOMPARE(load(1).connectorMessages[0].processingError, u"failed"_s);
 
     source.processingError.clear(); // a queue's later attempt succeeded
     WriteBatch third(channelA, development());
     third.storeErrors(source);
     QVERIFY_OK(commit(std::move(third)));
     QVERIFY(load(1).connectorMessages[0].processingError.isEmpty());
-    QCOMPARE(m_store->openReader()->find(everythingOf(channelA))->messages[0].connectors[0].errorCode, 0);
+    QCOMPARE(
+        m_store->openReader()->find(everythingOf(channelA))->messages[0].connectors[0].errorCode,
+        0);
 }
 
 void TestMessageStore::emptiedMapIsRemoved()
 {
     ConnectorMessage source = connectorMessage(1, 0);
-    source.channelMap.insert(QStringLiteral("k"), QStringLiteral("v"));
+    source.channelMap.insert(u"k"_s, u"v"_s);
     WriteBatch first = received(1);
     first.storeMaps(source);
     QVERIFY_OK(commit(std::move(first)));
     QCOMPARE(load(1).connectorMessages[0].channelMap.size(), 1);
 
     WriteBatch second(channelA, development());
-    source.channelMap.insert(QStringLiteral("k2"), QStringLiteral("v2"));
+    source.channelMap.insert(u"k2"_s, u"v2"_s);
     second.storeMaps(source);
     source.channelMap.clear();
     second.storeMaps(source);
@@ -331,14 +340,15 @@ void TestMessageStore::contentIsRemovedOnCompletion()
     for (MessageId id = 1; id <= 2; ++id) {
         WriteBatch batch = received(id);
         ConnectorMessage destination = connectorMessage(id, 1);
-        destination.metaData.insert(mrn, QStringLiteral("stays"));
-        destination.processingError = QStringLiteral("goes too");
+        destination.metaData.insert(mrn, u"stays"_s);
+        destination.processingError = u"goes too"_s;
         batch.insertConnectorMessage(destination);
         batch.storeMetaData(destination);
         batch.storeErrors(destination);
         batch.storeContent(destination, ContentType::Encoded, "encoded");
         become(batch, destination, MessageStatus::Filtered);
-        batch.removeContent(id, id == 1 ? WriteBatch::RemovalScope::All : WriteBatch::RemovalScope::FilteredOnly);
+        batch.removeContent(
+            id, id == 1 ? WriteBatch::RemovalScope::All : WriteBatch::RemovalScope::FilteredOnly);
         batch.removeAttachments(id);
         QVERIFY_OK(commit(std::move(batch)));
     }
@@ -348,46 +358,53 @@ void TestMessageStore::contentIsRemovedOnCompletion()
         const ConnectorMessage destination = load(id).connectorMessages[1];
         QVERIFY(!destination.encoded);
         QVERIFY(destination.processingError.isEmpty());
-        QCOMPARE(destination.metaData.value(mrn).toText(), QStringLiteral("stays"));
+        QCOMPARE(destination.metaData.value(mrn).toText(), u"stays"_s);
     }
 }
 
 void TestMessageStore::metaDataKeepsWhatItHas()
 {
-    QVERIFY_OK(m_store->openChannel(channelA, {{mrn, MetaDataColumnType::String, {}},
-                                               {QStringLiteral("N"), MetaDataColumnType::Number, {}},
-                                               {QStringLiteral("B"), MetaDataColumnType::Boolean, {}},
-                                               {QStringLiteral("T"), MetaDataColumnType::Timestamp, {}}}));
+    QVERIFY_OK(m_store->openChannel(channelA,
+                                    {{mrn, MetaDataColumnType::String, {}},
+                                     {u"N"_s, MetaDataColumnType::Number, {}},
+                                     {u"B"_s, MetaDataColumnType::Boolean, {}},
+                                     {u"T"_s, MetaDataColumnType::Timestamp, {}}}));
     WriteBatch batch = received(1);
     ConnectorMessage source = connectorMessage(1, 0);
-    source.metaData = {{mrn, QStringLiteral("1")}, {QStringLiteral("N"), 42.5}, {QStringLiteral("B"), true},
-                       {QStringLiteral("T"), DateValue{someTime}}, {QStringLiteral("NOT_A_COLUMN"), 1}};
+    source.metaData = {{mrn, u"1"_s},
+                       {u"N"_s, 42.5},
+                       {u"B"_s, true},
+                       {u"T"_s, DateValue{someTime}},
+                       {u"NOT_A_COLUMN"_s, 1}};
     batch.storeMetaData(source);
-    source.metaData = {{mrn, Value()}, {QStringLiteral("N"), 43}};
+    source.metaData = {{mrn, Value()}, {u"N"_s, 43}};
     batch.storeMetaData(source);
     QVERIFY_OK(commit(std::move(batch)));
     const ValueMap stored = load(1).connectorMessages[0].metaData;
-    QCOMPARE(stored.keys(), QStringList({QStringLiteral("B"), mrn, QStringLiteral("N"), QStringLiteral("T")}));
-    QCOMPARE(stored.value(mrn).toText(), QStringLiteral("1")); // a later null does not erase
-    QCOMPARE(*stored.value(QStringLiteral("N")).get<double>(), 43.0);
-    QCOMPARE(*stored.value(QStringLiteral("B")).get<bool>(), true);
-    QCOMPARE(stored.value(QStringLiteral("T")).get<DateValue>()->time, someTime);
+    QCOMPARE(stored.keys(), QStringList({u"B"_s, mrn, u"N"_s, u"T"_s}));
+    QCOMPARE(stored.value(mrn).toText(), u"1"_s); // a later null does not erase
+    QCOMPARE(*stored.value(u"N"_s).get<double>(), 43.0);
+    QCOMPARE(*stored.value(u"B"_s).get<bool>(), true);
+    QCOMPARE(stored.value(u"T"_s).get<DateValue>()->time, someTime);
 }
 
 void TestMessageStore::metaDataColumnsFollowTheChannel()
 {
     WriteBatch batch = received(1);
     ConnectorMessage source = connectorMessage(1, 0);
-    source.metaData = {{mrn, QStringLiteral("77")}};
+    source.metaData = {{mrn, u"77"_s}};
     batch.storeMetaData(source);
     QVERIFY_OK(commit(std::move(batch)));
 
-    QVERIFY_OK(m_store->openChannel(channelA, {{mrn, MetaDataColumnType::String, {}}, {QStringLiteral("NEW"), MetaDataColumnType::String, {}}}));
-    QCOMPARE(load(1).connectorMessages[0].metaData.value(mrn).toText(), QStringLiteral("77"));
-    QVERIFY(load(1).connectorMessages[0].metaData.contains(QStringLiteral("NEW")));
-    QVERIFY_OK(m_store->openChannel(channelA, {{mrn, MetaDataColumnType::Number, {}}})); // its type changed: values are gone
+    QVERIFY_OK(m_store->openChannel(
+        channelA,
+        {{mrn, MetaDataColumnType::String, {}}, {u"NEW"_s, MetaDataColumnType::String, {}}}));
+    QCOMPARE(load(1).connectorMessages[0].metaData.value(mrn).toText(), u"77"_s);
+    QVERIFY(load(1).connectorMessages[0].metaData.contains(u"NEW"_s));
+    QVERIFY_OK(m_store->openChannel(
+        channelA, {{mrn, MetaDataColumnType::Number, {}}})); // its type changed: values are gone
     QVERIFY(load(1).connectorMessages[0].metaData.value(mrn).isNull());
-    QVERIFY(!load(1).connectorMessages[0].metaData.contains(QStringLiteral("NEW")));
+    QVERIFY(!load(1).connectorMessages[0].metaData.contains(u"NEW"_s));
     QVERIFY_OK(m_store->openChannel(channelA, {}));
     WriteBatch later(channelA, development());
     later.storeMetaData(source); // a column that is no more is passed over
@@ -397,8 +414,9 @@ void TestMessageStore::metaDataColumnsFollowTheChannel()
 
 void TestMessageStore::metaDataColumnsWithOddNames()
 {
-    const QString names[] = {QStringLiteral("A\"B"), QStringLiteral("X; DROP TABLE D_M1; --"), QStringLiteral("A@B"), QStringLiteral("SELECT"),
-                             QStringLiteral("\u00c4 \u6f22'"), QStringLiteral("?1"), QStringLiteral("ID")};
+    const QString names[] = {u"A\"B"_s,   u"X; DROP TABLE D_M1; --"_s, u"A@B"_s,
+                             u"SELECT"_s, u"\u00c4 \u6f22'"_s,         u"?1"_s,
+                             u"ID"_s};
     std::vector<MetaDataColumn> columns;
     WriteBatch batch = received(1);
     ConnectorMessage source = connectorMessage(1, 0);
@@ -411,15 +429,17 @@ void TestMessageStore::metaDataColumnsWithOddNames()
     QVERIFY_OK(commit(std::move(batch)));
     for (const QString &name : names)
         QCOMPARE(load(1).connectorMessages[0].metaData.value(name).toText(), name);
-    QCOMPARE(m_store->openReader()->find(everythingOf(channelA))->messages[0].metaData.size(), qsizetype(std::size(names)));
+    QCOMPARE(m_store->openReader()->find(everythingOf(channelA))->messages[0].metaData.size(),
+             qsizetype(std::size(names)));
     QVERIFY_OK(m_store->openChannel(channelA, {}));
 }
 
 void TestMessageStore::badMetaDataColumnsAreRefused()
 {
     const MetaDataColumn good{mrn, MetaDataColumnType::String, {}};
-    for (const QString &name : {QString(), QStringLiteral(" "), QStringLiteral("message_id"), QStringLiteral("METADATA_ID"), QStringLiteral("mrn")}) {
-        const Result<void> opened = m_store->openChannel(channelA, {good, {name, MetaDataColumnType::String, {}}});
+    for (const QString &name : {QString(), u" "_s, u"message_id"_s, u"METADATA_ID"_s, u"mrn"_s}) {
+        const Result<void> opened = m_store->openChannel(
+            channelA, {good, {name, MetaDataColumnType::String, {}}});
         QVERIFY2(!opened, qPrintable(name));
         QCOMPARE(opened.error().code, ErrorCode::Invalid);
         QVERIFY(opened.error().message.contains(channelA));
@@ -427,7 +447,8 @@ void TestMessageStore::badMetaDataColumnsAreRefused()
     QVERIFY_OK(commit(received(1))); // the channel goes on as it was
 }
 
-// No thread is woken for it. The writer's own thread may come first, where this one was held up for some milliseconds.
+// No thread is woken for it. The writer's own thread may come first, where this one was held up for
+// some milliseconds.
 void TestMessageStore::whoWaitsAloneCommits()
 {
     const std::thread::id own = std::this_thread::get_id();
@@ -458,9 +479,11 @@ void TestMessageStore::groupKeepsTheOrder()
     std::vector<CommitTicket> tickets;
     BusyWriter busy(*m_store);
     for (MessageId id = 1; id <= 20; ++id) {
-        WriteBatch batch = received(id, "raw", channelA, id % 3 == 0 ? StorageMode::Disabled : StorageMode::Development);
+        WriteBatch batch = received(id, "raw", channelA,
+                                    id % 3 == 0 ? StorageMode::Disabled : StorageMode::Development);
         batch.whenCommitted([&order, id] { order.push_back(id); });
-        tickets.push_back(m_store->submit(std::move(batch), id % 2 ? Durability::Durable : Durability::Relaxed));
+        tickets.push_back(
+            m_store->submit(std::move(batch), id % 2 ? Durability::Durable : Durability::Relaxed));
     }
     ConnectorMessage source = connectorMessage(1, 0);
     WriteBatch first(channelA, development()), second(channelA, development());
@@ -535,7 +558,7 @@ void TestMessageStore::updateOfMissingRowFails()
 
 void TestMessageStore::batchOfUnknownChannelFails()
 {
-    const Result<void> result = commit(received(1, "raw", QStringLiteral("unknown")));
+    const Result<void> result = commit(received(1, "raw", u"unknown"_s));
     QVERIFY(!result);
     QCOMPARE(result.error().code, ErrorCode::NotFound);
     QCOMPARE(m_store->wait(CommitTicket()).error().code, ErrorCode::Invalid);
@@ -545,7 +568,8 @@ void TestMessageStore::readersSeeWhatWaitReturned()
 {
     const auto reader = m_store->openReader();
     for (MessageId id = 1; id <= 50; ++id) {
-        QVERIFY_OK(m_store->commit(received(id), id % 2 ? Durability::Durable : Durability::Relaxed));
+        QVERIFY_OK(
+            m_store->commit(received(id), id % 2 ? Durability::Durable : Durability::Relaxed));
         QVERIFY_OK(reader->load(channelA, id));
         QCOMPARE(*reader->count(channelA), id);
     }
@@ -570,8 +594,10 @@ void TestMessageStore::parallelCommitsAllArrive()
                     ConnectorMessage source = connectorMessage(id, 0, channel);
                     WriteBatch second(channel, development());
                     become(second, source, MessageStatus::Transformed);
-                    const CommitTicket first = m_store->submit(received(id, raw, channel), Durability::Durable);
-                    const CommitTicket last = m_store->submit(std::move(second), Durability::Relaxed);
+                    const CommitTicket first = m_store->submit(received(id, raw, channel),
+                                                               Durability::Durable);
+                    const CommitTicket last = m_store->submit(std::move(second),
+                                                              Durability::Relaxed);
                     if (!m_store->wait(first) || !m_store->wait(last))
                         ++failures;
                     const Result<Message> loaded = reader->load(channel, id);
@@ -605,8 +631,9 @@ void TestMessageStore::countersFollowTheStatuses()
     QCOMPARE(m_store->statistics(channelA).channel.current, (Counters{1, 0, 0, 0, 1}));
 
     const std::pair<MessageStatus, Counters> steps[] = {
-        {MessageStatus::Error, {1, 0, 0, 1, 0}},   {MessageStatus::Error, {1, 0, 0, 1, 0}}, {MessageStatus::Sent, {1, 0, 1, 0, 0}},
-        {MessageStatus::Pending, {1, 0, 0, 0, 0}}, {MessageStatus::Filtered, {1, 1, 0, 0, 0}},
+        {MessageStatus::Error, {1, 0, 0, 1, 0}},    {MessageStatus::Error, {1, 0, 0, 1, 0}},
+        {MessageStatus::Sent, {1, 0, 1, 0, 0}},     {MessageStatus::Pending, {1, 0, 0, 0, 0}},
+        {MessageStatus::Filtered, {1, 1, 0, 0, 0}},
     };
     for (const auto &[status, expected] : steps) {
         WriteBatch next(channelA, development());
@@ -621,7 +648,7 @@ void TestMessageStore::countersFollowTheStatuses()
     QVERIFY_OK(commit(std::move(sent)));
     QCOMPARE(m_store->statistics(channelA).connectors.at(0).current.sent, 1);
     QCOMPARE(m_store->statistics(channelA).channel.current.sent, 0);
-    QCOMPARE(m_store->statistics(QStringLiteral("unknown")), ChannelStatistics());
+    QCOMPARE(m_store->statistics(u"unknown"_s), ChannelStatistics());
 }
 
 void TestMessageStore::countersEqualTheSumOfTransitions()
@@ -632,7 +659,8 @@ void TestMessageStore::countersEqualTheSumOfTransitions()
     for (int step = 0; step < 400; ++step) {
         const MessageId id = MessageId(random() % messages) + 1;
         const auto connector = MetaDataId(random() % 3);
-        const auto [row, isNew] = rows.try_emplace({id, connector}, connectorMessage(id, connector));
+        const auto [row, isNew] = rows.try_emplace({id, connector},
+                                                   connectorMessage(id, connector));
         WriteBatch batch(channelA, development());
         const MessageStatus before = row->second.status;
         if (isNew)
@@ -716,7 +744,8 @@ void TestMessageStore::clearedCountersKeepLifetime()
     QVERIFY_OK(commit(received(2)));
     QCOMPARE(m_store->statistics(channelA).channel.current.received, 1);
     QCOMPARE(m_store->statistics(channelA).channel.lifetime.received, 2);
-    QCOMPARE(m_store->clearStatistics({.channelId = QStringLiteral("unknown")}).error().code, ErrorCode::NotFound);
+    QCOMPARE(m_store->clearStatistics({.channelId = u"unknown"_s}).error().code,
+             ErrorCode::NotFound);
 }
 
 void TestMessageStore::pagesGoBackwards()
@@ -740,13 +769,14 @@ void TestMessageStore::pagesGoBackwards()
     query.since = 6;
     QCOMPARE(idsOf(*reader->find(query)), (std::vector<MessageId>{7, 6}));
     QVERIFY(reader->find(everythingOf(channelB))->messages.empty());
-    QCOMPARE(reader->find(everythingOf(QStringLiteral("unknown"))).error().code, ErrorCode::NotFound);
+    QCOMPARE(reader->find(everythingOf(u"unknown"_s)).error().code, ErrorCode::NotFound);
 }
 
 void TestMessageStore::findsByStatusAndConnector()
 {
     using enum MessageStatus;
-    const std::pair<MessageStatus, MessageStatus> statuses[] = {{Transformed, Sent}, {Transformed, Error}, {Error, Received}, {Filtered, Queued}};
+    const std::pair<MessageStatus, MessageStatus> statuses[] = {
+        {Transformed, Sent}, {Transformed, Error}, {Error, Received}, {Filtered, Queued}};
     MessageId id = 0;
     for (const auto &[sourceStatus, destinationStatus] : statuses) {
         WriteBatch batch = received(++id);
@@ -757,7 +787,9 @@ void TestMessageStore::findsByStatusAndConnector()
         QVERIFY_OK(commit(std::move(batch)));
     }
     const auto reader = m_store->openReader();
-    const auto find = [&reader](std::vector<MessageStatus> wanted, std::optional<MetaDataId> connector = {}, std::optional<MessageId> before = {}) {
+    const auto find = [&reader](std::vector<MessageStatus> wanted,
+                                std::optional<MetaDataId> connector = {},
+                                std::optional<MessageId> before = {}) {
         MessageQuery query = everythingOf(channelA);
         query.statuses = std::move(wanted);
         if (connector)
@@ -778,17 +810,20 @@ void TestMessageStore::findsByStatusAndConnector()
 void TestMessageStore::findsByDate()
 {
     // 5 was imported from an older day, 6 has an error.
-    const std::pair<MessageId, Timestamp> dates[] = {{1, 100}, {2, 200}, {3, 200}, {4, 300}, {5, 150}, {6, 400}};
+    const std::pair<MessageId, Timestamp> dates[] = {{1, 100}, {2, 200}, {3, 200},
+                                                     {4, 300}, {5, 150}, {6, 400}};
     for (const auto &[id, date] : dates) {
         WriteBatch batch(channelA, development());
         ConnectorMessage source = connectorMessage(id, 0);
         batch.insertMessage(id, date);
         batch.insertConnectorMessage(source);
-        become(batch, source, id == 6 || id == 2 ? MessageStatus::Error : MessageStatus::Transformed);
+        become(batch, source,
+               id == 6 || id == 2 ? MessageStatus::Error : MessageStatus::Transformed);
         QVERIFY_OK(commit(std::move(batch)));
     }
     const auto reader = m_store->openReader();
-    const auto find = [&reader](std::optional<Timestamp> from, std::optional<Timestamp> before, std::vector<MessageStatus> statuses = {}, int limit = 100) {
+    const auto find = [&reader](std::optional<Timestamp> from, std::optional<Timestamp> before,
+                                std::vector<MessageStatus> statuses = {}, int limit = 100) {
         MessageQuery query = everythingOf(channelA);
         query.receivedFrom = from;
         query.receivedBefore = before;
@@ -817,12 +852,12 @@ void TestMessageStore::findsText_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<bool>("isThere");
-    QTest::newRow("in a plain content") << QStringLiteral("smith") << true;
-    QTest::newRow("in a compressed one") << QStringLiteral("NEEDLE") << true;
-    QTest::newRow("not ASCII") << QStringLiteral("M\u00fcLLER") << true;
-    QTest::newRow("in a map") << QStringLiteral("mapped value") << true;
-    QTest::newRow("in an error") << QStringLiteral("went wrong") << true;
-    QTest::newRow("nowhere") << QStringLiteral("smiths") << false;
+    QTest::newRow("in a plain content") << u"smith"_s << true;
+    QTest::newRow("in a compressed one") << u"NEEDLE"_s << true;
+    QTest::newRow("not ASCII") << u"M\u00fcLLER"_s << true;
+    QTest::newRow("in a map") << u"mapped value"_s << true;
+    QTest::newRow("in an error") << u"went wrong"_s << true;
+    QTest::newRow("nowhere") << u"smiths"_s << false;
 }
 
 void TestMessageStore::findsText()
@@ -833,13 +868,14 @@ void TestMessageStore::findsText()
         (void)m_store->submit(received(id, "nothing here"), Durability::Relaxed);
     WriteBatch batch(channelA, development());
     ConnectorMessage source = connectorMessage(30, 0);
-    source.channelMap.insert(QStringLiteral("k"), QStringLiteral("a Mapped Value"));
-    source.processingError = QStringLiteral("It Went Wrong");
+    source.channelMap.insert(u"k"_s, u"a Mapped Value"_s);
+    source.processingError = u"It Went Wrong"_s;
     batch.storeMaps(source);
     batch.storeErrors(source);
     batch.storeContent(source, ContentType::Encoded, "John SMITH");
-    batch.storeContent(source, ContentType::ProcessedRaw, QString(QStringLiteral("m\u00dcller")).toUtf8());
-    batch.storeContent(source, ContentType::Transformed, QByteArray(5000, ' ') + "Needle" + QByteArray(5000, ' '));
+    batch.storeContent(source, ContentType::ProcessedRaw, QString(u"m\u00dcller"_s).toUtf8());
+    batch.storeContent(source, ContentType::Transformed,
+                       QByteArray(5000, ' ') + "Needle" + QByteArray(5000, ' '));
     QVERIFY_OK(commit(std::move(batch)));
     MessageQuery query = everythingOf(channelA);
     query.contents = {{text}};
@@ -858,7 +894,7 @@ void TestMessageStore::removedChannelStartsAnew()
     QCOMPARE(reader->count(channelA).error().code, ErrorCode::NotFound);
     QCOMPARE(commit(received(2)).error().code, ErrorCode::NotFound);
     QVERIFY_OK(m_store->removeChannel(channelA)); // what is gone is gone
-    QVERIFY_OK(m_store->openChannel(channelA, {{QStringLiteral("OTHER"), MetaDataColumnType::String, {}}}));
+    QVERIFY_OK(m_store->openChannel(channelA, {{u"OTHER"_s, MetaDataColumnType::String, {}}}));
     QCOMPARE(*m_store->nextMessageId(channelA), 1);
     QCOMPARE(m_store->statistics(channelA), ChannelStatistics());
     QCOMPARE(*reader->count(channelA), 0);
@@ -869,13 +905,15 @@ void TestMessageStore::removedChannelStartsAnew()
 void TestMessageStore::removedChannelIsFreedInSlices()
 {
     const auto tableCount = [this] {
-        return m_databases.number(SqlConnection::dialectOf(m_databases.current()).tableCountLike.arg(QStringLiteral("d\\_m%")));
+        return m_databases.number(
+            SqlConnection::dialectOf(m_databases.current()).tableCountLike.arg(u"d\\_m%"_s));
     };
     QCOMPARE(tableCount(), 14);
     for (MessageId id = 1; id <= 333; ++id)
         (void)m_store->submit(received(id), Durability::Relaxed);
     QVERIFY_OK(m_store->removeChannel(channelA));
-    // The number is taken until the tables are gone, and a store that closes meanwhile goes on when it opens again.
+    // The number is taken until the tables are gone, and a store that closes meanwhile goes on when
+    // it opens again.
     m_store.reset();
     auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);

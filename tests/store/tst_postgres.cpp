@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What only a server does: several writers, connections that are lost, other engines, conflicts. What every database does is in
-// tst_message_store. Skipped where no server is installed.
+// What only a server does: several writers, connections that are lost, other engines, conflicts.
+// What every database does is in tst_message_store. Skipped where no server is installed.
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/store/schema.h"
 #include "tests/store/store_samples.h"
 #include "tests/support/postgres_server.h"
+#include "tests/support/test_main.h"
 
 #include <array>
 #include <atomic>
@@ -45,7 +46,8 @@ private Q_SLOTS:
     void anyNumberIsStored();
 
 private:
-    Result<std::unique_ptr<SqlMessageStore>> open(DatabaseAccess access = DatabaseAccess::ReadWrite) const
+    Result<std::unique_ptr<SqlMessageStore>> open(
+        DatabaseAccess access = DatabaseAccess::ReadWrite) const
     {
         return SqlMessageStore::open({m_address, access});
     }
@@ -103,12 +105,17 @@ void TestPostgres::parallelWritersAgreeOnCounters()
         for (int i = 0; i < threads; ++i) {
             senders.emplace_back([this, i, &failures] {
                 for (int n = 0; n < perThread; ++n) {
-                    // Both channels in turn and in both orders, so that groups of different writers meet on the same counters.
-                    for (const ChannelId &channel : {i % 2 ? channelA : channelB, i % 2 ? channelB : channelA}) {
+                    // Both channels in turn and in both orders, so that groups of different writers
+                    // meet on the same counters.
+                    for (const ChannelId &channel :
+                         {i % 2 ? channelA : channelB, i % 2 ? channelB : channelA}) {
                         const MessageId id = *m_store->nextMessageId(channel);
-                        const CommitTicket first = m_store->submit(received(id, "raw", channel), Durability::Relaxed);
-                        const CommitTicket last = m_store->submit(statusChange(connectorMessage(id, 0, channel),
-                            n % 2 ? MessageStatus::Filtered : MessageStatus::Error), Durability::Durable);
+                        const CommitTicket first = m_store->submit(received(id, "raw", channel),
+                                                                   Durability::Relaxed);
+                        const CommitTicket last = m_store->submit(
+                            statusChange(connectorMessage(id, 0, channel),
+                                         n % 2 ? MessageStatus::Filtered : MessageStatus::Error),
+                            Durability::Durable);
                         if (!m_store->wait(first) || !m_store->wait(last))
                             ++failures;
                     }
@@ -133,7 +140,8 @@ void TestPostgres::parallelWritersAgreeOnCounters()
         QVERIFY_OK(m_store->openChannel(channelA, {}));
         QVERIFY_OK(m_store->openChannel(channelB, {}));
     }
-    QCOMPARE(number(QStringLiteral("SELECT count(*) FROM d_ms1")), 2); // one row each, whoever made it first
+    QCOMPARE(number(u"SELECT count(*) FROM d_ms1"_s),
+             2); // one row each, whoever made it first
 }
 
 void TestPostgres::batchesOfOneSeriesKeepTheirOrder()
@@ -147,12 +155,16 @@ void TestPostgres::batchesOfOneSeriesKeepTheirOrder()
         };
         CommitTicket ticket = submit(received(id));
         ConnectorMessage source = connectorMessage(id, 0);
-        for (const MessageStatus status : {MessageStatus::Filtered, MessageStatus::Error, MessageStatus::Transformed}) {
-            std::jthread([&] { ticket = submit(statusChange(source, status)); }).join(); // each from another thread
+        for (const MessageStatus status :
+             {MessageStatus::Filtered, MessageStatus::Error, MessageStatus::Transformed}) {
+            std::jthread([&] {
+                ticket = submit(statusChange(source, status));
+            }).join(); // each from another thread
             source.status = status;
         }
         QVERIFY_OK(m_store->wait(ticket));
-        QCOMPARE(m_store->openReader()->load(channelA, id)->connectorMessages[0].status, MessageStatus::Transformed);
+        QCOMPARE(m_store->openReader()->load(channelA, id)->connectorMessages[0].status,
+                 MessageStatus::Transformed);
     }
     QCOMPARE(m_store->statistics(channelA).channel.current, (Counters{20, 0, 0, 0, 0}));
 }
@@ -162,7 +174,8 @@ void TestPostgres::batchesOfAFailedSeriesFailOnEveryThread()
     const auto series = std::make_shared<BatchSeries>();
     WriteBatch failing = statusChange(connectorMessage(100, 0), MessageStatus::Error);
     failing.setSeries(series);
-    QCOMPARE(m_store->commit(std::move(failing), Durability::Durable).error().code, ErrorCode::NotFound);
+    QCOMPARE(m_store->commit(std::move(failing), Durability::Durable).error().code,
+             ErrorCode::NotFound);
     for (int i = 0; i < 8; ++i) {
         std::jthread([&] {
             WriteBatch after = received(*m_store->nextMessageId(channelA));
@@ -186,7 +199,8 @@ void TestPostgres::conflictsAreTriedAgain()
             threads.emplace_back([this, i, &failures] {
                 for (int n = 0; n < 30; ++n) {
                     WriteBatch batch(channelA, development());
-                    ConnectorMessage one = connectorMessage(i % 2 ? 1 : 2, 0), other = connectorMessage(i % 2 ? 2 : 1, 0);
+                    ConnectorMessage one = connectorMessage(i % 2 ? 1 : 2, 0),
+                                     other = connectorMessage(i % 2 ? 2 : 1, 0);
                     one.sendAttempts = other.sendAttempts = n;
                     batch.updateSend(one);
                     batch.updateSend(other);
@@ -207,15 +221,16 @@ void TestPostgres::lostConnectionsAreOpenedAnew()
         const Result<qint64> count = reader->count(channelA);
         QVERIFY_OK(count);
         QCOMPARE(*count, id);
-        QVERIFY_OK(m_store->saveSetting(QStringLiteral("a"), QStringLiteral("b"), QString::number(id)));
+        QVERIFY_OK(m_store->saveSetting(u"a"_s, u"b"_s, QString::number(id)));
         if (id == 1)
             QVERIFY_OK(m_server->disconnectAll());
         else
             QVERIFY_OK(m_server->restart());
     }
-    QVERIFY_OK(m_store->commit(received(4), Durability::Relaxed)); // nobody sees that anything happened
+    QVERIFY_OK(
+        m_store->commit(received(4), Durability::Relaxed)); // nobody sees that anything happened
     QCOMPARE(*reader->count(channelA), 4);
-    QCOMPARE(**m_store->setting(QStringLiteral("a"), QStringLiteral("b")), QStringLiteral("3"));
+    QCOMPARE(**m_store->setting(u"a"_s, u"b"_s), u"3"_s);
     QCOMPARE(m_store->statistics(channelA).channel.current.received, 4);
 }
 
@@ -230,7 +245,7 @@ void TestPostgres::serverThatIsDownFailsBatchesAndNothingElse()
     QVERIFY(!outcome);
     QCOMPARE(outcome.error().code, ErrorCode::Io);
     QVERIFY(!called);
-    QCOMPARE(m_store->setting(QStringLiteral("a"), QStringLiteral("b")).error().code, ErrorCode::Io);
+    QCOMPARE(m_store->setting(u"a"_s, u"b"_s).error().code, ErrorCode::Io);
     QCOMPARE(m_store->statistics(channelA).channel.current.received, 1);
     QVERIFY_OK(m_server->launch());
     QVERIFY_OK(m_store->commit(received(3), Durability::Durable));
@@ -241,21 +256,27 @@ void TestPostgres::serverThatIsDownFailsBatchesAndNothingElse()
 // What a transaction was set to is seen through a trigger, which runs inside of it.
 void TestPostgres::relaxedCommitIsNotSynchronous()
 {
-    QVERIFY_OK(m_server->run(m_address, QStringLiteral(
-        "CREATE TABLE seen (id BIGINT, setting TEXT);"
+    QVERIFY_OK(m_server->run(
+        m_address,
+        u"CREATE TABLE seen (id BIGINT, setting TEXT);"
         "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
-        " INSERT INTO seen VALUES (NEW.id, current_setting('synchronous_commit')); RETURN NEW; END $$;"
-        "CREATE TRIGGER note BEFORE INSERT ON d_m1 FOR EACH ROW EXECUTE FUNCTION note();")));
+        " INSERT INTO seen VALUES (NEW.id, current_setting('synchronous_commit')); RETURN NEW; "
+        "END $$;"
+        "CREATE TRIGGER note BEFORE INSERT ON d_m1 FOR EACH ROW EXECUTE FUNCTION note();"_s));
     QVERIFY_OK(m_store->commit(received(1), Durability::Relaxed));
     QVERIFY_OK(m_store->commit(received(2), Durability::Durable));
     QVERIFY_OK(m_store->commit(received(3), Durability::Relaxed));
-    QCOMPARE(*m_server->run(m_address, QStringLiteral("SELECT string_agg(id || setting, ' ' ORDER BY id) FROM seen")), QStringLiteral("1off 2on 3off"));
+    QCOMPARE(
+        *m_server->run(m_address, u"SELECT string_agg(id || setting, ' ' ORDER BY id) FROM seen"_s),
+        u"1off 2on 3off"_s);
 }
 
 void TestPostgres::durableCommitIsSynchronousWhateverTheDefault()
 {
     m_store.reset();
-    QVERIFY_OK(m_server->run(m_address, QStringLiteral("ALTER DATABASE %1 SET synchronous_commit = off").arg(m_address.section(u'/', 3, 3).section(u'?', 0, 0))));
+    QVERIFY_OK(m_server->run(m_address,
+                             u"ALTER DATABASE %1 SET synchronous_commit = off"_s.arg(
+                                 m_address.section(u'/', 3, 3).section(u'?', 0, 0))));
     auto opened = open();
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
@@ -283,7 +304,7 @@ void TestPostgres::engineThatLostItsPlaceIsRefused()
     QVERIFY_OK((*second)->openChannel(channelA, {}));
     const Result<void> late = m_store->commit(received(2), Durability::Durable);
     QVERIFY(!late);
-    QVERIFY2(late.error().message.contains(QStringLiteral("another engine")), qPrintable(late.error().message));
+    QVERIFY2(late.error().message.contains(u"another engine"_s), qPrintable(late.error().message));
     QCOMPARE(*(*second)->nextMessageId(channelA), 2);
     QVERIFY_OK((*second)->commit(received(2), Durability::Durable));
 }
@@ -296,34 +317,37 @@ void TestPostgres::readOnlyBesideAnEngine()
     QVERIFY_OK((*beside)->openReader()->load(channelA, 1));
     QCOMPARE((*beside)->statistics(channelA).channel.current.received, 1);
     QCOMPARE((*beside)->commit(received(2), Durability::Durable).error().code, ErrorCode::Io);
-    QCOMPARE((*beside)->saveSetting(QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("c")).error().code, ErrorCode::Io);
+    QCOMPARE((*beside)->saveSetting(u"a"_s, u"b"_s, u"c"_s).error().code, ErrorCode::Io);
 }
 
 // spec/engine.md section 25.12: "cached plan must not change result type".
 void TestPostgres::reusedChannelNumberHasFreshStatements()
 {
     const auto reader = m_store->openReader();
-    QVERIFY_OK(m_store->openChannel(channelB, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}}}));
+    QVERIFY_OK(m_store->openChannel(channelB, {{u"MRN"_s, MetaDataColumnType::String, {}}}));
     ConnectorMessage source = connectorMessage(1, 0, channelB);
-    source.metaData.insert(QStringLiteral("MRN"), QStringLiteral("7"));
+    source.metaData.insert(u"MRN"_s, u"7"_s);
     WriteBatch batch = received(1, "raw", channelB);
     batch.storeMetaData(source);
     QVERIFY_OK(m_store->commit(std::move(batch), Durability::Durable));
     QVERIFY_OK(reader->load(channelB, 1));
     QVERIFY_OK(m_store->removeChannel(channelB));
-    QTRY_COMPARE_WITH_TIMEOUT(number(QStringLiteral("SELECT count(*) FROM removed_channels")), 0, 20'000);
+    QTRY_COMPARE_WITH_TIMEOUT(number(u"SELECT count(*) FROM removed_channels"_s), 0, 20'000);
 
-    const ChannelId other = QStringLiteral("other");
-    QVERIFY_OK(m_store->openChannel(other, {{QStringLiteral("MRN"), MetaDataColumnType::Number, {}}, {QStringLiteral("X"), MetaDataColumnType::String, {}}}));
-    QCOMPARE(number(QStringLiteral("SELECT local_channel_id FROM d_channels WHERE channel_id = 'other'")), 2); // the same number
+    const ChannelId other = u"other"_s;
+    QVERIFY_OK(m_store->openChannel(
+        other,
+        {{u"MRN"_s, MetaDataColumnType::Number, {}}, {u"X"_s, MetaDataColumnType::String, {}}}));
+    QCOMPARE(number(u"SELECT local_channel_id FROM d_channels WHERE channel_id = 'other'"_s),
+             2); // the same number
     source = connectorMessage(1, 0, other);
-    source.metaData = {{QStringLiteral("MRN"), 7.5}, {QStringLiteral("X"), QStringLiteral("x")}};
+    source.metaData = {{u"MRN"_s, 7.5}, {u"X"_s, u"x"_s}};
     WriteBatch again = received(1, "raw", other);
     again.storeMetaData(source);
     QVERIFY_OK(m_store->commit(std::move(again), Durability::Durable));
     const Result<Message> loaded = reader->load(other, 1);
     QVERIFY_OK(loaded);
-    QCOMPARE(*loaded->connectorMessages[0].metaData.value(QStringLiteral("MRN")).get<double>(), 7.5);
+    QCOMPARE(*loaded->connectorMessages[0].metaData.value(u"MRN"_s).get<double>(), 7.5);
     QVERIFY_OK(m_store->openChannel(other, {})); // columns that go while statements are prepared
     QVERIFY_OK(m_store->commit(received(2, "raw", other), Durability::Durable));
     QVERIFY_OK(reader->load(other, 2));
@@ -332,65 +356,75 @@ void TestPostgres::reusedChannelNumberHasFreshStatements()
 void TestPostgres::newerVersionAndForeignDatabaseAreRefused()
 {
     m_store.reset();
-    QVERIFY_OK(m_server->run(m_address, QStringLiteral("UPDATE schema_version SET version = %1").arg(Schema::currentVersion + 1)));
+    QVERIFY_OK(m_server->run(
+        m_address, u"UPDATE schema_version SET version = %1"_s.arg(Schema::currentVersion + 1)));
     QCOMPARE(open().error().code, ErrorCode::Newer);
     QCOMPARE(open(DatabaseAccess::ReadOnly).error().code, ErrorCode::Newer);
-    QVERIFY_OK(m_server->run(m_address, QStringLiteral("DROP TABLE schema_version")));
+    QVERIFY_OK(m_server->run(m_address, u"DROP TABLE schema_version"_s));
     QCOMPARE(open().error().code, ErrorCode::Corrupt);
 }
 
 void TestPostgres::passwordIsNeverTold()
 {
-    const QString secret = QStringLiteral("s3cr3t");
-    for (const QString &address : {QStringLiteral("postgresql://user:%1@127.0.0.1:1/db").arg(secret),
-                                   QStringLiteral("postgresql://127.0.0.1:1/db?password=%1").arg(secret),
-                                   QStringLiteral("postgresql://user:%1@[bad").arg(secret)}) {
+    const QString secret = u"s3cr3t"_s;
+    for (const QString &address : {u"postgresql://user:%1@127.0.0.1:1/db"_s.arg(secret),
+                                   u"postgresql://127.0.0.1:1/db?password=%1"_s.arg(secret),
+                                   u"postgresql://user:%1@[bad"_s.arg(secret)}) {
         const auto store = SqlMessageStore::open({address, DatabaseAccess::ReadWrite});
         QVERIFY(!store);
         QVERIFY2(!store.error().message.contains(secret), qPrintable(store.error().message));
     }
-    QCOMPARE(SqlConnection::nameOf(QStringLiteral("postgresql://u%40x:%1@db.example:5433/my%20db?sslmode=require").arg(secret)),
-             QStringLiteral("postgresql://u%40x@db.example:5433/my%20db?sslmode=require"));
-    for (const QString &plain : {QStringLiteral("postgresql://u@/db?host=/run/postgresql"), QStringLiteral("postgresql://u@/db?host=::1&port=5433"),
-                                 QStringLiteral("postgresql://db.example")})
+    QCOMPARE(SqlConnection::nameOf(
+                 u"postgresql://u%40x:%1@db.example:5433/my%20db?sslmode=require"_s.arg(secret)),
+             u"postgresql://u%40x@db.example:5433/my%20db?sslmode=require"_s);
+    for (const QString &plain :
+         {u"postgresql://u@/db?host=/run/postgresql"_s, u"postgresql://u@/db?host=::1&port=5433"_s,
+          u"postgresql://db.example"_s})
         QCOMPARE(SqlConnection::nameOf(plain), plain);
 }
 
 void TestPostgres::longColumnNameIsRefused()
 {
-    const Result<void> opened = m_store->openChannel(channelA, {{QString(64, u'X'), MetaDataColumnType::String, {}}});
+    const Result<void> opened = m_store->openChannel(
+        channelA, {{QString(64, u'X'), MetaDataColumnType::String, {}}});
     QVERIFY(!opened);
     QCOMPARE(opened.error().code, ErrorCode::Invalid);
-    QVERIFY_OK(m_store->openChannel(channelA, {{QString(63, u'X'), MetaDataColumnType::String, {}}}));
+    QVERIFY_OK(
+        m_store->openChannel(channelA, {{QString(63, u'X'), MetaDataColumnType::String, {}}}));
 }
 
 // No text of PostgreSQL's can hold one; contents do.
 void TestPostgres::textWithANullByteIsStored()
 {
-    QVERIFY_OK(m_store->openChannel(channelA, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}}}));
+    QVERIFY_OK(m_store->openChannel(channelA, {{u"MRN"_s, MetaDataColumnType::String, {}}}));
     WriteBatch batch = received(1, QByteArray("a\0b", 3));
     ConnectorMessage source = connectorMessage(1, 0);
-    source.metaData.insert(QStringLiteral("MRN"), QString(QStringLiteral("7") + QChar(u'\0') + QStringLiteral("8")));
+    source.metaData.insert(u"MRN"_s, QString(u"7"_s + QChar(u'\0') + u"8"_s));
     batch.storeMetaData(source);
     QVERIFY_OK(m_store->commit(std::move(batch), Durability::Durable));
     const Result<Message> loaded = m_store->openReader()->load(channelA, 1);
     QVERIFY_OK(loaded);
     QCOMPARE(loaded->connectorMessages[0].raw->data, QByteArray("a\0b", 3));
-    QCOMPARE(loaded->connectorMessages[0].metaData.value(QStringLiteral("MRN")).toText(), QStringLiteral("78"));
+    QCOMPARE(loaded->connectorMessages[0].metaData.value(u"MRN"_s).toText(), u"78"_s);
 }
 
 // spec/engine.md section 19: below 10^16, without a lower bound.
 void TestPostgres::anyNumberIsStored()
 {
-    QVERIFY_OK(m_store->openChannel(channelA, {{QStringLiteral("N"), MetaDataColumnType::Number, {}}}));
+    QVERIFY_OK(m_store->openChannel(channelA, {{u"N"_s, MetaDataColumnType::Number, {}}}));
     MessageId id = 0;
     for (const double number : {-1e300, -1e16, 0.1, 1e-20, 9999999999999998.0}) {
         ConnectorMessage source = connectorMessage(++id, 0);
-        source.metaData.insert(QStringLiteral("N"), number);
+        source.metaData.insert(u"N"_s, number);
         WriteBatch batch = received(id);
         batch.storeMetaData(source);
         QVERIFY_OK(m_store->commit(std::move(batch), Durability::Durable));
-        QCOMPARE(*m_store->openReader()->load(channelA, id)->connectorMessages[0].metaData.value(QStringLiteral("N")).get<double>(), number);
+        QCOMPARE(*m_store->openReader()
+                      ->load(channelA, id)
+                      ->connectorMessages[0]
+                      .metaData.value(u"N"_s)
+                      .get<double>(),
+                 number);
     }
 }
 

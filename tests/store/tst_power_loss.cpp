@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is durable survives the loss of power, at any moment; a disk that refuses to work loses no more than it says.
-// design.md section 4.
+// What is durable survives the loss of power, at any moment; a disk that refuses to work loses no
+// more than it says. design.md section 4.
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/support/power_loss_vfs.h"
+#include "tests/support/test_main.h"
 
 #include <QTemporaryDir>
 
@@ -40,15 +41,16 @@ private:
 
 namespace {
 
-const auto databaseName = QStringLiteral("millrace.db");
+const auto databaseName = u"millrace.db"_s;
 
 QByteArray rawOf(MessageId id)
 {
-    return QByteArray::number(id) + ": " + QByteArray("some content that takes room ").repeated(int(id % 7) * 40);
+    return QByteArray::number(id) + ": "
+        + QByteArray("some content that takes room ").repeated(int(id % 7) * 40);
 }
 
-// Ids whose commit returned. Committers go on until the number allowed is reached, so that a slow check does not let them
-// fill the memory.
+// Ids whose commit returned. Committers go on until the number allowed is reached, so that a slow
+// check does not let them fill the memory.
 class Acknowledged
 {
 public:
@@ -68,7 +70,8 @@ public:
         }
         m_changed.notify_all();
     }
-    // Allows some more, waits for `awaited` of them; the rest are still being committed when it returns.
+    // Allows some more, waits for `awaited` of them; the rest are still being committed when it
+    // returns.
     std::vector<MessageId> letSomeHappen(size_t allowed, size_t awaited)
     {
         std::unique_lock lock(m_mutex);
@@ -106,16 +109,17 @@ void TestPowerLoss::checkDatabase(const QString &folder, const std::vector<Messa
         }
         const Result<qint64> count = reader->count(channelA);
         QVERIFY_OK(count);
-        QCOMPARE((*store)->statistics(channelA).channel.lifetime.received, *count); // in the same transaction as the rows
+        QCOMPARE((*store)->statistics(channelA).channel.lifetime.received,
+                 *count); // in the same transaction as the rows
         const Result<std::vector<MessageId>> ids = reader->ids(channelA, 1, 1'000'000);
         QVERIFY(ids->empty() || *(*store)->nextMessageId(channelA) > ids->back());
     }
     auto connection = SqlConnection::open(path, DatabaseAccess::ReadWrite);
     QVERIFY_OK(connection);
-    auto check = (*connection)->query(QStringLiteral("PRAGMA integrity_check"));
+    auto check = (*connection)->query(u"PRAGMA integrity_check"_s);
     QVERIFY_OK(check);
     QVERIFY(check->next());
-    QCOMPARE(check->value(0).toString(), QStringLiteral("ok"));
+    QCOMPARE(check->value(0).toString(), u"ok"_s);
 }
 
 void TestPowerLoss::durableCommitsSurvive_data()
@@ -143,7 +147,8 @@ void TestPowerLoss::durableCommitsSurvive()
             threads.emplace_back([&store, &acknowledged, &failed, i](const std::stop_token &stop) {
                 while (acknowledged.waitUntilAllowed(stop)) {
                     const MessageId id = *store.nextMessageId(channelA);
-                    const Durability durability = i == 3 ? Durability::Relaxed : Durability::Durable; // a mixed group
+                    const Durability durability = i == 3 ? Durability::Relaxed
+                                                         : Durability::Durable; // a mixed group
                     if (!store.commit(received(id, rawOf(id)), durability))
                         failed = true;
                     acknowledged.add(id, durability);
@@ -154,7 +159,8 @@ void TestPowerLoss::durableCommitsSurvive()
         for (int cut = 0; cut < 15; ++cut) {
             const std::vector<MessageId> ids = acknowledged.letSomeHappen(80, 1 + random() % 60);
             const QTemporaryDir after;
-            QVERIFY(disk.saveAfterPowerLoss(folder.path(), after.path(), lost, std::uint32_t(random())));
+            QVERIFY(disk.saveAfterPowerLoss(folder.path(), after.path(), lost,
+                                            std::uint32_t(random())));
             checkDatabase(after.path(), ids);
             if (QTest::currentTestFailed())
                 break;
@@ -185,7 +191,8 @@ void TestPowerLoss::relaxedCommitsMayBeLostInOrder()
         const QTemporaryDir after;
         QVERIFY(disk.saveAfterPowerLoss(folder.path(), after.path(), lost, std::uint32_t(id)));
         checkDatabase(after.path(), {1});
-        auto found = SqlMessageStore::open({after.filePath(databaseName), DatabaseAccess::ReadOnly});
+        auto found = SqlMessageStore::open(
+            {after.filePath(databaseName), DatabaseAccess::ReadOnly});
         QVERIFY_OK(found);
         const Result<std::vector<MessageId>> ids = (*found)->openReader()->ids(channelA, 1, 10'000);
         QVERIFY_OK(ids);
@@ -196,7 +203,8 @@ void TestPowerLoss::relaxedCommitsMayBeLostInOrder()
     // A durable commit takes the relaxed ones before it along.
     QVERIFY_OK(store.commit(received(1001, rawOf(1001)), Durability::Durable));
     const QTemporaryDir after;
-    QVERIFY(disk.saveAfterPowerLoss(folder.path(), after.path(), PowerLossVfs::Lost::EverythingUnsynced));
+    QVERIFY(disk.saveAfterPowerLoss(folder.path(), after.path(),
+                                    PowerLossVfs::Lost::EverythingUnsynced));
     std::vector<MessageId> all(1001);
     std::iota(all.begin(), all.end(), 1);
     checkDatabase(after.path(), all);
@@ -219,7 +227,8 @@ void TestPowerLoss::durableCommitSyncsOnceForAGroup()
         BusyWriter busy(store);
         std::vector<CommitTicket> tickets;
         for (MessageId id = 3; id <= 12; ++id)
-            tickets.push_back(store.submit(received(id), id == 7 ? Durability::Durable : Durability::Relaxed));
+            tickets.push_back(
+                store.submit(received(id), id == 7 ? Durability::Durable : Durability::Relaxed));
         busy.release();
         for (const CommitTicket &ticket : tickets)
             QVERIFY_OK(store.wait(ticket));
@@ -260,7 +269,8 @@ void TestPowerLoss::failingDiskFailsTheGroup()
                 tickets.push_back(store.submit(std::move(batch), Durability::Durable));
             }
             // One that needs no disk is not held up.
-            tickets.push_back(store.submit(received(0, {}, channelA, StorageMode::Disabled), Durability::Durable));
+            tickets.push_back(store.submit(received(0, {}, channelA, StorageMode::Disabled),
+                                           Durability::Durable));
         }
         QVERIFY_OK(store.wait(tickets.back()));
         tickets.pop_back();
@@ -268,11 +278,13 @@ void TestPowerLoss::failingDiskFailsTheGroup()
             const Result<void> result = store.wait(ticket);
             QVERIFY(!result);
             QCOMPARE(result.error().code, ErrorCode::Io);
-            QVERIFY2(result.error().message.contains(folder.filePath(databaseName)), qPrintable(result.error().message));
+            QVERIFY2(result.error().message.contains(folder.filePath(databaseName)),
+                     qPrintable(result.error().message));
         }
         QVERIFY(!called);
-        QCOMPARE(store.statistics(channelA).channel.current.received, before.channel.current.received + 1); // the Disabled one
-        QVERIFY(!store.saveSetting(QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("c")));
+        QCOMPARE(store.statistics(channelA).channel.current.received,
+                 before.channel.current.received + 1); // the Disabled one
+        QVERIFY(!store.saveSetting(u"a"_s, u"b"_s, u"c"_s));
 
         disk.setFault(PowerLossVfs::Fault::None); // the disk is back: work goes on
         const MessageId id = *store.nextMessageId(channelA);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What queues and recovery read back from a MessageStore: spec/engine.md sections 7, 8 and 10.
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
-
+#include "tests/support/test_main.h"
 
 #include <limits>
 
@@ -35,8 +35,12 @@ private Q_SLOTS:
     void unknownChannelIsNotFound();
 
 private:
-    Result<void> commit(WriteBatch batch) { return m_store->commit(std::move(batch), Durability::Relaxed); }
-    void storeMessage(MessageId id, MessageStatus source, std::vector<MessageStatus> destinations, const QByteArray &encoded = "encoded");
+    Result<void> commit(WriteBatch batch)
+    {
+        return m_store->commit(std::move(batch), Durability::Relaxed);
+    }
+    void storeMessage(MessageId id, MessageStatus source, std::vector<MessageStatus> destinations,
+                      const QByteArray &encoded = "encoded");
     std::vector<MessageId> idsOf(const ConnectorMessageQuery &query);
 
     TestDatabases m_databases;
@@ -70,7 +74,7 @@ void TestQueueReading::init()
     auto opened = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     m_store = std::move(opened).value();
-    QVERIFY_OK(m_store->openChannel(channelA, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}}}));
+    QVERIFY_OK(m_store->openChannel(channelA, {{u"MRN"_s, MetaDataColumnType::String, {}}}));
     m_reader = m_store->openReader();
 }
 
@@ -81,13 +85,15 @@ void TestQueueReading::cleanup()
 }
 
 // Processed where its source is past RECEIVED and nothing but queues have work left.
-void TestQueueReading::storeMessage(MessageId id, MessageStatus source, std::vector<MessageStatus> destinations, const QByteArray &encoded)
+void TestQueueReading::storeMessage(MessageId id, MessageStatus source,
+                                    std::vector<MessageStatus> destinations,
+                                    const QByteArray &encoded)
 {
     WriteBatch batch = received(id);
     ConnectorMessage row = connectorMessage(id, 0);
     row.status = source;
     batch.updateStatus(row, MessageStatus::Received);
-    batch.storeContent(row, ContentType::Encoded, encoded, QStringLiteral("XML"));
+    batch.storeContent(row, ContentType::Encoded, encoded, u"XML"_s);
     MetaDataId connector = 0;
     for (const MessageStatus status : destinations) {
         ConnectorMessage destination = connectorMessage(id, ++connector);
@@ -112,40 +118,40 @@ void TestQueueReading::queuedRowComesBackWhole()
 {
     WriteBatch batch = received(1, "the source's raw");
     ConnectorMessage source = connectorMessage(1, 0);
-    source.sourceMap.insert(QStringLiteral("port"), 6661);
-    source.channelMap.insert(QStringLiteral("whose"), QStringLiteral("the source's"));
-    source.metaData.insert(QStringLiteral("MRN"), QStringLiteral("the source's"));
+    source.sourceMap.insert(u"port"_s, 6661);
+    source.channelMap.insert(u"whose"_s, u"the source's"_s);
+    source.metaData.insert(u"MRN"_s, u"the source's"_s);
     batch.storeSourceMap(source);
     batch.storeMaps(source);
     batch.storeMetaData(source);
     const QByteArray encoded = QByteArray("<HL7Message/>").repeated(1000);
-    batch.storeContent(source, ContentType::Encoded, encoded, QStringLiteral("XML"));
+    batch.storeContent(source, ContentType::Encoded, encoded, u"XML"_s);
     ConnectorMessage queued = connectorMessage(1, 2);
     queued.status = MessageStatus::Queued;
     queued.sendAttempts = 3;
     queued.sendDate = someTime + 10;
     queued.responseDate = someTime + 11;
-    queued.connectorMap.insert(QStringLiteral("k"), QStringLiteral("v"));
-    queued.channelMap.insert(QStringLiteral("whose"), QStringLiteral("its own"));
-    queued.responseMap.insert(QStringLiteral("d1"), QStringLiteral("fine"));
-    queued.metaData.insert(QStringLiteral("MRN"), QStringLiteral("100001"));
-    queued.processingError = QStringLiteral("refused");
-    const Response response{MessageStatus::Queued, {}, QStringLiteral("connection refused"), {}};
+    queued.connectorMap.insert(u"k"_s, u"v"_s);
+    queued.channelMap.insert(u"whose"_s, u"its own"_s);
+    queued.responseMap.insert(u"d1"_s, u"fine"_s);
+    queued.metaData.insert(u"MRN"_s, u"100001"_s);
+    queued.processingError = u"refused"_s;
+    const Response response{MessageStatus::Queued, {}, u"connection refused"_s, {}};
     batch.insertConnectorMessage(queued);
     batch.updateSend(queued);
     batch.storeMaps(queued);
     batch.storeMetaData(queued);
     batch.storeErrors(queued);
-    batch.storeContent(queued, ContentType::Transformed, "<t/>", QStringLiteral("XML"));
-    batch.storeContent(queued, ContentType::Encoded, "its encoded", QStringLiteral("HL7V2"));
+    batch.storeContent(queued, ContentType::Transformed, "<t/>", u"XML"_s);
+    batch.storeContent(queued, ContentType::Encoded, "its encoded", u"HL7V2"_s);
     batch.storeContent(queued, ContentType::Sent, "<properties/>");
-    batch.storeContent(queued, ContentType::Response, response.toStored(), QStringLiteral("HL7V2"));
+    batch.storeContent(queued, ContentType::Response, response.toStored(), u"HL7V2"_s);
     ConnectorMessage other = connectorMessage(1, 1);
     other.status = MessageStatus::Queued;
     batch.insertConnectorMessage(other);
-    batch.storeContent(other, ContentType::Encoded, "another's", QStringLiteral("HL7V2"));
+    batch.storeContent(other, ContentType::Encoded, "another's", u"HL7V2"_s);
     QVERIFY_OK(commit(std::move(batch)));
-    QVERIFY_OK(m_store->saveChannel({channelA, QStringLiteral("ADT in"), 1, "<channel/>"}));
+    QVERIFY_OK(m_store->saveChannel({channelA, u"ADT in"_s, 1, "<channel/>"}));
 
     const Result<std::vector<ConnectorMessage>> rows = m_reader->connectorMessages(queueOf(2));
     QVERIFY_OK(rows);
@@ -154,8 +160,8 @@ void TestQueueReading::queuedRowComesBackWhole()
     QCOMPARE(row.messageId, 1);
     QCOMPARE(row.metaDataId, 2);
     QCOMPARE(row.channelId, channelA);
-    QCOMPARE(row.channelName, QStringLiteral("ADT in"));
-    QCOMPARE(row.connectorName, QStringLiteral("d2"));
+    QCOMPARE(row.channelName, u"ADT in"_s);
+    QCOMPARE(row.connectorName, u"d2"_s);
     QCOMPARE(row.status, MessageStatus::Queued);
     QCOMPARE(row.chainId, 2);
     QCOMPARE(row.orderId, 1);
@@ -163,41 +169,43 @@ void TestQueueReading::queuedRowComesBackWhole()
     QCOMPARE(row.receivedDate, someTime + 2);
     QCOMPARE(row.sendDate, someTime + 10);
     QCOMPARE(row.responseDate, someTime + 11);
-    QVERIFY(row.raw && row.raw->data == encoded && row.raw->dataType == QStringLiteral("XML"));
+    QVERIFY(row.raw && row.raw->data == encoded && row.raw->dataType == u"XML"_s);
     QCOMPARE(row.transformed->data, QByteArray("<t/>"));
     QCOMPARE(row.encoded->data, QByteArray("its encoded"));
-    QCOMPARE(row.encoded->dataType, QStringLiteral("HL7V2"));
+    QCOMPARE(row.encoded->dataType, u"HL7V2"_s);
     QCOMPARE(row.sent->data, QByteArray("<properties/>"));
-    QCOMPARE(row.response->statusMessage, QStringLiteral("connection refused"));
-    QCOMPARE(row.responseDataType, QStringLiteral("HL7V2"));
-    QCOMPARE(row.sourceMap.value(QStringLiteral("port")).toText(), QStringLiteral("6661"));
-    QCOMPARE(row.connectorMap.value(QStringLiteral("k")).toText(), QStringLiteral("v"));
-    QCOMPARE(row.channelMap.value(QStringLiteral("whose")).toText(), QStringLiteral("its own"));
+    QCOMPARE(row.response->statusMessage, u"connection refused"_s);
+    QCOMPARE(row.responseDataType, u"HL7V2"_s);
+    QCOMPARE(row.sourceMap.value(u"port"_s).toText(), u"6661"_s);
+    QCOMPARE(row.connectorMap.value(u"k"_s).toText(), u"v"_s);
+    QCOMPARE(row.channelMap.value(u"whose"_s).toText(), u"its own"_s);
     QCOMPARE(row.responseMap.size(), 1);
-    QCOMPARE(row.metaData.value(QStringLiteral("MRN")).toText(), QStringLiteral("100001"));
-    QCOMPARE(row.processingError, QStringLiteral("refused"));
+    QCOMPARE(row.metaData.value(u"MRN"_s).toText(), u"100001"_s);
+    QCOMPARE(row.processingError, u"refused"_s);
 }
 
 void TestQueueReading::receivedSourceComesBackWhole()
 {
     WriteBatch batch = received(1, "the raw");
     ConnectorMessage source = connectorMessage(1, 0);
-    source.sourceMap.insert(QStringLiteral("port"), 6661);
+    source.sourceMap.insert(u"port"_s, 6661);
     batch.storeSourceMap(source);
     QVERIFY_OK(commit(std::move(batch)));
-    const Result<std::vector<ConnectorMessage>> rows = m_reader->connectorMessages(queueOf(0, MessageStatus::Received));
+    const Result<std::vector<ConnectorMessage>> rows = m_reader->connectorMessages(
+        queueOf(0, MessageStatus::Received));
     QVERIFY_OK(rows);
     QCOMPARE(rows->size(), 1u);
-    QCOMPARE(rows->front().connectorName, QStringLiteral("Source"));
+    QCOMPARE(rows->front().connectorName, u"Source"_s);
     QCOMPARE(rows->front().raw->data, QByteArray("the raw"));
     QVERIFY(!rows->front().encoded);
-    QCOMPARE(rows->front().sourceMap.value(QStringLiteral("port")).toText(), QStringLiteral("6661"));
+    QCOMPARE(rows->front().sourceMap.value(u"port"_s).toText(), u"6661"_s);
 }
 
 void TestQueueReading::pagesGoForward()
 {
     for (MessageId id = 1; id <= 10; ++id)
-        storeMessage(id, MessageStatus::Transformed, {id % 2 ? MessageStatus::Queued : MessageStatus::Sent});
+        storeMessage(id, MessageStatus::Transformed,
+                     {id % 2 ? MessageStatus::Queued : MessageStatus::Sent});
     ConnectorMessageQuery query = queueOf(1);
     query.limit = 2;
     QCOMPARE(idsOf(query), (std::vector<MessageId>{1, 3}));
@@ -216,7 +224,8 @@ void TestQueueReading::pagesGoForward()
 void TestQueueReading::pageEndsWithTheMessageThatIsTooMuch()
 {
     for (MessageId id = 1; id <= 6; ++id)
-        storeMessage(id, MessageStatus::Transformed, {MessageStatus::Queued}, id % 2 ? QByteArray(5000, 'x') : QByteArray());
+        storeMessage(id, MessageStatus::Transformed, {MessageStatus::Queued},
+                     id % 2 ? QByteArray(5000, 'x') : QByteArray());
     ConnectorMessageQuery query = queueOf(1);
     query.maxBytes = 9000;
     QCOMPARE(idsOf(query), (std::vector<MessageId>{1, 2, 3}));
@@ -320,7 +329,9 @@ void TestQueueReading::rowsOfOtherServersAreNotSeen()
     {
         auto connection = SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite);
         QVERIFY_OK(connection);
-        QVERIFY_OK((*connection)->execute("UPDATE d_mm1 SET server_id = 'another' WHERE message_id IN (1, 3, 5)"));
+        QVERIFY_OK(
+            (*connection)
+                ->execute("UPDATE d_mm1 SET server_id = 'another' WHERE message_id IN (1, 3, 5)"));
     }
     QCOMPARE(idsOf(queueOf(0, Received)), (std::vector<MessageId>{2}));
     QCOMPARE(idsOf(queueOf(1)), (std::vector<MessageId>{2, 4}));
@@ -331,11 +342,12 @@ void TestQueueReading::rowsOfOtherServersAreNotSeen()
 
 void TestQueueReading::unknownChannelIsNotFound()
 {
-    const ChannelId unknown = QStringLiteral("unknown");
+    const ChannelId unknown = u"unknown"_s;
     ConnectorMessageQuery query = queueOf(1);
     query.channelId = unknown;
     QCOMPARE(m_reader->connectorMessages(query).error().code, ErrorCode::NotFound);
-    QCOMPARE(m_reader->queueExtent(unknown, 1, MessageStatus::Queued).error().code, ErrorCode::NotFound);
+    QCOMPARE(m_reader->queueExtent(unknown, 1, MessageStatus::Queued).error().code,
+             ErrorCode::NotFound);
     QCOMPARE(m_reader->unfinishedIds(unknown, 0, noEnd, 1).error().code, ErrorCode::NotFound);
     QCOMPARE(m_reader->pendingIds(unknown, 0, noEnd, 1).error().code, ErrorCode::NotFound);
     QCOMPARE(m_reader->highestId(unknown).error().code, ErrorCode::NotFound);

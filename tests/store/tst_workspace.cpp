@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The database as a file: opening it in all conditions, beside a running engine, after kill -9; channels and settings in it.
+// The database as a file: opening it in all conditions, beside a running engine, after kill -9;
+// channels and settings in it.
 
-#include "tests/support/test_main.h"
-#include "engine/store/schema.h"
+#include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
+#include "engine/store/schema.h"
 #include "engine/store/workspace_database.h"
 #include "tests/store/store_samples.h"
+#include "tests/support/test_main.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -40,14 +42,19 @@ private Q_SLOTS:
     void folderRemembersItsDatabase();
 
 private:
-    QString path() const { return m_folder->filePath(QStringLiteral("millrace.db")); }
-    Result<std::unique_ptr<SqlMessageStore>> open(DatabaseAccess access = DatabaseAccess::ReadWrite) const { return SqlMessageStore::open({path(), access}); }
+    QString path() const { return m_folder->filePath(u"millrace.db"_s); }
+    Result<std::unique_ptr<SqlMessageStore>> open(
+        DatabaseAccess access = DatabaseAccess::ReadWrite) const
+    {
+        return SqlMessageStore::open({path(), access});
+    }
     void makeDatabaseWithOneMessage() const;
 
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-// QProcess forks in a way that makes ThreadSanitizer take this process for a forked one, which may start no threads.
+// QProcess forks in a way that makes ThreadSanitizer take this process for a forked one, which may
+// start no threads.
 extern "C" const char *__tsan_default_options()
 {
     return "die_after_fork=0";
@@ -76,9 +83,11 @@ int commitUntilKilled(const QString &path)
         threads.emplace_back([&store] {
             for (;;) {
                 const MessageId id = *store.nextMessageId(channelA);
-                if (!store.commit(received(id, QByteArray::number(id).repeated(300)), Durability::Durable))
+                if (!store.commit(received(id, QByteArray::number(id).repeated(300)),
+                                  Durability::Durable))
                     std::exit(1);
-                std::printf("%lld\n", static_cast<long long>(id)); // one call a line: stdio keeps lines whole
+                std::printf("%lld\n",
+                            static_cast<long long>(id)); // one call a line: stdio keeps lines whole
                 std::fflush(stdout);
             }
         });
@@ -104,23 +113,23 @@ void TestWorkspace::channelsAndSettingsStay()
         SqlMessageStore &store = **opened;
         if (round == 0) {
             QVERIFY(store.channels()->empty());
-            QVERIFY_OK(store.saveChannel({channelA, QStringLiteral("zebra"), 1, "<channel>1</channel>"}));
-            QVERIFY_OK(store.saveChannel({channelB, QStringLiteral("ape"), 1, "<channel>b</channel>"}));
-            QVERIFY_OK(store.saveChannel({channelA, QStringLiteral("zebra"), 2, "<channel>2</channel>"}));
-            QVERIFY_OK(store.saveChannel({QStringLiteral("c"), QStringLiteral("gone"), 1, "<channel/>"}));
-            QVERIFY_OK(store.removeStoredChannel(QStringLiteral("c")));
-            QVERIFY(!store.setting(QStringLiteral("ui"), QStringLiteral("theme"))->has_value());
-            QVERIFY_OK(store.saveSetting(QStringLiteral("ui"), QStringLiteral("theme"), QStringLiteral("light")));
-            QVERIFY_OK(store.saveSetting(QStringLiteral("ui"), QStringLiteral("theme"), QStringLiteral("dark")));
+            QVERIFY_OK(store.saveChannel({channelA, u"zebra"_s, 1, "<channel>1</channel>"}));
+            QVERIFY_OK(store.saveChannel({channelB, u"ape"_s, 1, "<channel>b</channel>"}));
+            QVERIFY_OK(store.saveChannel({channelA, u"zebra"_s, 2, "<channel>2</channel>"}));
+            QVERIFY_OK(store.saveChannel({u"c"_s, u"gone"_s, 1, "<channel/>"}));
+            QVERIFY_OK(store.removeStoredChannel(u"c"_s));
+            QVERIFY(!store.setting(u"ui"_s, u"theme"_s)->has_value());
+            QVERIFY_OK(store.saveSetting(u"ui"_s, u"theme"_s, u"light"_s));
+            QVERIFY_OK(store.saveSetting(u"ui"_s, u"theme"_s, u"dark"_s));
         }
         const Result<std::vector<StoredChannel>> channels = store.channels();
         QVERIFY_OK(channels);
         QCOMPARE(channels->size(), 2u);
-        QCOMPARE((*channels)[0].name, QStringLiteral("ape"));
+        QCOMPARE((*channels)[0].name, u"ape"_s);
         QCOMPARE((*channels)[1].id, channelA);
         QCOMPARE((*channels)[1].revision, 2);
         QCOMPARE((*channels)[1].xml, QByteArray("<channel>2</channel>"));
-        QCOMPARE(**store.setting(QStringLiteral("ui"), QStringLiteral("theme")), QStringLiteral("dark"));
+        QCOMPARE(**store.setting(u"ui"_s, u"theme"_s), u"dark"_s);
     }
 }
 
@@ -130,7 +139,7 @@ void TestWorkspace::serverIdStays()
     for (int round = 0; round < 2; ++round) {
         auto store = open();
         QVERIFY_OK(store);
-        const QString id = (*store)->setting(QStringLiteral("core"), QStringLiteral("server.id"))->value_or(QString());
+        const QString id = (*store)->setting(u"core"_s, u"server.id"_s)->value_or(QString());
         QCOMPARE(id.size(), 36);
         if (round == 0)
             first = id;
@@ -144,9 +153,11 @@ void TestWorkspace::badFileIsRefused_data()
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<ErrorCode>("expected");
     const QByteArray noise = QByteArray("this is no database at all. ").repeated(100);
-    QTest::newRow("no database, written") << DatabaseAccess::ReadWrite << noise << ErrorCode::Corrupt;
+    QTest::newRow("no database, written")
+        << DatabaseAccess::ReadWrite << noise << ErrorCode::Corrupt;
     QTest::newRow("no database, read") << DatabaseAccess::ReadOnly << noise << ErrorCode::Corrupt;
-    QTest::newRow("missing, read") << DatabaseAccess::ReadOnly << QByteArray() << ErrorCode::NotFound;
+    QTest::newRow("missing, read")
+        << DatabaseAccess::ReadOnly << QByteArray() << ErrorCode::NotFound;
 }
 
 void TestWorkspace::badFileIsRefused()
@@ -171,7 +182,9 @@ void TestWorkspace::newerVersionIsRefused()
     {
         auto connection = SqlConnection::open(path(), DatabaseAccess::ReadWrite);
         QVERIFY_OK(connection);
-        QVERIFY_OK((*connection)->execute("UPDATE schema_version SET version = " + QByteArray::number(Schema::currentVersion + 1)));
+        QVERIFY_OK((*connection)
+                       ->execute("UPDATE schema_version SET version = "
+                                 + QByteArray::number(Schema::currentVersion + 1)));
     }
     for (const DatabaseAccess access : {DatabaseAccess::ReadWrite, DatabaseAccess::ReadOnly}) {
         const auto store = open(access);
@@ -189,10 +202,11 @@ void TestWorkspace::newerVersionIsRefused()
 
 void TestWorkspace::folderThatCannotBeWrittenIsRefused()
 {
-    const auto missing = SqlMessageStore::open({m_folder->filePath(QStringLiteral("no/such/folder/millrace.db")), DatabaseAccess::ReadWrite});
+    const auto missing = SqlMessageStore::open(
+        {m_folder->filePath(u"no/such/folder/millrace.db"_s), DatabaseAccess::ReadWrite});
     QVERIFY(!missing);
     QCOMPARE(missing.error().code, ErrorCode::Io);
-    QVERIFY(missing.error().message.contains(QStringLiteral("no/such/folder")));
+    QVERIFY(missing.error().message.contains(u"no/such/folder"_s));
     if (canWriteEverywhere())
         return;
     makeDatabaseWithOneMessage();
@@ -208,7 +222,9 @@ void TestWorkspace::lockedDatabaseIsRefused()
     makeDatabaseWithOneMessage();
     auto connection = SqlConnection::open(path(), DatabaseAccess::ReadWrite);
     QVERIFY_OK(connection);
-    QVERIFY_OK((*connection)->execute("PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; DELETE FROM configuration WHERE name = 'x'; COMMIT"));
+    QVERIFY_OK((*connection)
+                   ->execute("PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; DELETE FROM "
+                             "configuration WHERE name = 'x'; COMMIT"));
     const auto store = open();
     QVERIFY(!store);
     QCOMPARE(store.error().code, ErrorCode::Busy);
@@ -233,7 +249,7 @@ void TestWorkspace::readOnlyBesideAWriter()
     QCOMPARE((*beside)->openChannel(channelB, {}).error().code, ErrorCode::Io);
     QCOMPARE((*beside)->removeChannel(channelA).error().code, ErrorCode::Io);
     QCOMPARE((*beside)->clearStatistics({.channelId = channelA}).error().code, ErrorCode::Io);
-    QCOMPARE((*beside)->saveSetting(QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("c")).error().code, ErrorCode::Io);
+    QCOMPARE((*beside)->saveSetting(u"a"_s, u"b"_s, u"c"_s).error().code, ErrorCode::Io);
 }
 
 void TestWorkspace::readOnlyWithoutAWriter()
@@ -269,7 +285,8 @@ void TestWorkspace::killedProcessLosesNothing()
     std::set<MessageId> acknowledged;
     for (int round = 0; round < 3; ++round) {
         QProcess child;
-        child.start(QCoreApplication::applicationFilePath(), {QStringLiteral("tst_workspace"), QStringLiteral("--commit-until-killed"), path()});
+        child.start(QCoreApplication::applicationFilePath(),
+                    {u"tst_workspace"_s, u"--commit-until-killed"_s, path()});
         QVERIFY(child.waitForStarted());
         QByteArray output;
         while (output.count('\n') < 100 * (round + 1)) {
@@ -291,9 +308,11 @@ void TestWorkspace::killedProcessLosesNothing()
             for (const MessageId id : acknowledged) {
                 const Result<Message> message = reader->load(channelA, id);
                 QVERIFY_OK(message);
-                QCOMPARE(message->connectorMessages[0].raw->data, QByteArray::number(id).repeated(300));
+                QCOMPARE(message->connectorMessages[0].raw->data,
+                         QByteArray::number(id).repeated(300));
             }
-            QCOMPARE((*store)->statistics(channelA).channel.lifetime.received, *reader->count(channelA));
+            QCOMPARE((*store)->statistics(channelA).channel.lifetime.received,
+                     *reader->count(channelA));
         }
     }
 }
@@ -301,23 +320,25 @@ void TestWorkspace::killedProcessLosesNothing()
 void TestWorkspace::folderRemembersItsDatabase()
 {
     const QString folder = m_folder->path();
-    const QString address = QStringLiteral("postgresql://user@db.example/name");
-    const QString withPassword = QStringLiteral("postgresql://user:secret@db.example/name");
+    const QString address = u"postgresql://user@db.example/name"_s;
+    const QString withPassword = u"postgresql://user:secret@db.example/name"_s;
     QCOMPARE(*workspaceDatabase(folder, {}), path()); // SQLite, where nothing else is said
-    QCOMPARE(workspaceDatabase(folder, QStringLiteral("mysql://x/y")).error().code, ErrorCode::Invalid);
+    QCOMPARE(workspaceDatabase(folder, u"mysql://x/y"_s).error().code, ErrorCode::Invalid);
     QCOMPARE(*workspaceDatabase(folder, withPassword), withPassword);
     QVERIFY_OK(saveWorkspaceDatabase(folder, withPassword));
     QCOMPARE(*workspaceDatabase(folder, {}), address); // without the password
     QCOMPARE(*workspaceDatabase(folder, withPassword), withPassword);
-    const Result<QString> other = workspaceDatabase(folder, QStringLiteral("postgresql://user@db.example/other"));
+    const Result<QString> other = workspaceDatabase(folder,
+                                                    u"postgresql://user@db.example/other"_s);
     QVERIFY(!other);
     QVERIFY(other.error().message.contains(address));
 
-    QVERIFY(QFile::remove(m_folder->filePath(QStringLiteral("database"))));
+    QVERIFY(QFile::remove(m_folder->filePath(u"database"_s)));
     QVERIFY_OK(saveWorkspaceDatabase(folder, path())); // SQLite needs no note
     makeDatabaseWithOneMessage();
     QCOMPARE(*workspaceDatabase(folder, {}), path());
-    QCOMPARE(workspaceDatabase(folder, address).error().code, ErrorCode::Invalid); // its messages would be out of sight
+    QCOMPARE(workspaceDatabase(folder, address).error().code,
+             ErrorCode::Invalid); // its messages would be out of sight
 }
 
 int runTest(int argc, char *argv[])

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which rows each storage mode keeps: spec/engine.md section 2 with O1, O2 and O25; seed 000, "Message storage modes".
+// Which rows each storage mode keeps: spec/engine.md section 2 with O1, O2 and O25; seed 000,
+// "Message storage modes".
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "tests/store/store_samples.h"
+#include "tests/support/test_main.h"
 
 #include <QTemporaryDir>
 
@@ -29,18 +31,23 @@ private Q_SLOTS:
 
 namespace {
 
-const ContentType sourceContents[] = {ContentType::Raw, ContentType::ProcessedRaw, ContentType::Transformed, ContentType::Encoded,
+const ContentType sourceContents[] = {ContentType::Raw, ContentType::ProcessedRaw,
+                                      ContentType::Transformed, ContentType::Encoded,
                                       ContentType::Response};
-const ContentType destinationContents[] = {ContentType::Transformed, ContentType::Encoded, ContentType::Sent, ContentType::Response,
-                                           ContentType::ResponseTransformed, ContentType::ProcessedResponse};
+const ContentType destinationContents[] = {ContentType::Transformed,
+                                           ContentType::Encoded,
+                                           ContentType::Sent,
+                                           ContentType::Response,
+                                           ContentType::ResponseTransformed,
+                                           ContentType::ProcessedResponse};
 
 ConnectorMessage filled(MetaDataId connector)
 {
     ConnectorMessage message = connectorMessage(1, connector);
-    const ValueMap map{{QStringLiteral("k"), QStringLiteral("v")}};
+    const ValueMap map{{u"k"_s, u"v"_s}};
     message.sourceMap = message.connectorMap = message.channelMap = message.responseMap = map;
-    message.metaData = {{QStringLiteral("MRN"), QStringLiteral("1")}};
-    message.processingError = message.postprocessorError = message.responseError = QStringLiteral("an error");
+    message.metaData = {{u"MRN"_s, u"1"_s}};
+    message.processingError = message.postprocessorError = message.responseError = u"an error"_s;
     return message;
 }
 
@@ -54,14 +61,16 @@ std::vector<WriteBatch> everything(const StorageSettings &settings)
     receive.insertConnectorMessage(source);
     receive.storeSourceMap(source);
     WriteBatch rest(channelA, settings);
-    source.sourceMap.insert(QStringLiteral("changed"), true);
+    source.sourceMap.insert(u"changed"_s, true);
     rest.storeSourceMap(source);
     for (const ContentType type : sourceContents)
-        rest.storeContent(source, type, type == ContentType::Response ? response : QByteArray("content"));
+        rest.storeContent(source, type,
+                          type == ContentType::Response ? response : QByteArray("content"));
     ConnectorMessage destination = filled(1);
     rest.insertConnectorMessage(destination);
     for (const ContentType type : destinationContents) {
-        const bool isResponse = type == ContentType::Response || type == ContentType::ProcessedResponse;
+        const bool isResponse = type == ContentType::Response
+            || type == ContentType::ProcessedResponse;
         rest.storeContent(destination, type, isResponse ? response : QByteArray("content"));
     }
     for (ConnectorMessage *message : {&source, &destination}) {
@@ -80,15 +89,21 @@ std::vector<WriteBatch> everything(const StorageSettings &settings)
 QStringList contentsOf(const ConnectorMessage &message)
 {
     const std::pair<ContentType, bool> kinds[] = {
-        {ContentType::Raw, message.isSource() && message.raw}, {ContentType::ProcessedRaw, message.processedRaw.has_value()},
-        {ContentType::Transformed, message.transformed.has_value()}, {ContentType::Encoded, message.encoded.has_value()},
-        {ContentType::Sent, message.sent.has_value()}, {ContentType::Response, message.response.has_value()},
+        {ContentType::Raw, message.isSource() && message.raw},
+        {ContentType::ProcessedRaw, message.processedRaw.has_value()},
+        {ContentType::Transformed, message.transformed.has_value()},
+        {ContentType::Encoded, message.encoded.has_value()},
+        {ContentType::Sent, message.sent.has_value()},
+        {ContentType::Response, message.response.has_value()},
         {ContentType::ResponseTransformed, message.responseTransformed.has_value()},
         {ContentType::ProcessedResponse, message.processedResponse.has_value()},
-        {ContentType::ConnectorMap, !message.connectorMap.isEmpty()}, {ContentType::ChannelMap, !message.channelMap.isEmpty()},
-        {ContentType::ResponseMap, !message.responseMap.isEmpty()}, {ContentType::ProcessingError, !message.processingError.isEmpty()},
+        {ContentType::ConnectorMap, !message.connectorMap.isEmpty()},
+        {ContentType::ChannelMap, !message.channelMap.isEmpty()},
+        {ContentType::ResponseMap, !message.responseMap.isEmpty()},
+        {ContentType::ProcessingError, !message.processingError.isEmpty()},
         {ContentType::PostprocessorError, !message.postprocessorError.isEmpty()},
-        {ContentType::ResponseError, !message.responseError.isEmpty()}, {ContentType::SourceMap, !message.sourceMap.isEmpty()},
+        {ContentType::ResponseError, !message.responseError.isEmpty()},
+        {ContentType::SourceMap, !message.sourceMap.isEmpty()},
     };
     QStringList result;
     for (const auto &[type, isThere] : kinds) {
@@ -102,7 +117,9 @@ template<typename Operation>
 int countOf(const WriteBatch &batch)
 {
     return int(std::count_if(batch.operations().begin(), batch.operations().end(),
-                             [](const WriteBatch::Operation &operation) { return std::holds_alternative<Operation>(operation); }));
+                             [](const WriteBatch::Operation &operation) {
+                                 return std::holds_alternative<Operation>(operation);
+                             }));
 }
 
 } // namespace
@@ -113,8 +130,10 @@ void TestWriteBatch::modeKeepsItsRows_data()
     QTest::addColumn<QString>("source");
     QTest::addColumn<QString>("destination");
     QTest::addColumn<bool>("sourceMapFollows"); // the later write of the source map
-    QTest::newRow("development") << StorageMode::Development << "1 2 3 4 6 9 10 11 12 13 14 15" << "3 4 5 6 7 8 9 10 11 12 13 14 15" << true;
-    QTest::newRow("production") << StorageMode::Production << "1 4 6 9 10 11 12 13 14 15" << "4 5 6 9 10 11 12 13 14 15" << true;
+    QTest::newRow("development") << StorageMode::Development << "1 2 3 4 6 9 10 11 12 13 14 15"
+                                 << "3 4 5 6 7 8 9 10 11 12 13 14 15" << true;
+    QTest::newRow("production") << StorageMode::Production << "1 4 6 9 10 11 12 13 14 15"
+                                << "4 5 6 9 10 11 12 13 14 15" << true;
     QTest::newRow("raw") << StorageMode::Raw << "1 12 13 14 15" << "12 13 14 15" << false;
     QTest::newRow("metadata") << StorageMode::Metadata << "12 13 14" << "12 13 14" << false;
 }
@@ -126,10 +145,11 @@ void TestWriteBatch::modeKeepsItsRows()
     QFETCH(QString, destination);
     QFETCH(bool, sourceMapFollows);
     const QTemporaryDir folder;
-    auto opened = SqlMessageStore::open({folder.filePath(QStringLiteral("millrace.db")), DatabaseAccess::ReadWrite});
+    auto opened = SqlMessageStore::open(
+        {folder.filePath(u"millrace.db"_s), DatabaseAccess::ReadWrite});
     QVERIFY_OK(opened);
     SqlMessageStore &store = **opened;
-    QVERIFY_OK(store.openChannel(channelA, {{QStringLiteral("MRN"), MetaDataColumnType::String, {}}}));
+    QVERIFY_OK(store.openChannel(channelA, {{u"MRN"_s, MetaDataColumnType::String, {}}}));
     for (WriteBatch &batch : everything(StorageSettings::forMode(mode)))
         QVERIFY_OK(store.commit(std::move(batch), Durability::Durable));
 
@@ -139,9 +159,9 @@ void TestWriteBatch::modeKeepsItsRows()
     QCOMPARE(loaded->connectorMessages.size(), 2u);
     QCOMPARE(contentsOf(loaded->connectorMessages[0]).join(u' '), source);
     QCOMPARE(contentsOf(loaded->connectorMessages[1]).join(u' '), destination);
-    QCOMPARE(loaded->connectorMessages[0].sourceMap.contains(QStringLiteral("changed")), sourceMapFollows);
+    QCOMPARE(loaded->connectorMessages[0].sourceMap.contains(u"changed"_s), sourceMapFollows);
     for (const ConnectorMessage &message : loaded->connectorMessages)
-        QCOMPARE(message.metaData.value(QStringLiteral("MRN")).toText(), QStringLiteral("1"));
+        QCOMPARE(message.metaData.value(u"MRN"_s).toText(), u"1"_s);
     QCOMPARE(loaded->connectorMessages[1].status, MessageStatus::Sent);
 
     // Removal has no effect in Metadata mode, decision O25: the errors stay.
@@ -157,7 +177,8 @@ void TestWriteBatch::disabledCarriesCountersOnly()
     for (WriteBatch &batch : everything(StorageSettings::forMode(StorageMode::Disabled))) {
         batch.removeContent(1, WriteBatch::RemovalScope::All);
         batch.removeAttachments(1);
-        const int counting = countOf<WriteBatch::InsertConnectorMessage>(batch) + countOf<WriteBatch::UpdateStatus>(batch);
+        const int counting = countOf<WriteBatch::InsertConnectorMessage>(batch)
+            + countOf<WriteBatch::UpdateStatus>(batch);
         QCOMPARE(int(batch.operations().size()), counting);
         QVERIFY(counting > 0);
     }
@@ -169,13 +190,13 @@ void TestWriteBatch::contentIsWrittenOnce()
     ConnectorMessage destination = filled(1);
     batch.storeMaps(destination);
     batch.storeContent(destination, ContentType::Encoded, "first");
-    destination.channelMap.insert(QStringLiteral("k"), QStringLiteral("last"));
+    destination.channelMap.insert(u"k"_s, u"last"_s);
     batch.storeMaps(destination);
-    batch.storeContent(destination, ContentType::Encoded, "last", QStringLiteral("XML"));
+    batch.storeContent(destination, ContentType::Encoded, "last", u"XML"_s);
     QCOMPARE(countOf<WriteBatch::StoreContent>(batch), 4);
     const auto &encoded = std::get<WriteBatch::StoreContent>(batch.operations().back());
     QCOMPARE(encoded.content, QByteArray("last"));
-    QCOMPARE(encoded.dataType, QStringLiteral("XML"));
+    QCOMPARE(encoded.dataType, u"XML"_s);
 
     // What comes after a removal stays after it.
     batch.removeContent(1, WriteBatch::RemovalScope::All);
@@ -203,7 +224,7 @@ void TestWriteBatch::seriesWritesNothingTwice()
 {
     const auto series = std::make_shared<BatchSeries>();
     ConnectorMessage source = connectorMessage(1, 0);
-    source.sourceMap = {{QStringLiteral("k"), QStringLiteral("v")}};
+    source.sourceMap = {{u"k"_s, u"v"_s}};
     WriteBatch receive(channelA, StorageSettings());
     receive.insertConnectorMessage(source);
     receive.storeSourceMap(source);
@@ -223,8 +244,8 @@ void TestWriteBatch::seriesWritesNothingTwice()
     QCOMPARE(processed.operations().size(), 2u);
 
     source.responseMap = source.sourceMap;
-    source.processingError = QStringLiteral("an error");
-    source.channelMap.insert(QStringLiteral("k"), 1);
+    source.processingError = u"an error"_s;
+    source.channelMap.insert(u"k"_s, 1);
     WriteBatch failed(channelA, StorageSettings());
     failed.storeMaps(source);
     failed.storeErrors(source);
@@ -249,7 +270,7 @@ void TestWriteBatch::seriesKnowsOnlyItsRows()
 {
     const auto series = std::make_shared<BatchSeries>();
     ConnectorMessage source = connectorMessage(1, 0);
-    source.channelMap = {{QStringLiteral("k"), QStringLiteral("v")}};
+    source.channelMap = {{u"k"_s, u"v"_s}};
     for (int attempt = 0; attempt < 2; ++attempt) {
         WriteBatch batch(channelA, StorageSettings());
         batch.storeMaps(source);
@@ -264,7 +285,7 @@ void TestWriteBatch::seriesForgetsWhatIsRemoved()
 {
     const auto series = std::make_shared<BatchSeries>();
     ConnectorMessage source = connectorMessage(1, 0);
-    source.channelMap = {{QStringLiteral("k"), QStringLiteral("v")}};
+    source.channelMap = {{u"k"_s, u"v"_s}};
     WriteBatch first(channelA, StorageSettings());
     first.insertConnectorMessage(source);
     first.storeMaps(source);
@@ -282,19 +303,19 @@ void TestWriteBatch::rowIsChangedOnce()
     ConnectorMessage destination = connectorMessage(1, 1), other = connectorMessage(1, 2);
     destination.sendAttempts = 3;
     destination.sendDate = someTime + 1;
-    destination.metaData = {{QStringLiteral("A"), QStringLiteral("first")}, {QStringLiteral("B"), QStringLiteral("kept")}};
+    destination.metaData = {{u"A"_s, u"first"_s}, {u"B"_s, u"kept"_s}};
     WriteBatch batch(channelA, StorageSettings());
     batch.storeMetaData(destination);
     batch.updateSend(other);
     batch.updateSend(destination);
-    destination.metaData = {{QStringLiteral("A"), QStringLiteral("last")}, {QStringLiteral("B"), Value()}};
+    destination.metaData = {{u"A"_s, u"last"_s}, {u"B"_s, Value()}};
     batch.storeMetaData(destination);
     destination.status = MessageStatus::Sent;
     batch.updateStatus(destination, MessageStatus::Received);
     QCOMPARE(batch.operations().size(), 3u);
     const auto &columns = std::get<WriteBatch::StoreMetaData>(batch.operations()[0]).columns;
-    QCOMPARE(columns.value(QStringLiteral("A")).toText(), QStringLiteral("last"));
-    QCOMPARE(columns.value(QStringLiteral("B")).toText(), QStringLiteral("kept"));
+    QCOMPARE(columns.value(u"A"_s).toText(), u"last"_s);
+    QCOMPARE(columns.value(u"B"_s).toText(), u"kept"_s);
     QCOMPARE(std::get<WriteBatch::UpdateSend>(batch.operations()[1]).metaDataId, 2);
     const auto &status = std::get<WriteBatch::UpdateStatus>(batch.operations()[2]);
     QVERIFY(status.send);
@@ -307,7 +328,8 @@ void TestWriteBatch::emptyBatchIsEmpty()
     WriteBatch batch(channelA, StorageSettings());
     QVERIFY(batch.isEmpty());
     batch.storeMetaData(connectorMessage(1, 0)); // has none
-    batch.storeContent(connectorMessage(1, 1), ContentType::Raw, "a destination's Raw is the source's Encoded");
+    batch.storeContent(connectorMessage(1, 1), ContentType::Raw,
+                       "a destination's Raw is the source's Encoded");
     QVERIFY(batch.isEmpty());
     batch.whenCommitted([] {});
     QVERIFY(!batch.isEmpty());

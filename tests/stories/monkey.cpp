@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/stories/monkey.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
 #include "ui/theme/fonts.h"
@@ -29,7 +30,7 @@ namespace {
 const QSize windowSize(1440, 900);
 constexpr double narrowScreen = 1366; // at the scale of the window's texts
 constexpr int trailLength = 40;
-constexpr int patientSteps = 25;  // that a dialog is tried out before it is closed
+constexpr int patientSteps = 25; // that a dialog is tried out before it is closed
 constexpr int patientAnswers = 300;
 constexpr auto answerEvery = std::chrono::milliseconds(2);
 
@@ -40,18 +41,23 @@ bool isEditable(const QWidget *widget)
 
 bool isInteractive(const QWidget *widget)
 {
-    return qobject_cast<const QAbstractButton *>(widget) || qobject_cast<const QLineEdit *>(widget) || qobject_cast<const QAbstractItemView *>(widget)
-        || qobject_cast<const QComboBox *>(widget) || qobject_cast<const QPlainTextEdit *>(widget) || qobject_cast<const QAbstractSpinBox *>(widget)
-        || qobject_cast<const QTabBar *>(widget) || isEditable(widget);
+    return qobject_cast<const QAbstractButton *>(widget) || qobject_cast<const QLineEdit *>(widget)
+        || qobject_cast<const QAbstractItemView *>(widget)
+        || qobject_cast<const QComboBox *>(widget) || qobject_cast<const QPlainTextEdit *>(widget)
+        || qobject_cast<const QAbstractSpinBox *>(widget) || qobject_cast<const QTabBar *>(widget)
+        || isEditable(widget);
 }
 
-// Parts that Qt makes for itself within a widget that has a name; and tabs are called by the one in front.
+// Parts that Qt makes for itself within a widget that has a name; and tabs are called by the one in
+// front.
 bool isPartOfQt(const QWidget *widget)
 {
     const auto *tabs = qobject_cast<const QTabBar *>(widget);
-    return widget->objectName().startsWith(QStringLiteral("qt_")) || qobject_cast<const QHeaderView *>(widget) || (tabs && tabs->count() == 0)
-        || qobject_cast<const QTabBar *>(widget->parentWidget()) || qobject_cast<const QComboBox *>(widget->parentWidget())
-        || qobject_cast<const QComboBox *>(widget->window()->parentWidget()) || qobject_cast<const QAbstractSpinBox *>(widget->parentWidget())
+    return widget->objectName().startsWith(u"qt_"_s) || qobject_cast<const QHeaderView *>(widget)
+        || (tabs && tabs->count() == 0) || qobject_cast<const QTabBar *>(widget->parentWidget())
+        || qobject_cast<const QComboBox *>(widget->parentWidget())
+        || qobject_cast<const QComboBox *>(widget->window()->parentWidget())
+        || qobject_cast<const QAbstractSpinBox *>(widget->parentWidget())
         || qobject_cast<const QAbstractItemView *>(widget->parentWidget());
 }
 
@@ -60,14 +66,16 @@ QString describe(const QWidget *widget)
     QStringList path;
     for (const QWidget *each = widget; each && path.size() < 4; each = each->parentWidget()) {
         if (path.isEmpty() || !each->objectName().isEmpty())
-            path << QStringLiteral("%1#%2").arg(QLatin1String(each->metaObject()->className()), each->objectName());
+            path << u"%1#%2"_s.arg(QLatin1String(each->metaObject()->className()),
+                                   each->objectName());
     }
-    return path.join(QStringLiteral(" in "));
+    return path.join(u" in "_s);
 }
 
 } // namespace
 
-Monkey::Monkey(Workspace &workspace, quint32 seed, const QString &logFile) : m_workspace(workspace), m_random(seed), m_log(logFile)
+Monkey::Monkey(Workspace &workspace, quint32 seed, const QString &logFile)
+    : m_workspace(workspace), m_random(seed), m_log(logFile)
 {
     if (!logFile.isEmpty() && !m_log.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
         qWarning("no log: %s", qPrintable(m_log.errorString()));
@@ -81,7 +89,8 @@ void Monkey::openWindow()
     m_wantsNewWindow = false;
     m_window.reset();
     m_window = std::make_unique<MainWindow>(m_workspace.engine());
-    connect(m_window.get(), &MainWindow::rebuildRequested, this, [this] { m_wantsNewWindow = true; });
+    connect(m_window.get(), &MainWindow::rebuildRequested, this,
+            [this] { m_wantsNewWindow = true; });
     m_window->resize(windowSize);
     m_window->show();
     m_window->activateWindow();
@@ -101,7 +110,7 @@ void Monkey::step()
     m_dragSteps = 0;
     settle();
     if (!m_window->isVisible() || m_wantsNewWindow) {
-        note(QStringLiteral("  a new window"));
+        note(u"  a new window"_s);
         openWindow();
     }
     look();
@@ -124,8 +133,10 @@ void Monkey::act()
         answerModal(modal);
         return;
     }
-    static constexpr Act acts[] = {{20, &Monkey::runCommand}, {40, &Monkey::click},      {18, &Monkey::pressKeys}, {8, &Monkey::typeText},
-                                   {7, &Monkey::goSomewhere}, {4, &Monkey::drag}, {3, &Monkey::sendMessage}};
+    static constexpr Act acts[] = {{20, &Monkey::runCommand}, {40, &Monkey::click},
+                                   {18, &Monkey::pressKeys},  {8, &Monkey::typeText},
+                                   {7, &Monkey::goSomewhere}, {4, &Monkey::drag},
+                                   {3, &Monkey::sendMessage}};
     int left = random(100);
     for (const Act &each : acts) {
         left -= each.weight;
@@ -136,7 +147,8 @@ void Monkey::act()
     }
 }
 
-// --- acts --------------------------------------------------------------------------------------------------------------
+// --- acts
+// --------------------------------------------------------------------------------------------------------------
 
 void Monkey::runCommand()
 {
@@ -146,9 +158,9 @@ void Monkey::runCommand()
             commands << action;
     }
     QAction *command = anyOf(commands);
-    if (command->objectName() == QStringLiteral("file.quit") && chance(80))
+    if (command->objectName() == u"file.quit"_s && chance(80))
         return; // once in a while
-    note(QStringLiteral("command %1").arg(command->objectName()));
+    note(u"command %1"_s.arg(command->objectName()));
     command->trigger();
 }
 
@@ -162,26 +174,38 @@ void Monkey::clickIn(QWidget *window)
 {
     const bool prefersParts = chance(70);
     QWidget *widget = anyWidget(window, [prefersParts](const QWidget *each) {
-        return !prefersParts || isInteractive(each) || qobject_cast<const QAbstractItemView *>(each->parentWidget());
+        return !prefersParts || isInteractive(each)
+            || qobject_cast<const QAbstractItemView *>(each->parentWidget());
     });
     if (!widget)
         return;
     const int kind = random(100);
     const QPoint point = anyPoint(widget);
-    note(QStringLiteral("%1 %2 at %3,%4").arg(kind < 70 ? QStringLiteral("click") : kind < 85 ? QStringLiteral("double click") : QStringLiteral("right click"),
-                                              describe(widget)).arg(point.x()).arg(point.y()));
+    note(u"%1 %2 at %3,%4"_s
+             .arg(kind < 70       ? u"click"_s
+                      : kind < 85 ? u"double click"_s
+                                  : u"right click"_s,
+                  describe(widget))
+             .arg(point.x())
+             .arg(point.y()));
     clickAt(widget, point, kind < 85 ? Qt::LeftButton : Qt::RightButton, kind >= 70 && kind < 85);
 }
 
 void Monkey::pressKeys()
 {
-    static constexpr int plain[] = {Qt::Key_Tab, Qt::Key_Return, Qt::Key_Escape, Qt::Key_Up, Qt::Key_Down, Qt::Key_Left, Qt::Key_Right, Qt::Key_Space,
-                                    Qt::Key_Delete, Qt::Key_Backspace, Qt::Key_F2, Qt::Key_F6, Qt::Key_Home, Qt::Key_End, Qt::Key_PageDown,
-                                    Qt::Key_PageUp, Qt::Key_Menu, Qt::Key_A, Qt::Key_X, Qt::Key_7, Qt::Key_F3};
-    static constexpr int withControl[] = {Qt::Key_Z, Qt::Key_Z, Qt::Key_Y, Qt::Key_S, Qt::Key_A, Qt::Key_C, Qt::Key_V, Qt::Key_X, Qt::Key_K, Qt::Key_F,
-                                          Qt::Key_W, Qt::Key_Tab, Qt::Key_Space, Qt::Key_Down, Qt::Key_Backslash, Qt::Key_D};
+    static constexpr int plain[] = {
+        Qt::Key_Tab,    Qt::Key_Return, Qt::Key_Escape, Qt::Key_Up,     Qt::Key_Down,
+        Qt::Key_Left,   Qt::Key_Right,  Qt::Key_Space,  Qt::Key_Delete, Qt::Key_Backspace,
+        Qt::Key_F2,     Qt::Key_F6,     Qt::Key_Home,   Qt::Key_End,    Qt::Key_PageDown,
+        Qt::Key_PageUp, Qt::Key_Menu,   Qt::Key_A,      Qt::Key_X,      Qt::Key_7,
+        Qt::Key_F3};
+    static constexpr int withControl[] = {
+        Qt::Key_Z,     Qt::Key_Z,    Qt::Key_Y,         Qt::Key_S, Qt::Key_A, Qt::Key_C,
+        Qt::Key_V,     Qt::Key_X,    Qt::Key_K,         Qt::Key_F, Qt::Key_W, Qt::Key_Tab,
+        Qt::Key_Space, Qt::Key_Down, Qt::Key_Backslash, Qt::Key_D};
     const bool control = chance(35);
-    const int key = control ? withControl[random(int(std::size(withControl)))] : plain[random(int(std::size(plain)))];
+    const int key = control ? withControl[random(int(std::size(withControl)))]
+                            : plain[random(int(std::size(plain)))];
     Qt::KeyboardModifiers modifiers = control ? Qt::ControlModifier : Qt::NoModifier;
     if (chance(15))
         modifiers |= Qt::ShiftModifier;
@@ -196,13 +220,24 @@ void Monkey::typeText()
     QWidget *field = anyWidget(m_window.get(), isEditable);
     if (!field)
         return;
-    static const QStringList texts{QStringLiteral("abc"), QStringLiteral("${message.rawData}"), QStringLiteral("65535"), QStringLiteral("-1"),
-                                   QStringLiteral("<a b='c'>&amp;</a>"), QString(300, QLatin1Char('x')), QStringLiteral("state:error id>5 "),
-                                   QStringLiteral("ÄÖÜ 漢字 שלום"), QStringLiteral("if (msg['PID']) {\n  channelMap.put('a', 1);\n}"),
-                                   QStringLiteral("*"), QStringLiteral("[(\\"), QStringLiteral(" "), QStringLiteral("Source\tDestination"),
-                                   QStringLiteral("in/../out"), QStringLiteral("0"), QStringLiteral("99999999999999999999")};
+    static const QStringList texts{u"abc"_s,
+                                   u"${message.rawData}"_s,
+                                   u"65535"_s,
+                                   u"-1"_s,
+                                   u"<a b='c'>&amp;</a>"_s,
+                                   QString(300, QLatin1Char('x')),
+                                   u"state:error id>5 "_s,
+                                   u"ÄÖÜ 漢字 שלום"_s,
+                                   u"if (msg['PID']) {\n  channelMap.put('a', 1);\n}"_s,
+                                   u"*"_s,
+                                   u"[(\\"_s,
+                                   u" "_s,
+                                   u"Source\tDestination"_s,
+                                   u"in/../out"_s,
+                                   u"0"_s,
+                                   u"99999999999999999999"_s};
     const QString text = anyOf(texts);
-    note(QStringLiteral("type \"%1\" into %2").arg(text.left(20), describe(field)));
+    note(u"type \"%1\" into %2"_s.arg(text.left(20), describe(field)));
     clickAt(field, anyPoint(field), Qt::LeftButton);
     if (chance(40))
         pressKey(Qt::Key_A, Qt::ControlModifier);
@@ -213,35 +248,38 @@ void Monkey::typeText()
 
 void Monkey::goSomewhere()
 {
-    static const QStringList ofAll{QStringLiteral("dashboard"), QStringLiteral("start"), QStringLiteral("keys"), QStringLiteral("globalScripts"),
-                                   QStringLiteral("codeTemplates"), QStringLiteral("configurationMap"), QStringLiteral("settings")};
-    static const QList<NavigationTarget> ofChannels{{QStringLiteral("messages"), {}, {}},
-                                         {QStringLiteral("messages"), {}, {}},
-                                         {QStringLiteral("channel"), {}, {QStringLiteral("summary")}},
-                                         {QStringLiteral("channel"), {}, {QStringLiteral("source")}},
-                                         {QStringLiteral("channel"), {}, {QStringLiteral("destinations"), QStringLiteral("1")}},
-                                         {QStringLiteral("channel"), {}, {QStringLiteral("scripts")}},
-                                         {QStringLiteral("steps"), {}, {QStringLiteral("0"), QStringLiteral("transformer"), QStringLiteral("0")}},
-                                         {QStringLiteral("steps"), {}, {QStringLiteral("0"), QStringLiteral("filter")}},
-                                         {QStringLiteral("steps"), {}, {QStringLiteral("1"), QStringLiteral("response")}}};
+    static const QStringList ofAll{u"dashboard"_s,     u"start"_s,         u"keys"_s,
+                                   u"globalScripts"_s, u"codeTemplates"_s, u"configurationMap"_s,
+                                   u"settings"_s};
+    static const QList<NavigationTarget> ofChannels{
+        {u"messages"_s, {}, {}},
+        {u"messages"_s, {}, {}},
+        {u"channel"_s, {}, {u"summary"_s}},
+        {u"channel"_s, {}, {u"source"_s}},
+        {u"channel"_s, {}, {u"destinations"_s, u"1"_s}},
+        {u"channel"_s, {}, {u"scripts"_s}},
+        {u"steps"_s, {}, {u"0"_s, u"transformer"_s, u"0"_s}},
+        {u"steps"_s, {}, {u"0"_s, u"filter"_s}},
+        {u"steps"_s, {}, {u"1"_s, u"response"_s}}};
     const auto channels = m_workspace.engine().channels();
     NavigationTarget place{anyOf(ofAll), {}, {}};
     if (!channels.empty() && chance(80)) {
         place = anyOf(ofChannels);
         place.subject = anyOf(channels).id;
     }
-    note(QStringLiteral("go to %1").arg(place.toString()));
+    note(u"go to %1"_s.arg(place.toString()));
     m_window->navigateTo(place);
 }
 
 void Monkey::drag()
 {
     QWidget *from = anyWidget(m_window.get(), [](const QWidget *each) {
-        return qobject_cast<const QTabBar *>(each) || qobject_cast<const QAbstractItemView *>(each->parentWidget()) || isEditable(each);
+        return qobject_cast<const QTabBar *>(each)
+            || qobject_cast<const QAbstractItemView *>(each->parentWidget()) || isEditable(each);
     });
     if (!from)
         return;
-    note(QStringLiteral("drag from %1").arg(describe(from)));
+    note(u"drag from %1"_s.arg(describe(from)));
     m_dragWindow = from->window()->windowHandle();
     const QPoint start = from->mapTo(from->window(), anyPoint(from));
     m_dragSteps = 4;
@@ -269,12 +307,13 @@ void Monkey::sendMessage()
     if (channels.empty())
         return;
     const ChannelSnapshot &channel = channels[size_t(random(int(channels.size())))];
-    note(QStringLiteral("send to %1").arg(channel.name));
+    note(u"send to %1"_s.arg(channel.name));
     for (int left = 1 + random(5); left > 0; --left)
         m_workspace.engine().send(channel.id, someMessage());
 }
 
-// --- what waits for an answer ------------------------------------------------------------------------------------------
+// --- what waits for an answer
+// ------------------------------------------------------------------------------------------
 
 // A timer of its own each time: one that is being handled does not come again in a loop within.
 void Monkey::armAnswer()
@@ -293,7 +332,8 @@ void Monkey::answer()
     if (QWidget *popup = QApplication::activePopupWidget())
         answerPopup(popup);
     else if (modal && m_answers > patientAnswers)
-        qobject_cast<QDialog *>(modal) ? qobject_cast<QDialog *>(modal)->reject() : void(modal->close());
+        qobject_cast<QDialog *>(modal) ? qobject_cast<QDialog *>(modal)->reject()
+                                       : void(modal->close());
     else if (modal)
         answerModal(modal);
     else if (m_dragSteps > 0 && m_dragWindow)
@@ -315,14 +355,15 @@ void Monkey::answerPopup(QWidget *popup)
         }
         if (!actions.isEmpty()) {
             QAction *chosen = anyOf(actions);
-            note(QStringLiteral("  choose \"%1\"").arg(chosen->text()));
+            note(u"  choose \"%1\""_s.arg(chosen->text()));
             clickAt(menu, menu->actionGeometry(chosen).center(), Qt::LeftButton);
             return;
         }
     }
-    static constexpr int keys[] = {Qt::Key_Escape, Qt::Key_Escape, Qt::Key_Down, Qt::Key_Return, Qt::Key_Up, Qt::Key_A};
+    static constexpr int keys[] = {Qt::Key_Escape, Qt::Key_Escape, Qt::Key_Down,
+                                   Qt::Key_Return, Qt::Key_Up,     Qt::Key_A};
     const int key = keys[random(int(std::size(keys)))];
-    note(QStringLiteral("  key %1 in the popup %2").arg(QKeySequence(key).toString(), describe(popup)));
+    note(u"  key %1 in the popup %2"_s.arg(QKeySequence(key).toString(), describe(popup)));
     if (chance(30))
         clickAt(popup, popup->rect().center(), Qt::LeftButton);
     else if (QWindow *window = popup->windowHandle())
@@ -332,28 +373,29 @@ void Monkey::answerPopup(QWidget *popup)
 void Monkey::answerModal(QWidget *modal)
 {
     if (auto *files = qobject_cast<QFileDialog *>(modal)) {
-        note(QStringLiteral("  close the file dialog"));
+        note(u"  close the file dialog"_s);
         files->reject();
         return;
     }
     if (m_modalSteps > patientSteps + 10) {
-        find(QStringLiteral("A dialog stays: %1").arg(describe(modal)));
+        find(u"A dialog stays: %1"_s.arg(describe(modal)));
         modal->close();
         return;
     }
     if (m_modalSteps > patientSteps || chance(5)) {
-        note(QStringLiteral("  Escape in %1").arg(describe(modal)));
+        note(u"  Escape in %1"_s.arg(describe(modal)));
         pressKey(Qt::Key_Escape);
     } else if (chance(75)) {
         clickIn(modal);
     } else if (QWidget *field = anyWidget(modal, isEditable)) {
-        note(QStringLiteral("  type into %1").arg(describe(field)));
+        note(u"  type into %1"_s.arg(describe(field)));
         clickAt(field, anyPoint(field), Qt::LeftButton);
-        typeKeys(QStringLiteral("a7"));
+        typeKeys(u"a7"_s);
     }
 }
 
-// --- mouse and keyboard --------------------------------------------------------------------------------------------------
+// --- mouse and keyboard
+// --------------------------------------------------------------------------------------------------
 
 void Monkey::clickAt(QWidget *widget, const QPoint &position, Qt::MouseButton button, bool isDouble)
 {
@@ -373,7 +415,7 @@ void Monkey::clickAt(QWidget *widget, const QPoint &position, Qt::MouseButton bu
 
 void Monkey::pressKey(int key, Qt::KeyboardModifiers modifiers)
 {
-    note(QStringLiteral("key %1").arg(QKeySequence(key | int(modifiers)).toString()));
+    note(u"key %1"_s.arg(QKeySequence(key | int(modifiers)).toString()));
     const QPointer<QWindow> window = QGuiApplication::focusWindow();
     if (window)
         QTest::keyPress(window, Qt::Key(key), modifiers);
@@ -387,10 +429,11 @@ void Monkey::typeKeys(const QString &text)
         const QPointer<QWindow> window = QGuiApplication::focusWindow();
         if (!window)
             return;
-        const int key = letter == QLatin1Char('\n') ? int(Qt::Key_Return) : letter == QLatin1Char('\t') ? int(Qt::Key_Tab)
+        const int key = letter == QLatin1Char('\n') ? int(Qt::Key_Return)
+            : letter == QLatin1Char('\t')           ? int(Qt::Key_Tab)
             : letter.unicode() < 128                ? int(letter.toUpper().unicode())
                                                     : int(Qt::Key_unknown);
-        const QString typed = letter == QLatin1Char('\n') ? QStringLiteral("\r") : QString(letter);
+        const QString typed = letter == QLatin1Char('\n') ? u"\r"_s : QString(letter);
         QTest::sendKeyEvent(QTest::Press, window, Qt::Key(key), typed, Qt::NoModifier);
         if (window)
             QTest::sendKeyEvent(QTest::Release, window, Qt::Key(key), typed, Qt::NoModifier);
@@ -411,7 +454,8 @@ QWidget *Monkey::anyWidget(QWidget *window, const std::function<bool(const QWidg
 {
     QList<QWidget *> found;
     for (QWidget *each : window->findChildren<QWidget *>()) {
-        if (each->window() == window && each->isVisible() && each->isEnabled() && filter(each) && !each->visibleRegion().isEmpty())
+        if (each->window() == window && each->isVisible() && each->isEnabled() && filter(each)
+            && !each->visibleRegion().isEmpty())
             found << each;
     }
     return found.isEmpty() ? nullptr : anyOf(found);
@@ -423,10 +467,12 @@ QPoint Monkey::anyPoint(const QWidget *widget)
     // Most lists are short: their rows stand at the top.
     const bool isList = qobject_cast<const QAbstractItemView *>(widget->parentWidget());
     const int height = isList && chance(60) ? std::max(1, seen.height() / 5) : seen.height();
-    return {seen.left() + random(std::max(1, seen.width())), seen.top() + random(std::max(1, height))};
+    return {seen.left() + random(std::max(1, seen.width())),
+            seen.top() + random(std::max(1, height))};
 }
 
-// --- looking around ------------------------------------------------------------------------------------------------------
+// --- looking around
+// ------------------------------------------------------------------------------------------------------
 
 void Monkey::settle()
 {
@@ -434,8 +480,10 @@ void Monkey::settle()
         QCoreApplication::processEvents();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     }
-    // Offscreen there is no window manager that gives the keyboard back when a popup or dialog has closed.
-    if (!QGuiApplication::focusWindow() && m_window->isVisible() && !QApplication::activeModalWidget())
+    // Offscreen there is no window manager that gives the keyboard back when a popup or dialog has
+    // closed.
+    if (!QGuiApplication::focusWindow() && m_window->isVisible()
+        && !QApplication::activeModalWidget())
         m_window->activateWindow();
 }
 
@@ -447,10 +495,12 @@ void Monkey::look()
         const int screen = scaled(narrowScreen, window);
         const int needed = window->layout() ? window->minimumSizeHint().width() : 0;
         if (needed > screen)
-            find(QStringLiteral("Needs %1 of a screen of %2 px: %3").arg(needed).arg(screen).arg(describe(window)));
+            find(u"Needs %1 of a screen of %2 px: %3"_s.arg(needed).arg(screen).arg(
+                describe(window)));
         // A torn-off page keeps the size it had, also where it had that at a larger scale.
-        if (window->objectName() != QLatin1String("pageWindow") && window->width() > std::max(windowSize.width(), screen))
-            find(QStringLiteral("Wider than a screen of %1 px: %2").arg(screen).arg(describe(window)));
+        if (window->objectName() != QLatin1String("pageWindow")
+            && window->width() > std::max(windowSize.width(), screen))
+            find(u"Wider than a screen of %1 px: %2"_s.arg(screen).arg(describe(window)));
         if (m_steps % 5 == 0)
             lookForNames(window);
     }
@@ -459,17 +509,19 @@ void Monkey::look()
 void Monkey::lookForNames(const QWidget *window)
 {
     for (QWidget *widget : window->findChildren<QWidget *>()) {
-        if (!widget->isVisible() || !isInteractive(widget) || widget->focusPolicy() == Qt::NoFocus || isPartOfQt(widget))
+        if (!widget->isVisible() || !isInteractive(widget) || widget->focusPolicy() == Qt::NoFocus
+            || isPartOfQt(widget))
             continue;
         QAccessibleInterface *face = QAccessible::queryAccessibleInterface(widget);
         if (!face || face->text(QAccessible::Name).isEmpty())
-            find(QStringLiteral("No accessible name: %1").arg(describe(widget)));
+            find(u"No accessible name: %1"_s.arg(describe(widget)));
     }
 }
 
 void Monkey::leave()
 {
-    for (QWidget *modal = QApplication::activeModalWidget(); modal; modal = QApplication::activeModalWidget())
+    for (QWidget *modal = QApplication::activeModalWidget(); modal;
+         modal = QApplication::activeModalWidget())
         modal->close();
     while (QWidget *popup = QApplication::activePopupWidget())
         popup->close();
@@ -480,7 +532,7 @@ void Monkey::leave()
 
 void Monkey::note(const QString &what)
 {
-    m_trail << QStringLiteral("%1 %2").arg(m_steps).arg(what);
+    m_trail << u"%1 %2"_s.arg(m_steps).arg(what);
     if (m_trail.size() > trailLength)
         m_trail.removeFirst();
     if (m_log.isOpen())

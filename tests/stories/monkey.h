@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A monkey at the workbench: runs any command, clicks, drags and types anywhere, at random but by a seed, and looks after each
-// step whether the window is still one that people can use. It comes as a real mouse and keyboard do, by the window system's
-// events, so that popups, modal dialogs and focus are as in earnest. Window thread only. Used by tst_monkey.
+// A monkey at the workbench: runs any command, clicks, drags and types anywhere, at random but by a
+// seed, and looks after each step whether the window is still one that people can use. It comes as
+// a real mouse and keyboard do, by the window system's events, so that popups, modal dialogs and
+// focus are as in earnest. Window thread only. Used by tst_monkey.
 
 #include "tests/ui/workspace_fixture.h"
 #include "ui/shell/main_window.h"
@@ -27,7 +28,8 @@ public:
     Monkey(Workspace &workspace, quint32 seed, const QString &logFile);
     ~Monkey() override;
 
-    // One random act and what comes of it: menus that open and dialogs that wait meanwhile are answered at random too.
+    // One random act and what comes of it: menus that open and dialogs that wait meanwhile are
+    // answered at random too.
     void step();
     // Leaves as a person does who does not want to keep anything.
     void leave();
@@ -58,7 +60,8 @@ private:
     void answerPopup(QWidget *popup);
     void answerModal(QWidget *modal);
     void clickIn(QWidget *window);
-    void clickAt(QWidget *widget, const QPoint &position, Qt::MouseButton button, bool isDouble = false);
+    void clickAt(QWidget *widget, const QPoint &position, Qt::MouseButton button,
+                 bool isDouble = false);
     void pressKey(int key, Qt::KeyboardModifiers modifiers = {});
     void typeKeys(const QString &text);
     void continueDrag();
@@ -74,7 +77,10 @@ private:
     int random(int bound) { return int(m_random.bounded(bound)); }
     bool chance(int percent) { return random(100) < percent; }
     template<typename List>
-    auto anyOf(const List &list) { return list[random(int(list.size()))]; }
+    auto anyOf(const List &list)
+    {
+        return list[random(int(list.size()))];
+    }
     void note(const QString &what);
     void find(const QString &finding);
 
@@ -84,8 +90,8 @@ private:
     std::unique_ptr<MainWindow> m_window;
     bool m_wantsNewWindow = false;
     bool m_acts = false;
-    int m_answers = 0;         // in this step
-    int m_dragSteps = 0;       // still to come
+    int m_answers = 0; // in this step
+    int m_dragSteps = 0; // still to come
     QPointer<QWindow> m_dragWindow;
     QPointer<QWidget> m_modal; // the one that waits, and for how many steps
     int m_modalSteps = 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/stories/simulated_user.h"
 
+#include "engine/base/literals.h"
 #include "tests/ui/drop.h"
 #include "ui/shell/page_area.h"
 #include "ui/widgets/link_button.h"
@@ -49,7 +50,8 @@ void bringIntoView(QWidget *widget)
 // Small boxes with a text beside them are clicked at the box.
 QPoint clickPoint(const QWidget *widget)
 {
-    const bool isBox = qobject_cast<const QCheckBox *>(widget) || qobject_cast<const QRadioButton *>(widget);
+    const bool isBox = qobject_cast<const QCheckBox *>(widget)
+        || qobject_cast<const QRadioButton *>(widget);
     return isBox ? QPoint(8, widget->height() / 2) : widget->rect().center();
 }
 
@@ -58,13 +60,13 @@ QPoint clickPoint(const QWidget *widget)
 SimulatedUser::SimulatedUser(Engine &engine)
 {
     if (keepsScreens())
-        QSettings().setValue(QStringLiteral("theme"), qEnvironmentVariable("MILLRACE_THEME", QStringLiteral("light")));
+        QSettings().setValue(u"theme"_s, qEnvironmentVariable("MILLRACE_THEME", u"light"_s));
     m_window = std::make_unique<MainWindow>(engine);
     m_window->resize(1440, 900);
     m_window->show();
     m_window->activateWindow();
     if (!QTest::qWaitForWindowActive(m_window.get(), patienceMs))
-        failed(QStringLiteral("the window does not come up"));
+        failed(u"the window does not come up"_s);
 }
 
 SimulatedUser::~SimulatedUser() = default;
@@ -77,20 +79,22 @@ Page *SimulatedUser::page() const
 bool SimulatedUser::leave()
 {
     m_window->close();
-    return !m_window->isVisible() || failed(QStringLiteral("the window stays"));
+    return !m_window->isVisible() || failed(u"the window stays"_s);
 }
 
 bool SimulatedUser::waitFor(const QString &what, const std::function<bool()> &isSo)
 {
-    return QTest::qWaitFor(isSo, patienceMs) || failed(QStringLiteral("waited in vain for: %1").arg(what));
+    return QTest::qWaitFor(isSo, patienceMs) || failed(u"waited in vain for: %1"_s.arg(what));
 }
 
-QModelIndex SimulatedUser::row(const QAbstractItemView *view, const QString &text, Qt::MatchFlag match)
+QModelIndex SimulatedUser::row(const QAbstractItemView *view, const QString &text,
+                               Qt::MatchFlag match)
 {
     if (!view || !view->model())
         return {};
     const QAbstractItemModel *model = view->model();
-    const QModelIndexList found = model->match(model->index(0, 0), Qt::DisplayRole, text, 1, match | Qt::MatchCaseSensitive | Qt::MatchRecursive);
+    const QModelIndexList found = model->match(model->index(0, 0), Qt::DisplayRole, text, 1,
+                                               match | Qt::MatchCaseSensitive | Qt::MatchRecursive);
     return found.value(0);
 }
 
@@ -118,12 +122,13 @@ bool SimulatedUser::click(QWidget *widget)
 bool SimulatedUser::clickItem(QAbstractItemView *view, const QModelIndex &index)
 {
     if (!view || !index.isValid())
-        return failed(QStringLiteral("no such row"));
+        return failed(u"no such row"_s);
     view->scrollTo(index);
     const QRect cell = view->visualRect(index);
     if (!cell.isValid())
-        return failed(QStringLiteral("the row is out of sight"));
-    QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, cell.intersected(view->viewport()->rect()).center());
+        return failed(u"the row is out of sight"_s);
+    QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
+                      cell.intersected(view->viewport()->rect()).center());
     return true;
 }
 
@@ -133,10 +138,11 @@ bool SimulatedUser::clickTab(const char *tabBar, const QString &text)
     for (int tab = 0; tabs && tab < tabs->count(); ++tab) {
         if (tabs->tabText(tab) != text)
             continue;
-        QTest::mouseClick(tabs, Qt::LeftButton, {}, QPoint(tabs->tabRect(tab).left() + 12, tabs->tabRect(tab).center().y()));
-        return tabs->currentIndex() == tab || failed(QStringLiteral("the tab %1 does not come").arg(text));
+        QTest::mouseClick(tabs, Qt::LeftButton, {},
+                          QPoint(tabs->tabRect(tab).left() + 12, tabs->tabRect(tab).center().y()));
+        return tabs->currentIndex() == tab || failed(u"the tab %1 does not come"_s.arg(text));
     }
-    return failed(QStringLiteral("no tab %1").arg(text));
+    return failed(u"no tab %1"_s.arg(text));
 }
 
 bool SimulatedUser::clickLink(const QString &text)
@@ -154,11 +160,12 @@ bool SimulatedUser::clickLink(const QString &text)
 bool SimulatedUser::clickSegment(const char *segments, const QString &text)
 {
     auto *whole = see(segments);
-    for (QAbstractButton *segment : whole ? whole->findChildren<QAbstractButton *>() : QList<QAbstractButton *>()) {
-        if (segment->isVisible() && segment->text().section(QStringLiteral("  "), 0, 0) == text)
+    for (QAbstractButton *segment :
+         whole ? whole->findChildren<QAbstractButton *>() : QList<QAbstractButton *>()) {
+        if (segment->isVisible() && segment->text().section(u"  "_s, 0, 0) == text)
             return click(segment);
     }
-    return failed(QStringLiteral("no segment %1").arg(text));
+    return failed(u"no segment %1"_s.arg(text));
 }
 
 bool SimulatedUser::choose(const char *comboBox, const QString &text)
@@ -166,12 +173,14 @@ bool SimulatedUser::choose(const char *comboBox, const QString &text)
     auto *box = see<QComboBox>(comboBox);
     const int row = box ? box->findText(text) : -1;
     if (row < 0)
-        return failed(QStringLiteral("%1 does not offer %2").arg(QLatin1String(comboBox), text));
+        return failed(u"%1 does not offer %2"_s.arg(QLatin1String(comboBox), text));
     bringIntoView(box);
     comeBack();
-    QTest::mouseClick(box, Qt::LeftButton, {}, QPoint(box->width() - 8, box->height() / 2)); // its arrow
+    QTest::mouseClick(box, Qt::LeftButton, {},
+                      QPoint(box->width() - 8, box->height() / 2)); // its arrow
     QPointer<QAbstractItemView> list = box->view();
-    if (!waitFor(QStringLiteral("the list of %1").arg(QLatin1String(comboBox)), [&] { return list->isVisible(); }))
+    if (!waitFor(u"the list of %1"_s.arg(QLatin1String(comboBox)),
+                 [&] { return list->isVisible(); }))
         return false;
     while (list->currentIndex().row() != row)
         QTest::keyClick(list, list->currentIndex().row() < row ? Qt::Key_Down : Qt::Key_Up);
@@ -205,7 +214,8 @@ bool SimulatedUser::chooseFromMenu(const char *button, const QStringList &path)
     });
     hand.start(handMs);
     click(opener);
-    const bool isDone = waitFor(path.join(QStringLiteral(" > ")), [&] { return left.isEmpty() && !QApplication::activePopupWidget(); });
+    const bool isDone = waitFor(
+        path.join(u" > "_s), [&] { return left.isEmpty() && !QApplication::activePopupWidget(); });
     comeBack();
     return isDone;
 }
@@ -215,7 +225,8 @@ bool SimulatedUser::write(const char *field, const QString &text)
     QWidget *widget = see(field);
     if (!click(widget))
         return false;
-    if (!waitFor(QStringLiteral("the focus of %1").arg(QLatin1String(field)), [&] { return widget->hasFocus(); }))
+    if (!waitFor(u"the focus of %1"_s.arg(QLatin1String(field)),
+                 [&] { return widget->hasFocus(); }))
         return false;
     press(Qt::Key_A, Qt::ControlModifier);
     type(text);
@@ -225,7 +236,8 @@ bool SimulatedUser::write(const char *field, const QString &text)
 void SimulatedUser::type(const QString &text)
 {
     for (const QChar &letter : text) // the focus moves: the first letter in a cell opens its editor
-        letter == QLatin1Char('\n') ? QTest::keyClick(focus(), Qt::Key_Return) : QTest::keyClicks(focus(), QString(letter));
+        letter == QLatin1Char('\n') ? QTest::keyClick(focus(), Qt::Key_Return)
+                                    : QTest::keyClicks(focus(), QString(letter));
 }
 
 void SimulatedUser::press(int key, Qt::KeyboardModifiers modifiers)
@@ -233,13 +245,16 @@ void SimulatedUser::press(int key, Qt::KeyboardModifiers modifiers)
     QTest::keyClick(focus(), Qt::Key(key), modifiers);
 }
 
-bool SimulatedUser::drag(QAbstractItemView *from, const QModelIndex &index, QWidget *onto, const QPoint &at)
+bool SimulatedUser::drag(QAbstractItemView *from, const QModelIndex &index, QWidget *onto,
+                         const QPoint &at)
 {
     if (!onto || !clickItem(from, index))
         return false;
     const std::unique_ptr<QMimeData> data(from->model()->mimeData({index}));
-    const Qt::DropAction action = onto == from->viewport() ? from->defaultDropAction() : Qt::CopyAction;
-    return data && (drop(onto, at, *data, action) || failed(QStringLiteral("what was dragged is not taken there")));
+    const Qt::DropAction action = onto == from->viewport() ? from->defaultDropAction()
+                                                           : Qt::CopyAction;
+    return data
+        && (drop(onto, at, *data, action) || failed(u"what was dragged is not taken there"_s));
 }
 
 QWidget *SimulatedUser::focus() const

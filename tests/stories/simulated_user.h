@@ -2,8 +2,8 @@
 #pragma once
 
 #include "tests/ui/screens.h"
-#include "ui/shell/main_window.h"
 #include "ui/core/page.h"
+#include "ui/shell/main_window.h"
 
 #include <QAbstractItemView>
 #include <QPointer>
@@ -52,7 +52,8 @@ public:
     }
     static bool waitFor(const QString &what, const std::function<bool()> &isSo);
     /// Returns the row, at any depth, with `text` in its first column.
-    static QModelIndex row(const QAbstractItemView *view, const QString &text, Qt::MatchFlag match = Qt::MatchExactly);
+    static QModelIndex row(const QAbstractItemView *view, const QString &text,
+                           Qt::MatchFlag match = Qt::MatchExactly);
     QString cell(const char *view, const QString &row, const QString &heading) const;
 
     bool click(QWidget *widget);

@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Every screen in {light, dark} × {100 %, 200 %} × {empty, typical, overfull, error}. Always: no text is cut and no page makes
-// the window grow. Where MILLRACE_SCREENSHOTS names a folder, each screen is kept there, and a sheet of all its variants.
+// Every screen in {light, dark} × {100 %, 200 %} × {empty, typical, overfull, error}. Always: no
+// text is cut and no page makes the window grow. Where MILLRACE_SCREENSHOTS names a folder, each
+// screen is kept there, and a sheet of all its variants.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/cut_texts.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/commands/channel_template.h"
+#include "ui/core/command_registry.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/step_edits.h"
-#include "ui/shell/main_window.h"
 #include "ui/messages/browser/message_browser.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/core/command_registry.h"
+#include "ui/messages/viewer/message_panes.h"
 #include "ui/shell/locator.h"
+#include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
-#include "ui/commands/channel_template.h"
 
 #include <QDialog>
 #include <QDir>
@@ -28,10 +30,11 @@ using namespace millrace::ui::test;
 
 namespace {
 
-const QStringList themes{QStringLiteral("light"), QStringLiteral("dark")};
-const QStringList states{QStringLiteral("empty"), QStringLiteral("typical"), QStringLiteral("overfull"), QStringLiteral("error")};
+const QStringList themes{u"light"_s, u"dark"_s};
+const QStringList states{u"empty"_s, u"typical"_s, u"overfull"_s, u"error"_s};
 const QList<int> scales{100, 200};
-const QString longName = QStringLiteral("Admissions, discharges and transfers of St. Elsewhere's cardiology ward to the regional exchange");
+const QString longName = u"Admissions, discharges and transfers of St. Elsewhere's "
+                         "cardiology ward to the regional exchange"_s;
 
 QString folder()
 {
@@ -40,14 +43,15 @@ QString folder()
 
 QString fileName(const QString &screen, const QString &theme, int scale, const QString &state)
 {
-    return QDir(folder()).filePath(QStringLiteral("%1-%2-%3-%4.png").arg(screen, state, theme).arg(scale));
+    return QDir(folder()).filePath(u"%1-%2-%3-%4.png"_s.arg(screen, state, theme).arg(scale));
 }
 
 QByteArray uniqueMessage(int number)
 {
     const QByteArray digits = QByteArray::number(number);
-    return "MSH|^~\\&|LAB|WARD|HIS|MAIN|20260301120000||ADT^A01^ADT_A01|MSG" + digits + "|P|2.5\rEVN|A01|20260301120000\rPID|1||" + digits
-        + "^^^MAIN^MR||SYNTHETIC^PATIENT" + digits + "^M||19700101|F\rPV1|1|I|W^101^A\r";
+    return "MSH|^~\\&|LAB|WARD|HIS|MAIN|20260301120000||ADT^A01^ADT_A01|MSG" + digits
+        + "|P|2.5\rEVN|A01|20260301120000\rPID|1||" + digits + "^^^MAIN^MR||SYNTHETIC^PATIENT"
+        + digits + "^M||19700101|F\rPV1|1|I|W^101^A\r";
 }
 
 } // namespace
@@ -95,8 +99,11 @@ void tst_ContactSheet::screens_data()
     for (const QString &theme : themes) {
         for (const int scale : scales) {
             for (const QString &state : states) {
-                if (!folder().isEmpty() || (theme == themes.front() && (scale == 100 || state == QLatin1String("overfull"))))
-                    QTest::addRow("%s-%d-%s", qPrintable(theme), scale, qPrintable(state)) << theme << scale << state;
+                if (!folder().isEmpty()
+                    || (theme == themes.front()
+                        && (scale == 100 || state == QLatin1String("overfull"))))
+                    QTest::addRow("%s-%d-%s", qPrintable(theme), scale, qPrintable(state))
+                        << theme << scale << state;
             }
         }
     }
@@ -112,9 +119,9 @@ void tst_ContactSheet::screens()
     m_workspace = std::make_unique<Workspace>();
     open(theme, scale);
     if (state == QLatin1String("empty")) {
-        look(QStringLiteral("start"));
-        m_window->navigateTo({QStringLiteral("dashboard"), {}, {}});
-        look(QStringLiteral("dashboard-without-channels"));
+        look(u"start"_s);
+        m_window->navigateTo({u"dashboard"_s, {}, {}});
+        look(u"dashboard-without-channels"_s);
     }
     goThrough(fill(state));
     m_window.reset();
@@ -126,8 +133,8 @@ void tst_ContactSheet::open(const QString &theme, int scale)
 {
     m_theme = theme;
     m_scale = scale;
-    QSettings().setValue(QStringLiteral("theme"), theme);
-    QSettings().setValue(QStringLiteral("scale"), scale);
+    QSettings().setValue(u"theme"_s, theme);
+    QSettings().setValue(u"scale"_s, scale);
     m_window = std::make_unique<MainWindow>(m_workspace->engine());
     m_window->resize(QSize(1440, 900) * scale / 100);
     m_window->show();
@@ -135,7 +142,8 @@ void tst_ContactSheet::open(const QString &theme, int scale)
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
 }
 
-// --- what is in the workspace ------------------------------------------------------------------------------------------------
+// --- what is in the workspace
+// ------------------------------------------------------------------------------------------------
 
 ChannelId tst_ContactSheet::import(const QByteArray &xml)
 {
@@ -153,7 +161,7 @@ ChannelId tst_ContactSheet::fill(const QString &state)
         return makeOverfull();
     if (state == QLatin1String("error"))
         return makeFaulty();
-    return import(fillTemplate(channelTemplates().back(), {QStringLiteral("New channel"), 0, {}}));
+    return import(fillTemplate(channelTemplates().back(), {u"New channel"_s, 0, {}}));
 }
 
 void tst_ContactSheet::change(const ChannelId &id, const std::function<void(PropertyTree &)> &edit)
@@ -180,20 +188,28 @@ ChannelId tst_ContactSheet::makeTypical()
 {
     Engine &engine = m_workspace->engine();
     const ChannelId id = import(exampleChannel(freePort()));
-    const ChannelId waiting = import(fillTemplate(channelTemplates()[2], {QStringLiteral("Night export"), 0, QStringLiteral("/proc/nowhere")}));
+    const ChannelId waiting = import(
+        fillTemplate(channelTemplates()[2], {u"Night export"_s, 0, u"/proc/nowhere"_s}));
     [&] {
         QVERIFY(await(engine.deploy(id)).ok());
-        QVERIFY(await(engine.saveChannelGroups({{QStringLiteral("g1"), QStringLiteral("Wards"), QStringLiteral("All wards"), 1, {id}}})).ok());
-        QVERIFY(await(engine.saveChannelTags({{QStringLiteral("t1"), QStringLiteral("adt"), {30, 120, 200}, {id, waiting}}})).ok());
-        QVERIFY(await(engine.saveConfigurationMap({{QStringLiteral("host"), QStringLiteral("lab.test"), QStringLiteral("The laboratory's server")},
-                                                   {QStringLiteral("port"), QStringLiteral("6661"), {}}})).ok());
+        QVERIFY(
+            await(engine.saveChannelGroups({{u"g1"_s, u"Wards"_s, u"All wards"_s, 1, {id}}})).ok());
+        QVERIFY(await(engine.saveChannelTags({{u"t1"_s, u"adt"_s, {30, 120, 200}, {id, waiting}}}))
+                    .ok());
+        QVERIFY(await(engine.saveConfigurationMap(
+                          {{u"host"_s, u"lab.test"_s, u"The laboratory's server"_s},
+                           {u"port"_s, u"6661"_s, {}}}))
+                    .ok());
         CodeTemplate date;
-        date.id = QStringLiteral("c1");
-        date.name = QStringLiteral("toIso");
-        date.code = "/**\n * An HL7 date as ISO has it.\n */\nfunction toIso(date) {\n    return date.substr(0, 4) + '-' + date.substr(4, 2);\n}\n";
-        QVERIFY(await(engine.saveCodeTemplateLibraries({{QStringLiteral("l1"), QStringLiteral("Dates"), QStringLiteral("Dates of HL7"), 1, true, {}, {}, {date}}})).ok());
+        date.id = u"c1"_s;
+        date.name = u"toIso"_s;
+        date.code = "/**\n * An HL7 date as ISO has it.\n */\nfunction toIso(date) {\n    return "
+                    "date.substr(0, 4) + '-' + date.substr(4, 2);\n}\n";
+        QVERIFY(await(engine.saveCodeTemplateLibraries(
+                          {{u"l1"_s, u"Dates"_s, u"Dates of HL7"_s, 1, true, {}, {}, {date}}}))
+                    .ok());
         ChannelScripts scripts = engine.globalScripts();
-        scripts.deploy = QStringLiteral("globalMap.put('started', new Date().getTime());\nreturn;");
+        scripts.deploy = u"globalMap.put('started', new Date().getTime());\nreturn;"_s;
         QVERIFY(await(engine.saveGlobalScripts(scripts)).ok());
         for (const SampleMessage &sample : sampleMessages()) {
             RawMessage message;
@@ -215,46 +231,67 @@ ChannelId tst_ContactSheet::makeOverfull()
     std::vector<ChannelId> all{id};
     std::vector<ChannelTag> tags;
     for (int number = 1; number <= 40; ++number)
-        all.push_back(import(fillTemplate(channelTemplates().back(), {QStringLiteral("%1 %2").arg(longName).arg(number), 0, {}})));
+        all.push_back(import(fillTemplate(channelTemplates().back(),
+                                          {u"%1 %2"_s.arg(longName).arg(number), 0, {}})));
     for (int number = 1; number <= 14; ++number)
-        tags.push_back({QStringLiteral("t%1").arg(number), QStringLiteral("a tag with a long name %1").arg(number), {number * 15, 90, 200 - number * 10}, {all.begin(), all.end()}});
+        tags.push_back({u"t%1"_s.arg(number),
+                        u"a tag with a long name %1"_s.arg(number),
+                        {number * 15, 90, 200 - number * 10},
+                        {all.begin(), all.end()}});
     change(id, [&](PropertyTree &document) {
         document.set("name", longName.toUtf8());
         const std::vector<ConnectorTypeInfo> types = engine.connectorTypes();
         for (int number = 1; number <= 40; ++number) {
             const ConnectorTypeInfo &type = types[size_t(number) % types.size()];
             if (type.mode == ConnectorMode::Destination)
-                addDestination(document, QStringLiteral("%1 %2").arg(longName).arg(number), type);
+                addDestination(document, u"%1 %2"_s.arg(longName).arg(number), type);
         }
         std::vector<PropertyTree> steps;
         for (int number = 1; number <= 60; ++number) {
             PropertyTree step = newStep(StepKind::JavaScript, StepPart::Transformer);
-            step.set("name", QStringLiteral("%1 %2").arg(longName).arg(number).toUtf8());
-            step.set("script", QByteArray("var value = msg['PID']['PID.5']['PID.5.1'].toString().replace(/[^A-Z]/g, '').substring(0, 20);\n").repeated(200));
+            step.set("name", u"%1 %2"_s.arg(longName).arg(number).toUtf8());
+            step.set("script",
+                     QByteArray(
+                         "var value = msg['PID']['PID.5']['PID.5.1'].toString().replace(/[^A-Z]/g, "
+                         "'').substring(0, 20);\n")
+                         .repeated(200));
             steps.push_back(step);
         }
         insertSteps(document, {}, {0}, steps);
-        setMetaDataColumns(document, {{QStringLiteral("A_VERY_LONG_COLUMN_NAME_INDEED"), MetaDataColumnType::String, QStringLiteral("a_variable_with_a_long_name")},
-                                      {QStringLiteral("AGE"), MetaDataColumnType::Number, QStringLiteral("age")}});
+        setMetaDataColumns(document,
+                           {{u"A_VERY_LONG_COLUMN_NAME_INDEED"_s, MetaDataColumnType::String,
+                             u"a_variable_with_a_long_name"_s},
+                            {u"AGE"_s, MetaDataColumnType::Number, u"age"_s}});
         setDependencies(document, {all.begin() + 1, all.begin() + 12});
     });
     [&] {
         QVERIFY(await(engine.saveChannelTags(tags)).ok());
         std::vector<ChannelGroup> groups;
         for (size_t number = 0; number < 10; ++number)
-            groups.push_back({QStringLiteral("g%1").arg(number), QStringLiteral("%1 %2").arg(longName).arg(number), longName, 1, {all[number * 4], all[number * 4 + 1]}});
+            groups.push_back({u"g%1"_s.arg(number),
+                              u"%1 %2"_s.arg(longName).arg(number),
+                              longName,
+                              1,
+                              {all[number * 4], all[number * 4 + 1]}});
         QVERIFY(await(engine.saveChannelGroups(groups)).ok());
         ConfigurationMap map;
         for (int number = 0; number < 200; ++number)
-            map.push_back({QStringLiteral("a.key.with.many.parts.%1").arg(number), longName, longName});
+            map.push_back({u"a.key.with.many.parts.%1"_s.arg(number), longName, longName});
         QVERIFY(await(engine.saveConfigurationMap(map)).ok());
         std::vector<CodeTemplateLibrary> libraries;
         for (int number = 0; number < 20; ++number) {
             CodeTemplate code;
-            code.id = QStringLiteral("c%1").arg(number);
-            code.name = QStringLiteral("aFunctionWithAVeryLongNameThatSaysWhatItDoes%1").arg(number);
+            code.id = u"c%1"_s.arg(number);
+            code.name = u"aFunctionWithAVeryLongNameThatSaysWhatItDoes%1"_s.arg(number);
             code.code = "function f" + QByteArray::number(number) + "(a) {\n    return a;\n}\n";
-            libraries.push_back({QStringLiteral("l%1").arg(number), QStringLiteral("%1 %2").arg(longName).arg(number), longName, 1, true, {}, {}, {code}});
+            libraries.push_back({u"l%1"_s.arg(number),
+                                 u"%1 %2"_s.arg(longName).arg(number),
+                                 longName,
+                                 1,
+                                 true,
+                                 {},
+                                 {},
+                                 {code}});
         }
         QVERIFY(await(engine.saveCodeTemplateLibraries(libraries)).ok());
     }();
@@ -268,7 +305,9 @@ ChannelId tst_ContactSheet::makeFaulty()
     change(id, [](PropertyTree &document) {
         PropertyTree step = newStep(StepKind::JavaScript, StepPart::Transformer);
         step.set("name", "Ward");
-        step.set("script", "if (msg['PID']['PID.3']['PID.3.1'] != '')\n    throw new Error('no ward for this patient');\n");
+        step.set("script",
+                 "if (msg['PID']['PID.3']['PID.3.1'] != '')\n    throw new Error('no ward for this "
+                 "patient');\n");
         insertSteps(document, {}, {0}, {step});
     });
     [&] {
@@ -276,7 +315,8 @@ ChannelId tst_ContactSheet::makeFaulty()
         send(id, 12);
         change(id, [](PropertyTree &document) {
             document.set("deployScript", "var a = ;\n");
-            connectorElement(document, sourceMetaDataId)->set("properties/listenerConnectorProperties/port", "70100");
+            connectorElement(document, sourceMetaDataId)
+                ->set("properties/listenerConnectorProperties/port", "70100");
             PropertyTree *step = stepElement(document, {}, {0});
             step->set("script", "var ward = msg['PV1'['PV1.3'];\n");
         });
@@ -285,7 +325,8 @@ ChannelId tst_ContactSheet::makeFaulty()
     return id;
 }
 
-// --- the screens -------------------------------------------------------------------------------------------------------------
+// --- the screens
+// -------------------------------------------------------------------------------------------------------------
 
 void tst_ContactSheet::goThrough(const ChannelId &channel)
 {
@@ -297,21 +338,21 @@ void tst_ContactSheet::goThrough(const ChannelId &channel)
 
 void tst_ContactSheet::showPages(const ChannelId &channel)
 {
-    const QString channelPage = QStringLiteral("channel");
-    const QString stepsPage = QStringLiteral("steps");
+    const QString channelPage = u"channel"_s;
+    const QString stepsPage = u"steps"_s;
     const std::pair<const char *, NavigationTarget> places[] = {
-        {"dashboard", {QStringLiteral("dashboard"), {}, {channel}}},
-        {"summary", {channelPage, channel, {QStringLiteral("summary")}}},
-        {"source", {channelPage, channel, {QStringLiteral("source")}}},
-        {"destinations", {channelPage, channel, {QStringLiteral("destinations"), QStringLiteral("1")}}},
-        {"channel-scripts", {channelPage, channel, {QStringLiteral("scripts"), QStringLiteral("deploy")}}},
-        {"filter", {stepsPage, channel, {QStringLiteral("0"), QStringLiteral("filter")}}},
-        {"transformer", {stepsPage, channel, {QStringLiteral("0"), QStringLiteral("transformer"), QStringLiteral("0")}}},
-        {"code-templates", {QStringLiteral("codeTemplates"), {}, {}}},
-        {"global-scripts", {QStringLiteral("globalScripts"), {}, {QStringLiteral("deploy")}}},
-        {"configuration-map", {QStringLiteral("configurationMap"), {}, {}}},
-        {"settings", {QStringLiteral("settings"), {}, {}}},
-        {"keys", {QStringLiteral("keys"), {}, {}}},
+        {"dashboard", {u"dashboard"_s, {}, {channel}}},
+        {"summary", {channelPage, channel, {u"summary"_s}}},
+        {"source", {channelPage, channel, {u"source"_s}}},
+        {"destinations", {channelPage, channel, {u"destinations"_s, u"1"_s}}},
+        {"channel-scripts", {channelPage, channel, {u"scripts"_s, u"deploy"_s}}},
+        {"filter", {stepsPage, channel, {u"0"_s, u"filter"_s}}},
+        {"transformer", {stepsPage, channel, {u"0"_s, u"transformer"_s, u"0"_s}}},
+        {"code-templates", {u"codeTemplates"_s, {}, {}}},
+        {"global-scripts", {u"globalScripts"_s, {}, {u"deploy"_s}}},
+        {"configuration-map", {u"configurationMap"_s, {}, {}}},
+        {"settings", {u"settings"_s, {}, {}}},
+        {"keys", {u"keys"_s, {}, {}}},
     };
     for (const auto &[screen, place] : places) {
         m_window->navigateTo(place);
@@ -322,46 +363,48 @@ void tst_ContactSheet::showPages(const ChannelId &channel)
 
 void tst_ContactSheet::showMessages(const ChannelId &channel)
 {
-    m_window->navigateTo({QStringLiteral("messages"), channel, {}});
+    m_window->navigateTo({u"messages"_s, channel, {}});
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
     QVERIFY(page);
     QTest::qWait(700);
-    look(QStringLiteral("messages"));
+    look(u"messages"_s);
     for (const PaneLayout layout : {PaneLayout::SourceStages, PaneLayout::Everything}) {
         page->browser()->panes()->setPaneLayout(layout);
         QTest::qWait(200);
-        look(layout == PaneLayout::SourceStages ? QStringLiteral("messages-source-story") : QStringLiteral("messages-everything"));
+        look(layout == PaneLayout::SourceStages ? u"messages-source-story"_s
+                                                : u"messages-everything"_s);
     }
     for (const char *job : {"reprocess", "export", "import", "delete"}) {
-        QAction *action = m_window->registry()->find(QStringLiteral("messages.") + QLatin1String(job));
+        QAction *action = m_window->registry()->find(u"messages."_s + QLatin1String(job));
         QVERIFY(action);
         if (!action->isEnabled())
             continue; // nothing there to work on
         action->trigger();
-        look(QStringLiteral("messages-") + QLatin1String(job));
-        QTest::keyClick(m_window->focusWidget() ? m_window->focusWidget() : m_window.get(), Qt::Key_Escape);
+        look(u"messages-"_s + QLatin1String(job));
+        QTest::keyClick(m_window->focusWidget() ? m_window->focusWidget() : m_window.get(),
+                        Qt::Key_Escape);
     }
 }
 
 void tst_ContactSheet::showPanels(const ChannelId &channel)
 {
-    m_window->navigateTo({QStringLiteral("dashboard"), {}, {channel}});
+    m_window->navigateTo({u"dashboard"_s, {}, {channel}});
     for (const char *panel : {"problems", "log", "connections", "queues", "maps", "threads"}) {
-        m_window->registry()->run(QStringLiteral("view.panel.") + QLatin1String(panel));
+        m_window->registry()->run(u"view.panel."_s + QLatin1String(panel));
         QTest::qWait(200);
-        look(QStringLiteral("panel-") + QLatin1String(panel));
+        look(u"panel-"_s + QLatin1String(panel));
     }
 }
 
 void tst_ContactSheet::showDialogs(const ChannelId &channel)
 {
-    auto *locator = m_window->findChild<Locator *>(QStringLiteral("locator"));
+    auto *locator = m_window->findChild<Locator *>(u"locator"_s);
     locator->open();
-    locator->setText(QStringLiteral("a"));
-    look(QStringLiteral("locator"));
+    locator->setText(u"a"_s);
+    look(u"locator"_s);
     QTest::keyClick(locator, Qt::Key_Escape);
     locator->hide();
-    m_window->navigateTo({QStringLiteral("dashboard"), {}, {channel}});
+    m_window->navigateTo({u"dashboard"_s, {}, {channel}});
     for (const char *command : {"channel.sendMessage", "channel.clearStatistics"}) {
         QAction *action = m_window->registry()->find(QLatin1String(command));
         if (!action || !action->isEnabled())
@@ -369,10 +412,10 @@ void tst_ContactSheet::showDialogs(const ChannelId &channel)
         action->trigger();
         closeDialog(QString::fromLatin1(command).section(QLatin1Char('.'), 1));
     }
-    m_window->navigateTo({QStringLiteral("channel"), channel, {QStringLiteral("summary"), QStringLiteral("dataTypes")}});
-    closeDialog(QStringLiteral("data-types"));
-    m_window->navigateTo({QStringLiteral("start"), {}, {QStringLiteral("template"), QStringLiteral("0")}});
-    look(QStringLiteral("new-from-template"));
+    m_window->navigateTo({u"channel"_s, channel, {u"summary"_s, u"dataTypes"_s}});
+    closeDialog(u"data-types"_s);
+    m_window->navigateTo({u"start"_s, {}, {u"template"_s, u"0"_s}});
+    look(u"new-from-template"_s);
 }
 
 void tst_ContactSheet::closeDialog(const QString &screen)
@@ -399,15 +442,18 @@ void tst_ContactSheet::look(const QString &screen)
             dialog = each;
     }
     QWidget *shown = dialog ? static_cast<QWidget *>(dialog) : m_window.get();
-    if (!QTest::qWaitFor([shown] { return cutTexts(*shown).isEmpty(); }, 30000)) { // layouts follow layouts
+    if (!QTest::qWaitFor([shown] { return cutTexts(*shown).isEmpty(); },
+                         30000)) { // layouts follow layouts
         for (const QString &cut : cutTexts(*shown))
             m_flaws << screen + QLatin1String(": ") + cut;
     }
     const QSize size = QSize(1440, 900) * m_scale / 100;
     if (m_window->size() != size)
-        m_flaws << QStringLiteral("%1: the window grew to %2 × %3").arg(screen).arg(m_window->width()).arg(m_window->height());
+        m_flaws << u"%1: the window grew to %2 × %3"_s.arg(screen)
+                       .arg(m_window->width())
+                       .arg(m_window->height());
     if (dialog && (dialog->width() > size.width() || dialog->height() > size.height()))
-        m_flaws << QStringLiteral("%1: larger than the window").arg(screen);
+        m_flaws << u"%1: larger than the window"_s.arg(screen);
     if (folder().isEmpty())
         return;
     if (!m_screens.contains(screen))
@@ -416,7 +462,9 @@ void tst_ContactSheet::look(const QString &screen)
     QPixmap picture = m_window->grab();
     if (dialog) {
         QPainter painter(&picture);
-        painter.drawPixmap(QPoint(picture.width() - dialog->width(), picture.height() - dialog->height()) / 2, dialog->grab());
+        painter.drawPixmap(
+            QPoint(picture.width() - dialog->width(), picture.height() - dialog->height()) / 2,
+            dialog->grab());
     }
     picture.save(fileName(screen, m_theme, m_scale, m_state));
 }
@@ -426,7 +474,8 @@ void tst_ContactSheet::cleanupTestCase()
 {
     constexpr QSize cell(960, 600);
     for (const QString &screen : std::as_const(m_screens)) {
-        QImage sheet(cell.width() * int(states.size()), cell.height() * int(themes.size() * scales.size()), QImage::Format_RGB32);
+        QImage sheet(cell.width() * int(states.size()),
+                     cell.height() * int(themes.size() * scales.size()), QImage::Format_RGB32);
         sheet.fill(Qt::gray);
         QPainter painter(&sheet);
         int row = 0;
@@ -435,13 +484,15 @@ void tst_ContactSheet::cleanupTestCase()
                 for (int column = 0; column < states.size(); ++column) {
                     const QImage picture(fileName(screen, theme, scale, states[column]));
                     if (!picture.isNull())
-                        painter.drawImage(column * cell.width(), row * cell.height(), picture.scaled(cell - QSize(8, 8), Qt::KeepAspectRatio, Qt::SmoothTransformation));
+                        painter.drawImage(column * cell.width(), row * cell.height(),
+                                          picture.scaled(cell - QSize(8, 8), Qt::KeepAspectRatio,
+                                                         Qt::SmoothTransformation));
                 }
                 ++row;
             }
         }
         painter.end();
-        QVERIFY(sheet.save(QDir(folder()).filePath(QStringLiteral("sheet-%1.png").arg(screen))));
+        QVERIFY(sheet.save(QDir(folder()).filePath(u"sheet-%1.png"_s.arg(screen))));
     }
 }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The workbench is killed while one edits a channel that is at work: the next start offers the edits, and no message that was
-// acknowledged is missing. The test starts itself as the process that is killed. Issue 5, story 5.
-#include "tests/support/test_main.h"
-#include "tests/support/mllp_peer.h"
+// The workbench is killed while one edits a channel that is at work: the next start offers the
+// edits, and no message that was acknowledged is missing. The test starts itself as the process
+// that is killed. Issue 5, story 5.
+#include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/mllp_peer.h"
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/widgets/message_bar.h"
@@ -29,14 +31,15 @@ using millrace::test::MllpClient;
 
 namespace {
 
-const QString channelName = QStringLiteral("At work");
-const QString sentence = QStringLiteral("Half a sentence, and then");
+const QString channelName = u"At work"_s;
+const QString sentence = u"Half a sentence, and then"_s;
 const char *const descriptionField = "field.description";
 const QLatin1String editOption("--edit");
 
 QByteArray message(int number)
 {
-    return "MSH|^~\\&|WARD|HOSP|MILLRACE|LAB|20260102||ADT^A01|" + QByteArray::number(number) + "|P|2.5\rPID|1||" + QByteArray::number(number) + "\r";
+    return "MSH|^~\\&|WARD|HOSP|MILLRACE|LAB|20260102||ADT^A01|" + QByteArray::number(number)
+        + "|P|2.5\rPID|1||" + QByteArray::number(number) + "\r";
 }
 
 bool openTheSummary(SimulatedUser &user)
@@ -45,7 +48,7 @@ bool openTheSummary(SimulatedUser &user)
     if (!user.clickItem(dashboard, SimulatedUser::row(dashboard, channelName)))
         return false;
     user.press(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
-    return user.see("channelPage") && user.clickTab("editorTabs", QStringLiteral("Summary"));
+    return user.see("channelPage") && user.clickTab("editorTabs", u"Summary"_s);
 }
 
 // The other process: a person who gets as far as half a sentence.
@@ -76,8 +79,14 @@ private:
     void editAndKill();
     void recoverTheEdit();
     void findAllMessages();
-    QString recoveryFile() const { return QDir(m_folder).filePath(QStringLiteral("recovery/%1.xml").arg(m_channel)); }
-    QString description() const { return m_person->see<QPlainTextEdit>(descriptionField)->toPlainText(); }
+    QString recoveryFile() const
+    {
+        return QDir(m_folder).filePath(u"recovery/%1.xml"_s.arg(m_channel));
+    }
+    QString description() const
+    {
+        return m_person->see<QPlainTextEdit>(descriptionField)->toPlainText();
+    }
 
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<SimulatedUser> m_person;
@@ -91,10 +100,11 @@ void tst_CrashRecovery::editAndKill()
 {
     QProcess workbench;
     workbench.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    workbench.start(QCoreApplication::applicationFilePath(), {QStringLiteral("tst_crash_recovery"), editOption, m_folder});
+    workbench.start(QCoreApplication::applicationFilePath(),
+                    {u"tst_crash_recovery"_s, editOption, m_folder});
     QVERIFY(workbench.waitForStarted());
     QByteArray said;
-    QVERIFY(SimulatedUser::waitFor(QStringLiteral("the edit"), [&] {
+    QVERIFY(SimulatedUser::waitFor(u"the edit"_s, [&] {
         said += workbench.readAllStandardOutput();
         return said.contains("edited") || workbench.state() == QProcess::NotRunning;
     }));
@@ -113,8 +123,8 @@ void tst_CrashRecovery::editAndKill()
         QFile file(recoveryFile());
         return file.open(QIODevice::ReadOnly) && file.readAll().contains(sentence.toUtf8());
     };
-    const bool isReady = SimulatedUser::waitFor(QStringLiteral("the copy of the edits"), isCopied)
-        && SimulatedUser::waitFor(QStringLiteral("messages"), [this] { return m_acknowledged >= 20; });
+    const bool isReady = SimulatedUser::waitFor(u"the copy of the edits"_s, isCopied)
+        && SimulatedUser::waitFor(u"messages"_s, [this] { return m_acknowledged >= 20; });
     workbench.kill(); // SIGKILL
     workbench.waitForFinished();
     sender.join();
@@ -126,13 +136,13 @@ void tst_CrashRecovery::recoverTheEdit()
 {
     auto *bar = m_person->see<MessageBar>("recovery");
     QVERIFY(bar);
-    QVERIFY2(bar->text().startsWith(QStringLiteral("Unsaved edits of At work from ")), qPrintable(bar->text()));
+    QVERIFY2(bar->text().startsWith(u"Unsaved edits of At work from "_s), qPrintable(bar->text()));
     m_person->keepScreen("crash-1-offer");
-    QVERIFY(m_person->clickLink(QStringLiteral("Recover")));
+    QVERIFY(m_person->clickLink(u"Recover"_s));
     QVERIFY(m_person->see("channelPage"));
     QVERIFY(!bar->isVisible());
     QVERIFY(m_person->page()->isModified());
-    QVERIFY(m_person->clickTab("editorTabs", QStringLiteral("Summary")));
+    QVERIFY(m_person->clickTab("editorTabs", u"Summary"_s));
     QCOMPARE(description(), sentence);
     m_person->keepScreen("crash-2-recovered");
     m_person->press(Qt::Key_Z, Qt::ControlModifier);
@@ -143,7 +153,8 @@ void tst_CrashRecovery::recoverTheEdit()
     QVERIFY(m_person->page()->isModified());
     m_person->press(Qt::Key_S, Qt::ControlModifier);
     QTRY_VERIFY_WITH_TIMEOUT(!m_person->page()->isModified(), SimulatedUser::patienceMs);
-    QCOMPARE(m_workspace->engine().channelConfig(m_channel)->document.string("description"), sentence);
+    QCOMPARE(m_workspace->engine().channelConfig(m_channel)->document.string("description"),
+             sentence);
     QVERIFY(!QFileInfo::exists(recoveryFile()));
     m_person->keepScreen("crash-3-saved");
 }
@@ -155,9 +166,11 @@ void tst_CrashRecovery::findAllMessages()
     query.limit = 100'000;
     const auto isComplete = [&] {
         const auto page = m_workspace->engine().findMessages(query).result();
-        return page && std::all_of(page->messages.begin(), page->messages.end(), [](const MessageSummary &summary) { return summary.processed; });
+        return page
+            && std::all_of(page->messages.begin(), page->messages.end(),
+                           [](const MessageSummary &summary) { return summary.processed; });
     };
-    QVERIFY(SimulatedUser::waitFor(QStringLiteral("what was under way to be brought to its end"), isComplete));
+    QVERIFY(SimulatedUser::waitFor(u"what was under way to be brought to its end"_s, isComplete));
     const auto page = m_workspace->engine().findMessages(query).result();
     QVERIFY(page);
     std::set<int> stored;
@@ -170,7 +183,7 @@ void tst_CrashRecovery::findAllMessages()
         QVERIFY2(stored.contains(number), qPrintable(QString::number(number)));
     QVERIFY(int(stored.size()) <= m_acknowledged + 1); // one may have been on its way
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
-    QVERIFY(m_person->clickSegment("dashboardPeriod", QStringLiteral("Lifetime")));
+    QVERIFY(m_person->clickSegment("dashboardPeriod", u"Lifetime"_s));
     m_person->keepScreen("crash-4-dashboard");
 }
 
@@ -179,7 +192,8 @@ void tst_CrashRecovery::editsAndMessagesOutliveTheCrash()
     m_workspace = std::make_unique<Workspace>();
     m_folder = m_workspace->engine().dataDir();
     m_port = freePort();
-    const auto imported = await(m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {channelName, m_port, {}})));
+    const auto imported = await(m_workspace->engine().importXml(
+        fillTemplate(channelTemplates()[1], {channelName, m_port, {}})));
     QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
     m_channel = imported->channels.front();
     m_workspace->close();

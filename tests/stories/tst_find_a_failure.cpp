@@ -1,24 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One message of 50,000 failed, because a step did not expect what it got. From the number on the dashboard to the line of the
-// script, mended, deployed, and the message sent after all. Issue 5, story 3.
-#include "tests/support/test_main.h"
+// One message of 50,000 failed, because a step did not expect what it got. From the number on the
+// dashboard to the line of the script, mended, deployed, and the message sent after all. Issue 5,
+// story 3.
+#include "engine/base/literals.h"
 #include "engine/store/sql_message_store.h"
-#include "tests/support/mllp_peer.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/mllp_peer.h"
 #include "tests/support/store_filler.h"
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/code_area.h"
 #include "ui/code/script_editor.h"
+#include "ui/commands/channel_template.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
-#include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/message_panes.h"
 #include "ui/shell/page_area.h"
-#include "ui/commands/channel_template.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QDateTime>
@@ -36,19 +38,24 @@ using millrace::test::MllpClient;
 namespace {
 
 constexpr qint64 allMessages = 50'000;
-const QString channelName = QStringLiteral("Ages");
+const QString channelName = u"Ages"_s;
 
 QByteArray script(const char *sequence, const char *name, const QByteArray &text)
 {
-    return QByteArray("<com.mirth.connect.plugins.javascriptstep.JavaScriptStep version=\"4.5.2\"><name>") + name + "</name><sequenceNumber>" + sequence
-        + "</sequenceNumber><enabled>true</enabled><script>" + QString::fromUtf8(text).toHtmlEscaped().toUtf8()
+    return QByteArray(
+               "<com.mirth.connect.plugins.javascriptstep.JavaScriptStep version=\"4.5.2\"><name>")
+        + name + "</name><sequenceNumber>" + sequence
+        + "</sequenceNumber><enabled>true</enabled><script>"
+        + QString::fromUtf8(text).toHtmlEscaped().toUtf8()
         + "</script></com.mirth.connect.plugins.javascriptstep.JavaScriptStep>";
 }
 
-// MLLP in, two steps, and a destination that takes all: the second step trusts that there is a date of birth.
+// MLLP in, two steps, and a destination that takes all: the second step trusts that there is a date
+// of birth.
 QByteArray channelFile(int port)
 {
-    const QByteArray steps = script("0", "Name", "channelMap.put('name', msg['PID']['PID.5']['PID.5.1'].toString());\n")
+    const QByteArray steps =
+        script("0", "Name", "channelMap.put('name', msg['PID']['PID.5']['PID.5.1'].toString());\n")
         + script("1", "Age",
                  "var born = msg['PID']['PID.7']['PID.7.1'].toString();\n"
                  "var year = born.match(/^(\\d{4})/)[1];\n"
@@ -60,8 +67,9 @@ QByteArray channelFile(int port)
 
 QByteArray message(int number, const QByteArray &born)
 {
-    return "MSH|^~\\&|WARD|HOSP|MILLRACE|LAB|20260102||ADT^A01|N" + QByteArray::number(number) + "|P|2.5\rPID|1||" + QByteArray::number(number)
-        + "^^^HOSP^MR||Sampleson^Robin||" + born + "|M\r";
+    return "MSH|^~\\&|WARD|HOSP|MILLRACE|LAB|20260102||ADT^A01|N" + QByteArray::number(number)
+        + "|P|2.5\rPID|1||" + QByteArray::number(number) + "^^^HOSP^MR||Sampleson^Robin||" + born
+        + "|M\r";
 }
 
 } // namespace
@@ -93,7 +101,8 @@ void tst_FindAFailure::fill(qint64 count)
 {
     const QString folder = m_workspace->engine().dataDir();
     m_workspace->close();
-    const auto store = SqlMessageStore::open({QDir(folder).filePath(QStringLiteral("millrace.db")), DatabaseAccess::ReadWrite});
+    const auto store = SqlMessageStore::open(
+        {QDir(folder).filePath(u"millrace.db"_s), DatabaseAccess::ReadWrite});
     QVERIFY2(store, store ? "" : qPrintable(store.error().message));
     QVERIFY((*store)->openChannel(m_channel, {}));
     FillPlan plan;
@@ -141,49 +150,55 @@ void tst_FindAFailure::initTestCase()
 void tst_FindAFailure::findIt()
 {
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
-    QVERIFY(m_person->clickSegment("dashboardPeriod", QStringLiteral("Lifetime")));
-    QTRY_COMPARE_WITH_TIMEOUT(m_person->cell("dashboardTree", channelName, QStringLiteral("Errors")), QStringLiteral("1"), SimulatedUser::patienceMs);
+    QVERIFY(m_person->clickSegment("dashboardPeriod", u"Lifetime"_s));
+    QTRY_COMPARE_WITH_TIMEOUT(m_person->cell("dashboardTree", channelName, u"Errors"_s), u"1"_s,
+                              SimulatedUser::patienceMs);
     m_person->keepScreen("failure-1-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
-    const QModelIndex number = SimulatedUser::row(dashboard, channelName).siblingAtColumn(DashboardModel::Errors);
+    const QModelIndex number =
+        SimulatedUser::row(dashboard, channelName).siblingAtColumn(DashboardModel::Errors);
     const QRect cell = dashboard->visualRect(number);
     QTest::mouseMove(dashboard->viewport(), QPoint(cell.right() - 12, cell.center().y()));
-    QTest::mouseClick(dashboard->viewport(), Qt::LeftButton, {}, QPoint(cell.right() - 12, cell.center().y()));
+    QTest::mouseClick(dashboard->viewport(), Qt::LeftButton, {},
+                      QPoint(cell.right() - 12, cell.center().y()));
     auto *messages = qobject_cast<MessagesPage *>(m_person->page());
     QVERIFY(messages);
     MessageBrowser *browser = messages->browser();
-    QCOMPARE(browser->filterText(), QStringLiteral("status:E"));
+    QCOMPARE(browser->filterText(), u"status:E"_s);
     QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, SimulatedUser::patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(!browser->table()->messages()->isLoading(), SimulatedUser::patienceMs);
     QCOMPARE(browser->table()->model()->rowCount(), 1);
     auto *tabs = m_person->see<QTabBar>("detailTabs");
-    QVERIFY(m_person->clickTab("detailTabs", QStringLiteral("Errors")));
+    QVERIFY(m_person->clickTab("detailTabs", u"Errors"_s));
     QVERIFY(tabs->accessibleTabName(tabs->currentIndex()).contains(QLatin1Char('1')));
     m_person->keepScreen("failure-2-message");
     auto *errors = m_person->see<QTextBrowser>("errors");
-    const QTextCursor link = errors->document()->find(QStringLiteral("Open step 2 'Age', line 2"));
+    const QTextCursor link = errors->document()->find(u"Open step 2 'Age', line 2"_s);
     QVERIFY2(!link.isNull(), qPrintable(errors->toPlainText()));
-    QTest::mouseClick(errors->viewport(), Qt::LeftButton, {}, errors->cursorRect(link).center() - QPoint(8, 0));
+    QTest::mouseClick(errors->viewport(), Qt::LeftButton, {},
+                      errors->cursorRect(link).center() - QPoint(8, 0));
 }
 
 void tst_FindAFailure::mendTheScript()
 {
     auto *editor = m_person->see<ScriptEditor>("stepScript");
     QVERIFY(editor);
-    QCOMPARE(m_person->page()->place().page, QStringLiteral("steps"));
+    QCOMPARE(m_person->page()->place().page, u"steps"_s);
     QTRY_COMPARE(editor->line(), 2);
     QVERIFY(editor->focusProxy()->hasFocus());
     m_person->keepScreen("failure-3-step");
     m_person->press(Qt::Key_Home);
     m_person->press(Qt::Key_End, Qt::ShiftModifier);
-    m_person->type(QStringLiteral("var year = /^\\d{4}/.test(born) ? born.substring(0, 4) : 2026;"));
+    m_person->type(u"var year = /^\\d{4}/.test(born) ? born.substring(0, 4) : 2026;"_s);
     m_person->press(Qt::Key_Escape); // what completes
-    QVERIFY2(editor->text().contains(QStringLiteral("\nvar year = /^\\d{4}/.test(born) ? born.substring(0, 4) : 2026;\n")), qPrintable(editor->text()));
+    QVERIFY2(editor->text().contains(
+                 u"\nvar year = /^\\d{4}/.test(born) ? born.substring(0, 4) : 2026;\n"_s),
+             qPrintable(editor->text()));
     QVERIFY(m_person->page()->isModified());
     m_person->keepScreen("failure-4-mended");
     const int revision = m_workspace->engine().channels().front().deployedRevision;
     QVERIFY(m_person->click("stepsDeploy"));
-    QVERIFY(SimulatedUser::waitFor(QStringLiteral("the new revision to run"), [&] {
+    QVERIFY(SimulatedUser::waitFor(u"the new revision to run"_s, [&] {
         const ChannelSnapshot channel = m_workspace->engine().channels().front();
         return channel.deployedRevision > revision && channel.state == ChannelState::Started;
     }));
@@ -204,21 +219,25 @@ void tst_FindAFailure::reprocess()
     m_person->keepScreen("failure-6-reprocess");
     QVERIFY(m_person->click("jobStart"));
     const MessageBar *bar = browser->messageActions()->bar();
-    QTRY_COMPARE_WITH_TIMEOUT(bar->text().trimmed(), QStringLiteral("1 message reprocessed."), SimulatedUser::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(bar->text().trimmed(), u"1 message reprocessed."_s,
+                              SimulatedUser::patienceMs);
     m_person->keepScreen("failure-7-reprocessed");
-    QVERIFY(m_person->write("filterLine", QStringLiteral("id:%1").arg(m_failed)));
+    QVERIFY(m_person->write("filterLine", u"id:%1"_s.arg(m_failed)));
     m_person->press(Qt::Key_Return);
     const auto statuses = [browser] {
         std::vector<MessageStatus> found;
-        const MessageSummary *summary = browser->table()->model()->rowCount() == 1 ? browser->table()->messages()->summary(browser->table()->model()->index(0, 0)) : nullptr;
-        for (const ConnectorSummary &connector : summary ? summary->connectors : std::vector<ConnectorSummary>())
+        const MessageSummary *summary = browser->table()->model()->rowCount() == 1
+            ? browser->table()->messages()->summary(browser->table()->model()->index(0, 0))
+            : nullptr;
+        for (const ConnectorSummary &connector :
+             summary ? summary->connectors : std::vector<ConnectorSummary>())
             found.push_back(connector.status);
         return found;
     };
     const std::vector<MessageStatus> sent{MessageStatus::Transformed, MessageStatus::Sent};
     QTRY_COMPARE_WITH_TIMEOUT(statuses(), sent, SimulatedUser::patienceMs);
     QTRY_COMPARE_WITH_TIMEOUT(browser->shownMessage(), m_failed, SimulatedUser::patienceMs);
-    QTRY_VERIFY(m_person->see<QTextBrowser>("errors")->toPlainText().contains(QStringLiteral("No errors.")));
+    QTRY_VERIFY(m_person->see<QTextBrowser>("errors")->toPlainText().contains(u"No errors."_s));
     m_person->keepScreen("failure-8-sent");
 }
 

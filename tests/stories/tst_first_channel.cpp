@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The main job, as a person does it: from an empty workspace to a running channel and a message read at every stage, with
-// real clicks and keys, while another process sends by MLLP.
-#include "tests/support/test_main.h"
-#include "tests/support/mllp_peer.h"
+// The main job, as a person does it: from an empty workspace to a running channel and a message
+// read at every stage, with real clicks and keys, while another process sends by MLLP.
+#include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/mllp_peer.h"
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/commands/channel_template.h"
 #include "ui/messages/browser/message_browser.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/messages/viewer/message_panes.h"
 #include "ui/shell/page_area.h"
-#include "ui/commands/channel_template.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
@@ -32,7 +33,7 @@ using namespace millrace::ui::test;
 
 namespace {
 
-const QString channelName = QStringLiteral("ADT example");
+const QString channelName = u"ADT example"_s;
 
 } // namespace
 
@@ -59,15 +60,17 @@ void tst_FirstChannel::importWithTheDialog(const QString &fileName)
     QTimer poll;
     connect(&poll, &QTimer::timeout, this, [&] {
         auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget());
-        auto *line = dialog ? dialog->findChild<QLineEdit *>(QStringLiteral("fileNameEdit")) : nullptr;
+        auto *line = dialog ? dialog->findChild<QLineEdit *>(u"fileNameEdit"_s) : nullptr;
         if (!line)
             return;
         poll.stop();
         typed = true;
         line->clear();
-        QGuiApplication::clipboard()->setText(fileName); // pasted: while one types, a list of completions takes the keys
+        QGuiApplication::clipboard()->setText(
+            fileName); // pasted: while one types, a list of completions takes the keys
         QTest::keyClick(line, Qt::Key_V, Qt::ControlModifier);
-        QTest::mouseClick(dialog->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Open), Qt::LeftButton);
+        QTest::mouseClick(dialog->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Open),
+                          Qt::LeftButton);
     });
     poll.start(20);
     QVERIFY(m_person->click("startImport"));
@@ -78,7 +81,8 @@ void tst_FirstChannel::importWithTheDialog(const QString &fileName)
 void tst_FirstChannel::sendAHundred(int port)
 {
     QProcess sender;
-    sender.start(QStringLiteral(MILLRACE_MLLP_LOAD), {QStringLiteral("127.0.0.1"), QString::number(port), QStringLiteral("100"), QStringLiteral("1")});
+    sender.start(QStringLiteral(MILLRACE_MLLP_LOAD),
+                 {u"127.0.0.1"_s, QString::number(port), u"100"_s, u"1"_s});
     QTRY_VERIFY_WITH_TIMEOUT(sender.state() == QProcess::NotRunning, SimulatedUser::patienceMs);
     const QJsonObject outcome = QJsonDocument::fromJson(sender.readAllStandardOutput()).object();
     QCOMPARE(outcome.value(QLatin1String("messages")).toInt(), 100);
@@ -101,16 +105,21 @@ void tst_FirstChannel::readOne()
     const auto shown = [panes](StageKey key) -> QString {
         for (int number = 1; number <= panes->paneCount(); ++number) {
             ContentPane *pane = panes->pane(number);
-            if (pane->stage() == key && pane->text()->isVisible() && pane->text()->width() > 100 && pane->text()->height() > 40)
+            if (pane->stage() == key && pane->text()->isVisible() && pane->text()->width() > 100
+                && pane->text()->height() > 40)
                 return pane->text()->toPlainText();
         }
         return {};
     };
-    const auto holds = [&shown](StageKey key, const char *text) { return shown(key).contains(QLatin1String(text)); };
-    QTRY_VERIFY_WITH_TIMEOUT(holds({0, ContentType::Raw}, "TESTFAMILY^GIVEN^MIDDLE"), SimulatedUser::patienceMs);
+    const auto holds = [&shown](StageKey key, const char *text) {
+        return shown(key).contains(QLatin1String(text));
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(holds({0, ContentType::Raw}, "TESTFAMILY^GIVEN^MIDDLE"),
+                             SimulatedUser::patienceMs);
     QTRY_VERIFY(holds({0, ContentType::Transformed}, "<PID.5.1>TESTFAMILY</PID.5.1>"));
     QTRY_VERIFY(holds({0, ContentType::Encoded}, "PID|1||0000100001^^^HOSP^MR"));
-    QTRY_VERIFY(holds({1, ContentType::Sent}, "MSA|AA|")); // a JavaScript Writer's script: what was run
+    QTRY_VERIFY(
+        holds({1, ContentType::Sent}, "MSA|AA|")); // a JavaScript Writer's script: what was run
     QTRY_VERIFY(holds({1, ContentType::Response}, "MSA|AA|"));
     m_person->keepScreen("first-3-messages");
 }
@@ -123,22 +132,25 @@ void tst_FirstChannel::importStartSendAndRead()
 
     // Import the example channel's file, and deploy it from the bar that says it is there.
     const int port = freePort();
-    importWithTheDialog(m_workspace->file(QStringLiteral("adt.xml"), exampleChannel(port)));
+    importWithTheDialog(m_workspace->file(u"adt.xml"_s, exampleChannel(port)));
     auto *notice = m_person->see<MessageBar>("notice");
     QVERIFY(notice);
-    QTRY_VERIFY_WITH_TIMEOUT(notice->text().contains(QStringLiteral("Imported ADT example")), SimulatedUser::patienceMs);
-    QVERIFY(m_person->clickLink(QStringLiteral("Deploy now")));
+    QTRY_VERIFY_WITH_TIMEOUT(notice->text().contains(u"Imported ADT example"_s),
+                             SimulatedUser::patienceMs);
+    QVERIFY(m_person->clickLink(u"Deploy now"_s));
     m_person->press(Qt::Key_D, Qt::ControlModifier | Qt::AltModifier); // the dashboard
-    const auto count = [this](const char *heading) { return m_person->cell("dashboardTree", channelName, QLatin1String(heading)); };
-    QTRY_COMPARE_WITH_TIMEOUT(count("State"), QStringLiteral("Started"), SimulatedUser::patienceMs);
+    const auto count = [this](const char *heading) {
+        return m_person->cell("dashboardTree", channelName, QLatin1String(heading));
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(count("State"), u"Started"_s, SimulatedUser::patienceMs);
     sendAHundred(port);
     if (QTest::currentTestFailed())
         return;
 
     // The counters arrive; Enter on the row opens its messages.
-    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), QStringLiteral("100"), SimulatedUser::patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), QStringLiteral("300"), SimulatedUser::patienceMs);
-    QCOMPARE(count("Errors"), QStringLiteral("0"));
+    QTRY_COMPARE_WITH_TIMEOUT(count("Received"), u"100"_s, SimulatedUser::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(count("Sent"), u"300"_s, SimulatedUser::patienceMs);
+    QCOMPARE(count("Errors"), u"0"_s);
     m_person->keepScreen("first-2-dashboard");
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
     QVERIFY(m_person->clickItem(dashboard, SimulatedUser::row(dashboard, channelName)));

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// More than forty edits of all kinds to one channel, taken back by Ctrl+Z to a clean mark wherever the focus is, and made again to
-// the same end. Issue 5, story 4.
-#include "tests/support/test_main.h"
+// More than forty edits of all kinds to one channel, taken back by Ctrl+Z to a clean mark wherever
+// the focus is, and made again to the same end. Issue 5, story 4.
+#include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destination_table_model.h"
 #include "ui/code/script_editor.h"
-#include "ui/core/command_registry.h"
 #include "ui/commands/channel_template.h"
+#include "ui/core/command_registry.h"
 
 #include <QLineEdit>
 #include <QTabBar>
@@ -46,7 +47,10 @@ private:
     // The edit that was just done is one step to undo.
     bool isStep(bool isDone)
     {
-        return isDone && SimulatedUser::waitFor(QStringLiteral("step %1").arg(m_edits + 1), [this] { return m_stack->index() == m_edits + 1; }) && ++m_edits;
+        return isDone
+            && SimulatedUser::waitFor(u"step %1"_s.arg(m_edits + 1),
+                                      [this] { return m_stack->index() == m_edits + 1; })
+            && ++m_edits;
     }
     bool press(int key, Qt::KeyboardModifiers modifiers = {})
     {
@@ -56,8 +60,15 @@ private:
     DestinationTable *table() { return m_person->see<DestinationTable>("destinationTable"); }
     QTreeView *steps() { return m_person->see<QTreeView>("stepTree"); }
     bool select(int row) { return m_person->clickItem(steps(), steps()->model()->index(row, 0)); }
-    QString tabText() const { return m_person->find<QTabBar>("pageTabs")->accessibleTabName(m_person->find<QTabBar>("pageTabs")->currentIndex()); }
-    bool canSave() const { return m_person->window()->registry()->find(QStringLiteral("file.save"))->isEnabled(); }
+    QString tabText() const
+    {
+        return m_person->find<QTabBar>("pageTabs")
+            ->accessibleTabName(m_person->find<QTabBar>("pageTabs")->currentIndex());
+    }
+    bool canSave() const
+    {
+        return m_person->window()->registry()->find(u"file.save"_s)->isEnabled();
+    }
 
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<SimulatedUser> m_person;
@@ -68,47 +79,56 @@ private:
 
 void tst_FortyEdits::editTheSource()
 {
-    QVERIFY(m_person->clickTab("editorTabs", QStringLiteral("Source")));
-    QVERIFY(isStep(m_person->write(portField, QStringLiteral("46001"))));
-    QVERIFY(isStep(m_person->write("field.properties/listenerConnectorProperties/host", QStringLiteral("localhost"))));
-    QVERIFY(isStep(m_person->choose("field.properties/sourceConnectorProperties/responseVariable", QStringLiteral("Auto-generate (before processing)"))));
+    QVERIFY(m_person->clickTab("editorTabs", u"Source"_s));
+    QVERIFY(isStep(m_person->write(portField, u"46001"_s)));
+    QVERIFY(isStep(
+        m_person->write("field.properties/listenerConnectorProperties/host", u"localhost"_s)));
+    QVERIFY(isStep(m_person->choose("field.properties/sourceConnectorProperties/responseVariable",
+                                    u"Auto-generate (before processing)"_s)));
     QVERIFY(isStep(m_person->click("field.properties/keepConnectionOpen")));
 }
 
 void tst_FortyEdits::editTheSummary()
 {
-    QVERIFY(m_person->clickTab("editorTabs", QStringLiteral("Summary")));
-    QVERIFY(isStep(m_person->write("field.name", QStringLiteral("Forty edits"))));
-    QCOMPARE(m_person->page()->title(), QStringLiteral("Forty edits"));
-    QVERIFY(isStep(m_person->write("field.description", QStringLiteral("All of it\nis taken back"))));
+    QVERIFY(m_person->clickTab("editorTabs", u"Summary"_s));
+    QVERIFY(isStep(m_person->write("field.name", u"Forty edits"_s)));
+    QCOMPARE(m_person->page()->title(), u"Forty edits"_s);
+    QVERIFY(isStep(m_person->write("field.description", u"All of it\nis taken back"_s)));
     QVERIFY(m_person->click("removeContent") && isStep(true));
     m_person->see("storageSlider")->setFocus(Qt::TabFocusReason);
     QVERIFY(isStep(press(Qt::Key_Right)));
-    QVERIFY(isStep(m_person->write("field.exportData/metadata/pruningSettings/pruneMetaDataDays", QStringLiteral("30"))));
+    QVERIFY(isStep(
+        m_person->write("field.exportData/metadata/pruningSettings/pruneMetaDataDays", u"30"_s)));
 }
 
 void tst_FortyEdits::editTheDestinations()
 {
-    QVERIFY(m_person->clickTab("editorTabs", QStringLiteral("Destinations")));
-    QVERIFY(isStep(m_person->chooseFromMenu("addDestination", {QStringLiteral("File Writer")})));
-    QVERIFY(isStep(m_person->write("field.properties/host", QStringLiteral("/data/out"))));
-    QVERIFY(isStep(m_person->write("field.properties/template", QStringLiteral("${message.encodedData}"))));
-    QVERIFY(isStep(m_person->chooseFromMenu("addDestination", {QStringLiteral("TCP Sender")})));
-    QVERIFY(isStep(m_person->write("field.properties/remoteAddress", QStringLiteral("lab.test"))));
-    QVERIFY(isStep(m_person->click("field.properties/destinationConnectorProperties/queueEnabled.onFailure")));
+    QVERIFY(m_person->clickTab("editorTabs", u"Destinations"_s));
+    QVERIFY(isStep(m_person->chooseFromMenu("addDestination", {u"File Writer"_s})));
+    QVERIFY(isStep(m_person->write("field.properties/host", u"/data/out"_s)));
+    QVERIFY(isStep(m_person->write("field.properties/template", u"${message.encodedData}"_s)));
+    QVERIFY(isStep(m_person->chooseFromMenu("addDestination", {u"TCP Sender"_s})));
+    QVERIFY(isStep(m_person->write("field.properties/remoteAddress", u"lab.test"_s)));
+    QVERIFY(isStep(
+        m_person->click("field.properties/destinationConnectorProperties/queueEnabled.onFailure")));
     const int last = table()->model()->rowCount() - 1;
     QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(last).center());
     QVERIFY(isStep(true));
-    QVERIFY(m_person->clickItem(table(), table()->model()->index(last, DestinationTableModel::Name)));
+    QVERIFY(
+        m_person->clickItem(table(), table()->model()->index(last, DestinationTableModel::Name)));
     m_person->press(Qt::Key_F2);
-    m_person->type(QStringLiteral("Lab of the town"));
+    m_person->type(u"Lab of the town"_s);
     QVERIFY(isStep(press(Qt::Key_Return)));
     table()->setFocus(Qt::TabFocusReason);
     QVERIFY(isStep(press(Qt::Key_D, Qt::ControlModifier)));
     QVERIFY(isStep(press(Qt::Key_Up, Qt::AltModifier)));
     QVERIFY(isStep(press(Qt::Key_Up, Qt::AltModifier)));
     QVERIFY(isStep(press(Qt::Key_Down, Qt::AltModifier)));
-    const auto middle = [&](int row) { return table()->visualRect(table()->model()->index(row, DestinationTableModel::Name)).center(); };
+    const auto middle = [&](int row) {
+        return table()
+            ->visualRect(table()->model()->index(row, DestinationTableModel::Name))
+            .center();
+    };
     QWidget *area = table()->viewport();
     QTest::mousePress(area, Qt::LeftButton, {}, middle(0));
     QTest::mouseMove(area, middle(1));
@@ -117,7 +137,7 @@ void tst_FortyEdits::editTheDestinations()
     QVERIFY(isStep(true));
     table()->setCurrentIndex(table()->model()->index(0, DestinationTableModel::On));
     QVERIFY(isStep(press(Qt::Key_Space)));
-    QVERIFY(isStep(m_person->choose("connectorType", QStringLiteral("HTTP Sender"))));
+    QVERIFY(isStep(m_person->choose("connectorType", u"HTTP Sender"_s)));
     table()->setFocus(Qt::TabFocusReason);
     QVERIFY(isStep(press(Qt::Key_Delete)));
     m_person->keepScreen("forty-1-destinations");
@@ -125,34 +145,40 @@ void tst_FortyEdits::editTheDestinations()
 
 void tst_FortyEdits::editTheSteps()
 {
-    QVERIFY(m_person->clickTab("editorTabs", QStringLiteral("Source")));
+    QVERIFY(m_person->clickTab("editorTabs", u"Source"_s));
     QVERIFY(m_person->click("steps.transformer"));
-    QVERIFY(isStep(m_person->chooseFromMenu("sampleTake", {QStringLiteral("A synthetic HL7 v2 message"), QStringLiteral("05-a02-transfer.hl7")})));
+    QVERIFY(isStep(m_person->chooseFromMenu(
+        "sampleTake", {u"A synthetic HL7 v2 message"_s, u"05-a02-transfer.hl7"_s})));
     const int before = steps()->model()->rowCount();
-    QVERIFY(m_person->write("sampleFilter", QStringLiteral("PID.5.1")));
+    QVERIFY(m_person->write("sampleFilter", u"PID.5.1"_s));
     auto *sample = m_person->see<QTreeView>("sampleTree");
-    const auto field = [sample] { return SimulatedUser::row(sample, QStringLiteral("PID.5.1 "), Qt::MatchStartsWith); };
-    QVERIFY(SimulatedUser::waitFor(QStringLiteral("PID.5.1"), [&] { return field().isValid(); }));
-    QVERIFY(isStep(m_person->drag(sample, field(), steps()->viewport(), QPoint(40, steps()->viewport()->height() - 8))));
+    const auto field = [sample] {
+        return SimulatedUser::row(sample, u"PID.5.1 "_s, Qt::MatchStartsWith);
+    };
+    QVERIFY(SimulatedUser::waitFor(u"PID.5.1"_s, [&] { return field().isValid(); }));
+    QVERIFY(isStep(m_person->drag(sample, field(), steps()->viewport(),
+                                  QPoint(40, steps()->viewport()->height() - 8))));
     QCOMPARE(steps()->model()->rowCount(), before + 1);
-    QVERIFY(isStep(m_person->write("step.variable", QStringLiteral("family"))));
-    QVERIFY(isStep(m_person->write("step.mapping", QStringLiteral("msg['PID']['PID.5']['PID.5.1'].toString().trim()"))));
-    QVERIFY(isStep(m_person->choose("step.scope", QStringLiteral("Global map"))));
-    QVERIFY(isStep(m_person->write("stepName", QStringLiteral("Family name"))));
-    QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {QStringLiteral("JavaScript")})));
+    QVERIFY(isStep(m_person->write("step.variable", u"family"_s)));
+    QVERIFY(isStep(
+        m_person->write("step.mapping", u"msg['PID']['PID.5']['PID.5.1'].toString().trim()"_s)));
+    QVERIFY(isStep(m_person->choose("step.scope", u"Global map"_s)));
+    QVERIFY(isStep(m_person->write("stepName", u"Family name"_s)));
+    QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {u"JavaScript"_s})));
     auto *editor = m_person->see<ScriptEditor>("stepScript");
     QVERIFY(editor && m_person->click(editor->focusProxy()));
-    m_person->type(QStringLiteral("var first = 1;"));
+    m_person->type(u"var first = 1;"_s);
     QVERIFY(isStep(press(Qt::Key_Escape)));
     QVERIFY(select(before));
     QVERIFY(isStep(press(Qt::Key_Space)));
     QVERIFY(isStep(press(Qt::Key_D, Qt::ControlModifier)));
     QVERIFY(isStep(press(Qt::Key_Down, Qt::AltModifier)));
     const QRect top = steps()->visualRect(steps()->model()->index(0, 0));
-    QVERIFY(isStep(m_person->drag(steps(), steps()->model()->index(before + 2, 0), steps()->viewport(), QPoint(top.center().x(), top.top() + 1))));
+    QVERIFY(isStep(m_person->drag(steps(), steps()->model()->index(before + 2, 0),
+                                  steps()->viewport(), QPoint(top.center().x(), top.top() + 1))));
     QVERIFY(press(Qt::Key_C, Qt::ControlModifier));
     QVERIFY(isStep(press(Qt::Key_V, Qt::ControlModifier)));
-    QVERIFY(isStep(m_person->choose("stepKind", QStringLiteral("XSLT"))));
+    QVERIFY(isStep(m_person->choose("stepKind", u"XSLT"_s)));
     QVERIFY(select(1));
     QVERIFY(isStep(press(Qt::Key_Delete)));
     m_person->keepScreen("forty-2-steps");
@@ -160,30 +186,31 @@ void tst_FortyEdits::editTheSteps()
 
 void tst_FortyEdits::editFilterAndScripts()
 {
-    QVERIFY(m_person->clickSegment("stepsPart", QStringLiteral("Filter")));
-    QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {QStringLiteral("Rule Builder")})));
-    QVERIFY(isStep(m_person->write("step.field", QStringLiteral("msg['MSH']['MSH.9']['MSH.9.2'].toString()"))));
+    QVERIFY(m_person->clickSegment("stepsPart", u"Filter"_s));
+    QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {u"Rule Builder"_s})));
+    QVERIFY(isStep(m_person->write("step.field", u"msg['MSH']['MSH.9']['MSH.9.2'].toString()"_s)));
     QVERIFY(m_person->click("sampleText"));
     m_person->press(Qt::Key_End, Qt::ControlModifier);
-    m_person->type(QStringLiteral("ZZZ|1"));
+    m_person->type(u"ZZZ|1"_s);
     QVERIFY(isStep(true));
     QVERIFY(m_person->click("stepsChannel"));
-    QVERIFY(m_person->clickTab("editorTabs", QStringLiteral("Scripts")));
+    QVERIFY(m_person->clickTab("editorTabs", u"Scripts"_s));
     auto *list = m_person->see<QAbstractItemView>("scriptList");
-    QVERIFY(m_person->clickItem(list, SimulatedUser::row(list, QStringLiteral("Deploy"))));
+    QVERIFY(m_person->clickItem(list, SimulatedUser::row(list, u"Deploy"_s)));
     auto *editor = m_person->see<ScriptEditor>("deployEditor");
     QVERIFY(editor && m_person->click(editor->focusProxy()));
-    m_person->type(QStringLiteral("var up = 1;"));
+    m_person->type(u"var up = 1;"_s);
     QVERIFY(isStep(press(Qt::Key_Escape)));
     m_person->keepScreen("forty-3-scripts");
 }
 
-// Ctrl+Z where the focus happens to be: in a script first, later in a field that one looks at meanwhile.
+// Ctrl+Z where the focus happens to be: in a script first, later in a field that one looks at
+// meanwhile.
 void tst_FortyEdits::undoAll()
 {
     for (int left = m_edits; left > 0; --left) {
         if (left == m_edits / 2) {
-            QVERIFY(m_person->clickTab("editorTabs", QStringLiteral("Source")));
+            QVERIFY(m_person->clickTab("editorTabs", u"Source"_s));
             QVERIFY(m_person->click(portField));
             m_person->keepScreen("forty-4-half-way");
         }
@@ -209,7 +236,7 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
     const ChannelId id = imported->channels.front();
     m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
     auto *dashboard = m_person->see<QTreeView>("dashboardTree");
-    QVERIFY(m_person->clickItem(dashboard, SimulatedUser::row(dashboard, QStringLiteral("ADT example"))));
+    QVERIFY(m_person->clickItem(dashboard, SimulatedUser::row(dashboard, u"ADT example"_s)));
     m_person->press(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
     QVERIFY(m_person->see("channelPage"));
     m_document = m_person->window()->documents().open(id);
@@ -217,15 +244,17 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
     const PropertyTree before = m_document->tree();
     QVERIFY(!canSave());
 
-    void (tst_FortyEdits::*const parts[])() = {&tst_FortyEdits::editTheSource, &tst_FortyEdits::editTheSummary, &tst_FortyEdits::editTheDestinations,
-                                              &tst_FortyEdits::editTheSteps, &tst_FortyEdits::editFilterAndScripts};
+    void (tst_FortyEdits::*const parts[])() = {
+        &tst_FortyEdits::editTheSource, &tst_FortyEdits::editTheSummary,
+        &tst_FortyEdits::editTheDestinations, &tst_FortyEdits::editTheSteps,
+        &tst_FortyEdits::editFilterAndScripts};
     for (const auto part : parts) {
         (this->*part)();
         if (QTest::currentTestFailed())
             return;
     }
     QVERIFY2(m_edits >= 40, qPrintable(QString::number(m_edits)));
-    QVERIFY(tabText().contains(QStringLiteral("not saved")));
+    QVERIFY(tabText().contains(u"not saved"_s));
     const PropertyTree after = m_document->tree();
 
     undoAll();
@@ -233,7 +262,7 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
         return;
     QVERIFY(!canSave());
     QVERIFY(!m_person->page()->isModified());
-    QCOMPARE(tabText(), QStringLiteral("ADT example"));
+    QCOMPARE(tabText(), u"ADT example"_s);
     QVERIFY(m_document->tree() == before);
     m_person->keepScreen("forty-5-clean");
 
@@ -241,11 +270,11 @@ void tst_FortyEdits::areTakenBackAndMadeAgain()
     if (QTest::currentTestFailed())
         return;
     QVERIFY(m_document->tree() == after);
-    QVERIFY(canSave() && tabText().contains(QStringLiteral("not saved")));
+    QVERIFY(canSave() && tabText().contains(u"not saved"_s));
     m_person->keepScreen("forty-6-again");
     m_person->press(Qt::Key_S, Qt::ControlModifier);
     QTRY_VERIFY_WITH_TIMEOUT(!canSave(), SimulatedUser::patienceMs);
-    QCOMPARE(m_workspace->engine().channelConfig(id)->name, QStringLiteral("Forty edits"));
+    QCOMPARE(m_workspace->engine().channelConfig(id)->name, u"Forty edits"_s);
     // The mark stands where it was saved.
     m_person->press(Qt::Key_Z, Qt::ControlModifier);
     QVERIFY(canSave());

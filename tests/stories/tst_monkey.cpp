@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A walk of random commands, clicks and keys through the real window on a workspace with channels, messages and mistakes; then all
-// is closed and the workspace opened again. MILLRACE_MONKEY_STEPS says how many (300), MILLRACE_MONKEY_SEED which walk,
-// MILLRACE_MONKEY_LOG where its steps are written.
-#include "tests/support/test_main.h"
+// A walk of random commands, clicks and keys through the real window on a workspace with channels,
+// messages and mistakes; then all is closed and the workspace opened again. MILLRACE_MONKEY_STEPS
+// says how many (300), MILLRACE_MONKEY_SEED which walk, MILLRACE_MONKEY_LOG where its steps are
+// written.
+#include "engine/base/literals.h"
 #include "tests/stories/monkey.h"
+#include "tests/support/test_main.h"
 #include "ui/commands/channel_template.h"
 
 #include <QDesktopServices>
@@ -49,12 +51,16 @@ void tst_Monkey::fill(Workspace &workspace)
 {
     const int port = freePort();
     const QString folder = QDir::currentPath();
-    std::vector<QByteArray> files{exampleChannel(port),
-                                  fillTemplate(channelTemplates()[0], {QStringLiteral("MLLP to File"), port, folder}), // the port clashes
-                                  fillTemplate(channelTemplates()[2], {QStringLiteral("Reader to File"), 0, folder}),
-                                  fillTemplate(channelTemplates()[3], {QStringLiteral("Blank"), 0, folder}),
-                                  channelOfCase("step_iterator"), channelOfCase("chains"), channelOfCase("script_errors_props")};
-    QByteArray broken = fillTemplate(channelTemplates()[2], {QStringLiteral("Broken <&> \"Ümläut\""), 0, folder});
+    std::vector<QByteArray> files{
+        exampleChannel(port),
+        fillTemplate(channelTemplates()[0], {u"MLLP to File"_s, port, folder}), // the port clashes
+        fillTemplate(channelTemplates()[2], {u"Reader to File"_s, 0, folder}),
+        fillTemplate(channelTemplates()[3], {u"Blank"_s, 0, folder}),
+        channelOfCase("step_iterator"),
+        channelOfCase("chains"),
+        channelOfCase("script_errors_props")};
+    QByteArray broken = fillTemplate(channelTemplates()[2],
+                                     {u"Broken <&> \"Ümläut\""_s, 0, folder});
     broken.replace("File Writer", "Telepathy Writer");
     files.push_back(broken);
     for (const QByteArray &file : files) {
@@ -90,8 +96,10 @@ void tst_Monkey::walks()
         for (int step = 0; step < steps; ++step)
             monkey.step();
         monkey.leave();
-        qInfo("the slowest step took %lld ms: %s", monkey.slowestMillis(), qPrintable(monkey.slowestStep()));
-        QVERIFY2(monkey.findings().isEmpty(), qPrintable(monkey.findings().join(QLatin1Char('\n'))));
+        qInfo("the slowest step took %lld ms: %s", monkey.slowestMillis(),
+              qPrintable(monkey.slowestStep()));
+        QVERIFY2(monkey.findings().isEmpty(),
+                 qPrintable(monkey.findings().join(QLatin1Char('\n'))));
     }
 
     auto stopped = workspace.engine().undeployAll();

@@ -14,6 +14,8 @@ millrace_add_module(millrace_test_support
         postgres_server.cpp
         power_loss_vfs.cpp
         store_filler.cpp
-        test_main.cpp
 )
 set_target_properties(millrace_test_support PROPERTIES UNITY_BUILD OFF)
+
+# Separate, because tools and benchmarks have their own main().
+millrace_add_module(millrace_test_main DEPENDS Qt6::Test SOURCES test_main.cpp)

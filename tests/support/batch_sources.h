@@ -14,11 +14,14 @@ namespace millrace::test {
 class PieceSource final : public ByteSource
 {
 public:
-    PieceSource(QByteArray bytes, quint32 seed, int most) : m_bytes(std::move(bytes)), m_random(seed), m_most(most) {}
+    PieceSource(QByteArray bytes, quint32 seed, int most)
+        : m_bytes(std::move(bytes)), m_random(seed), m_most(most)
+    {}
 
     Result<qsizetype> read(char *buffer, qsizetype size) override
     {
-        const qsizetype length = std::min({size, m_bytes.size() - m_at, qsizetype(m_random.bounded(1, m_most + 1))});
+        const qsizetype length = std::min(
+            {size, m_bytes.size() - m_at, qsizetype(m_random.bounded(1, m_most + 1))});
         std::memcpy(buffer, m_bytes.constData() + m_at, size_t(length));
         m_at += length;
         return length;
@@ -35,7 +38,9 @@ private:
 class FailingSource final : public ByteSource
 {
 public:
-    FailingSource(QByteArray bytes, QString error) : m_bytes(std::move(bytes)), m_error(std::move(error)) {}
+    FailingSource(QByteArray bytes, QString error)
+        : m_bytes(std::move(bytes)), m_error(std::move(error))
+    {}
 
     Result<qsizetype> read(char *buffer, qsizetype size) override
     {
@@ -71,7 +76,9 @@ private:
 class RepeatingSource final : public ByteSource
 {
 public:
-    RepeatingSource(QByteArray text, qint64 bytes) : m_text(std::move(text)), m_left(bytes / m_text.size() * m_text.size()) {}
+    RepeatingSource(QByteArray text, qint64 bytes)
+        : m_text(std::move(text)), m_left(bytes / m_text.size() * m_text.size())
+    {}
 
     Result<qsizetype> read(char *buffer, qsizetype size) override
     {

@@ -19,7 +19,10 @@ public:
 
     static constexpr quint32 undefined = 0xffffffff;
 
-    DicomBytes &element(quint32 tag, const char *vr, const QByteArray &value) { return head(tag, vr, quint32(value.size())).raw(value); }
+    DicomBytes &element(quint32 tag, const char *vr, const QByteArray &value)
+    {
+        return head(tag, vr, quint32(value.size())).raw(value);
+    }
     DicomBytes &head(quint32 tag, const char *vr, quint32 length)
     {
         number16(quint16(tag >> 16));
@@ -59,12 +62,14 @@ public:
 private:
     void number16(quint16 number)
     {
-        const quint16 n = m_form == DicomForm::BigEndian ? qToBigEndian(number) : qToLittleEndian(number);
+        const quint16 n = m_form == DicomForm::BigEndian ? qToBigEndian(number)
+                                                         : qToLittleEndian(number);
         bytes.append(reinterpret_cast<const char *>(&n), sizeof n);
     }
     void number32(quint32 number)
     {
-        const quint32 n = m_form == DicomForm::BigEndian ? qToBigEndian(number) : qToLittleEndian(number);
+        const quint32 n = m_form == DicomForm::BigEndian ? qToBigEndian(number)
+                                                         : qToLittleEndian(number);
         bytes.append(reinterpret_cast<const char *>(&n), sizeof n);
     }
 
@@ -88,10 +93,12 @@ inline QByteArray padded(QByteArray text, char padding)
 inline QByteArray dicomFile(const QByteArray &transferSyntax, const QByteArray &data)
 {
     DicomBytes others;
-    others.element(0x00020001, "OB", QByteArray("\0\1", 2)).element(0x00020010, "UI", padded(transferSyntax, '\0'));
+    others.element(0x00020001, "OB", QByteArray("\0\1", 2))
+        .element(0x00020010, "UI", padded(transferSyntax, '\0'));
     const quint32 size = qToLittleEndian(quint32(others.bytes.size()));
     DicomBytes length;
-    length.element(0x00020000, "UL", QByteArray(reinterpret_cast<const char *>(&size), sizeof size));
+    length.element(0x00020000, "UL",
+                   QByteArray(reinterpret_cast<const char *>(&size), sizeof size));
     return QByteArray(128, '\0') + "DICM" + length.bytes + others.bytes + data;
 }
 
@@ -103,9 +110,13 @@ inline QByteArray sampleDataSet(DicomForm form)
     item.element(0x00080100, "SH", "CT42").element(0x00080104, "LO", "Head scan ");
     DicomBytes set(form);
     set.element(0x00080060, "CS", "CT");
-    set.element(0x00100010, "PN", "DOE^JANE").element(0x00100020, "LO", " 12345").element(0x00100040, "CS", "");
+    set.element(0x00100010, "PN", "DOE^JANE")
+        .element(0x00100020, "LO", " 12345")
+        .element(0x00100040, "CS", "");
     set.head(0x00400275, "SQ", DicomBytes::undefined).item();
-    set.head(0x00321064, "SQ", quint32(item.bytes.size() + 8)).item(quint32(item.bytes.size())).raw(item.bytes);
+    set.head(0x00321064, "SQ", quint32(item.bytes.size() + 8))
+        .item(quint32(item.bytes.size()))
+        .raw(item.bytes);
     set.element(0x00400007, "LO", "a<b & c ").endItem().endSequence();
     // Tags are in order only within their data set: the rest has higher ones than the sequence.
     set.element(0x00430010, "LO", "ACME").element(0x00431001, "UN", QByteArray("x\\\0\xff", 4));

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A port for a listener of a test. Below the range from which the system takes the ports of outgoing connections and of
-// listeners that name none, so that nothing takes it between the question and the use; from a random start, for tests run
-// side by side; and no port twice in a process.
-// Any thread.
+// A port for a listener of a test. Below the range from which the system takes the ports of
+// outgoing connections and of listeners that name none, so that nothing takes it between the
+// question and the use; from a random start, for tests run side by side; and no port twice in a
+// process. Any thread.
 
 #include <QRandomGenerator>
 
@@ -24,7 +24,8 @@ inline bool isFree(quint16 port)
     address.sin_family = AF_INET;
     address.sin_port = htons(port);
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    const bool isBound = ::bind(fd, reinterpret_cast<const sockaddr *>(&address), sizeof address) == 0;
+    const bool isBound = ::bind(fd, reinterpret_cast<const sockaddr *>(&address), sizeof address)
+        == 0;
     ::close(fd);
     return isBound;
 }

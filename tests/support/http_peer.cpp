@@ -35,7 +35,8 @@ QByteArray receive(int fd, const std::atomic<bool> &isStopping)
 
 QByteArray HttpPeer::Request::header(const QByteArray &name) const
 {
-    const auto found = std::find_if(headers.begin(), headers.end(), [&name](const auto &header) { return header.first == name; });
+    const auto found = std::find_if(headers.begin(), headers.end(),
+                                    [&name](const auto &header) { return header.first == name; });
     return found == headers.end() ? QByteArray() : found->second;
 }
 
@@ -46,7 +47,8 @@ HttpPeer::HttpPeer(Script script) : m_script(std::move(script))
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     socklen_t size = sizeof address;
-    if (bind(m_listener, reinterpret_cast<sockaddr *>(&address), size) != 0 || listen(m_listener, 64) != 0)
+    if (bind(m_listener, reinterpret_cast<sockaddr *>(&address), size) != 0
+        || listen(m_listener, 64) != 0)
         qFatal("no port for the HTTP peer");
     getsockname(m_listener, reinterpret_cast<sockaddr *>(&address), &size);
     m_port = ntohs(address.sin_port);
@@ -66,12 +68,14 @@ HttpPeer::~HttpPeer()
     ::close(m_listener);
 }
 
-HttpPeer::Answer HttpPeer::reply(const QByteArray &statusLine, const QByteArrayList &headers, const QByteArray &body)
+HttpPeer::Answer HttpPeer::reply(const QByteArray &statusLine, const QByteArrayList &headers,
+                                 const QByteArray &body)
 {
     QByteArray bytes = "HTTP/1.1 " + statusLine + "\r\n";
     for (const QByteArray &header : headers)
         bytes += header + "\r\n";
-    return {bytes + "Content-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body, Answer::Then::GoOn};
+    return {bytes + "Content-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body,
+            Answer::Then::GoOn};
 }
 
 HttpPeer::Script HttpPeer::always(const Answer &answer)
@@ -120,14 +124,16 @@ void HttpPeer::talk(int fd, int connection)
         }
         const Answer answer = m_script(request);
         for (qsizetype sent = 0; sent < answer.bytes.size();) {
-            const ssize_t count = ::send(fd, answer.bytes.constData() + sent, size_t(answer.bytes.size() - sent), MSG_NOSIGNAL);
+            const ssize_t count = ::send(fd, answer.bytes.constData() + sent,
+                                         size_t(answer.bytes.size() - sent), MSG_NOSIGNAL);
             if (count <= 0)
                 break;
             sent += count;
         }
         if (answer.then == Answer::Then::Close)
             break;
-        while (answer.then == Answer::Then::Stall && !receive(fd, m_isStopping).isEmpty()) {}
+        while (answer.then == Answer::Then::Stall && !receive(fd, m_isStopping).isEmpty()) {
+        }
         if (answer.then == Answer::Then::Stall)
             break;
         request = {};
@@ -153,7 +159,8 @@ bool HttpPeer::readRequest(int fd, QByteArray &buffer, Request &request) const
     request.target = words.value(1);
     for (qsizetype i = 1; i < lines.size(); ++i) {
         const qsizetype colon = lines[i].indexOf(':');
-        request.headers.emplace_back(lines[i].left(colon).toLower(), lines[i].mid(colon + 1).trimmed());
+        request.headers.emplace_back(lines[i].left(colon).toLower(),
+                                     lines[i].mid(colon + 1).trimmed());
     }
     const qsizetype length = request.header("content-length").toLongLong();
     while (buffer.size() < end + 4 + length) {

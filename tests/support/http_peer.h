@@ -42,11 +42,15 @@ public:
     HttpPeer &operator=(const HttpPeer &) = delete;
 
     /// Returns a complete response with a Content-Length.
-    static Answer reply(const QByteArray &statusLine, const QByteArrayList &headers, const QByteArray &body);
+    static Answer reply(const QByteArray &statusLine, const QByteArrayList &headers,
+                        const QByteArray &body);
     static Script always(const Answer &answer);
 
     quint16 port() const { return m_port; }
-    QByteArray url(const QByteArray &target = "/") const { return "http://127.0.0.1:" + QByteArray::number(m_port) + target; }
+    QByteArray url(const QByteArray &target = "/") const
+    {
+        return "http://127.0.0.1:" + QByteArray::number(m_port) + target;
+    }
     QList<Request> requests() const;
     int connections() const { return m_connections; }
     /// Blocks until `count` requests have arrived. Returns false on timeout.
@@ -63,7 +67,7 @@ private:
     std::atomic<bool> m_isStopping = false;
     std::atomic<int> m_connections = 0;
     mutable std::mutex m_mutex;
-    QList<Request> m_requests;          // guarded by m_mutex
+    QList<Request> m_requests; // guarded by m_mutex
     std::vector<std::jthread> m_talking; // guarded by m_mutex
     std::jthread m_accepting;
 };

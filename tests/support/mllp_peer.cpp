@@ -37,7 +37,8 @@ bool sendAll(int fd, const QByteArray &bytes)
 {
     qsizetype sent = 0;
     while (sent < bytes.size()) {
-        const ssize_t count = ::send(fd, bytes.constData() + sent, size_t(bytes.size() - sent), MSG_NOSIGNAL);
+        const ssize_t count = ::send(fd, bytes.constData() + sent, size_t(bytes.size() - sent),
+                                     MSG_NOSIGNAL);
         if (count <= 0)
             return false;
         sent += count;
@@ -45,8 +46,8 @@ bool sendAll(int fd, const QByteArray &bytes)
     return true;
 }
 
-// Takes the first frame's content out of `buffer`, if a whole one is there. `scanned`: how much of it holds no end; large
-// frames come in many pieces.
+// Takes the first frame's content out of `buffer`, if a whole one is there. `scanned`: how much of
+// it holds no end; large frames come in many pieces.
 std::optional<QByteArray> takeFrame(QByteArray &buffer, qsizetype &scanned)
 {
     const qsizetype end = buffer.indexOf("\x1c\r", scanned);
@@ -109,7 +110,8 @@ bool MllpClient::waitForClose()
 {
     char bytes[65536];
     ssize_t count = 0;
-    while ((count = ::recv(m_fd, bytes, sizeof bytes, 0)) > 0) { }
+    while ((count = ::recv(m_fd, bytes, sizeof bytes, 0)) > 0) {
+    }
     return count == 0 || errno == ECONNRESET;
 }
 
@@ -126,7 +128,8 @@ void MllpClient::close()
 }
 
 MllpResponder::MllpResponder(Script script, QByteArray greeting)
-    : m_script(std::move(script)), m_greeting(std::move(greeting)), m_listening(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0))
+    : m_script(std::move(script)), m_greeting(std::move(greeting)),
+      m_listening(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0))
 {
     const sockaddr_in address = loopback(0);
     ::bind(m_listening, reinterpret_cast<const sockaddr *>(&address), sizeof address);
@@ -190,7 +193,8 @@ void MllpResponder::talk(int fd)
     for (ssize_t count = 0; (count = ::recv(fd, bytes, sizeof bytes, 0)) > 0;) {
         buffer.append(bytes, count);
         Answer::Then then = Answer::Then::GoOn;
-        for (std::optional<QByteArray> content; then == Answer::Then::GoOn && (content = takeFrame(buffer, scanned));) {
+        for (std::optional<QByteArray> content;
+             then == Answer::Then::GoOn && (content = takeFrame(buffer, scanned));) {
             {
                 const std::lock_guard lock(m_mutex);
                 m_received.push_back(*content);

@@ -92,7 +92,7 @@ private:
     quint16 m_port = 0;
     std::atomic<int> m_connections = 0;
     mutable std::mutex m_mutex;
-    std::vector<int> m_open;            // guarded by m_mutex
+    std::vector<int> m_open; // guarded by m_mutex
     std::vector<QByteArray> m_received; // guarded by m_mutex
     std::vector<std::thread> m_threads; // the acceptor's, until it has ended
     std::thread m_acceptor;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/pipeline_harness.h"
 
+#include "engine/base/literals.h"
+
 #include <QDir>
 #include <QtTest>
 
@@ -11,11 +13,14 @@ namespace {
 class TestSource : public SourceConnector
 {
 public:
-    TestSource(const ChannelConfig &channel, PipelineHarness &harness) : SourceConnector(channel, harness), m_harness(harness) {}
+    TestSource(const ChannelConfig &channel, PipelineHarness &harness)
+        : SourceConnector(channel, harness), m_harness(harness)
+    {}
     Result<void> start() override { return {}; }
     void stop() override {}
-    QString endpoint() const override { return QStringLiteral("test"); }
-    Delivery respondToRecovered(const Response &response, const ConnectorMessage &, std::stop_token) override
+    QString endpoint() const override { return u"test"_s; }
+    Delivery respondToRecovered(const Response &response, const ConnectorMessage &,
+                                std::stop_token) override
     {
         m_harness.recoveredReplies += response.message;
         return m_harness.recoveredDelivery;
@@ -28,28 +33,44 @@ private:
 class TestDestination : public DestinationConnector
 {
 public:
-    TestDestination(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host, Send send)
-        : DestinationConnector(channel, config, host), m_send(std::move(send)) {}
-    Response send(const OutgoingMessage &message, std::stop_token stop) override { return m_send(message, stop); }
-    QString endpoint() const override { return QStringLiteral("test"); }
+    TestDestination(const ChannelConfig &channel, const ConnectorConfig &config,
+                    ConnectorHost &host, Send send)
+        : DestinationConnector(channel, config, host), m_send(std::move(send))
+    {}
+    Response send(const OutgoingMessage &message, std::stop_token stop) override
+    {
+        return m_send(message, stop);
+    }
+    QString endpoint() const override { return u"test"_s; }
 
 private:
     const Send m_send;
 };
 
-std::vector<ConnectorType> testConnectors(PipelineHarness &harness, const std::map<MetaDataId, Send> &sends, std::vector<ConnectorType> others)
+std::vector<ConnectorType> testConnectors(PipelineHarness &harness,
+                                          const std::map<MetaDataId, Send> &sends,
+                                          std::vector<ConnectorType> others)
 {
-    ConnectorType source{QStringLiteral("Test Source"), ConnectorMode::Source, "test.Source", QStringLiteral("Test Source"), {}};
-    source.createSource = [&harness](const ChannelConfig &channel, ConnectorHost &) -> Result<std::unique_ptr<SourceConnector>> {
+    ConnectorType source{
+        u"Test Source"_s, ConnectorMode::Source, "test.Source", u"Test Source"_s, {}};
+    source.createSource = [&harness](const ChannelConfig &channel,
+                                     ConnectorHost &) -> Result<std::unique_ptr<SourceConnector>> {
         return std::unique_ptr<SourceConnector>(std::make_unique<TestSource>(channel, harness));
     };
-    ConnectorType destination{QStringLiteral("Test Destination"), ConnectorMode::Destination, "test.Destination", QStringLiteral("Test Destination"), {}};
+    ConnectorType destination{u"Test Destination"_s,
+                              ConnectorMode::Destination,
+                              "test.Destination",
+                              u"Test Destination"_s,
+                              {}};
     PropertySpec text;
     text.key = "template";
     text.use = PropertyUse::Template;
     destination.properties.push_back(text);
-    destination.createDestination = [&sends](const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host) -> Result<std::unique_ptr<DestinationConnector>> {
-        return std::unique_ptr<DestinationConnector>(std::make_unique<TestDestination>(channel, config, host, sends.at(config.metaDataId)));
+    destination.createDestination =
+        [&sends](const ChannelConfig &channel, const ConnectorConfig &config,
+                 ConnectorHost &host) -> Result<std::unique_ptr<DestinationConnector>> {
+        return std::unique_ptr<DestinationConnector>(
+            std::make_unique<TestDestination>(channel, config, host, sends.at(config.metaDataId)));
     };
     others.push_back(std::move(source));
     others.push_back(std::move(destination));
@@ -62,17 +83,17 @@ PipelineHarness::PipelineHarness(std::vector<ConnectorType> others, const QStrin
     : m_connectors(testConnectors(*this, m_sends, std::move(others)))
 {
     SqlStoreOptions options;
-    options.database = QDir(folder.isEmpty() ? m_folder.path() : folder).filePath(QStringLiteral("millrace.db"));
+    options.database = QDir(folder.isEmpty() ? m_folder.path() : folder).filePath(u"millrace.db"_s);
     auto opened = SqlMessageStore::open(options);
     if (!opened)
         qFatal("%s", qPrintable(opened.error().message));
     m_store = std::move(*opened);
 
-    config.id = QStringLiteral("11111111-2222-3333-4444-555555555555");
-    config.name = QStringLiteral("Test channel");
+    config.id = u"11111111-2222-3333-4444-555555555555"_s;
+    config.name = u"Test channel"_s;
     config.source.mode = ConnectorMode::Source;
-    config.source.transportName = QStringLiteral("Test Source");
-    config.source.transformer.inbound.name = config.source.transformer.outbound.name = QStringLiteral("RAW");
+    config.source.transportName = u"Test Source"_s;
+    config.source.transformer.inbound.name = config.source.transformer.outbound.name = u"RAW"_s;
     config.source.properties.name = "properties";
 }
 
@@ -83,8 +104,8 @@ ConnectorConfig &PipelineHarness::addDestination(const QString &name, Send send)
     ConnectorConfig destination;
     destination.metaDataId = MetaDataId(config.destinations.size()) + 1;
     destination.name = name;
-    destination.transportName = QStringLiteral("Test Destination");
-    destination.transformer.inbound.name = destination.transformer.outbound.name = QStringLiteral("RAW");
+    destination.transportName = u"Test Destination"_s;
+    destination.transformer.inbound.name = destination.transformer.outbound.name = u"RAW"_s;
     destination.responseTransformer = destination.transformer;
     destination.properties.name = "properties";
     destination.properties.attributes = {{"class", "test.Destination"}};
@@ -98,20 +119,20 @@ ScriptElement PipelineHarness::script(const QByteArray &text)
 {
     ScriptElement element;
     element.className = "com.mirth.connect.plugins.javascriptstep.JavaScriptStep";
-    element.name = QStringLiteral("step");
-    element.sequenceNumber = QStringLiteral("0");
+    element.name = u"step"_s;
+    element.sequenceNumber = u"0"_s;
     element.properties.set("script", text);
     return element;
 }
 
 Response PipelineHarness::sent(const QByteArray &reply)
 {
-    return {MessageStatus::Sent, reply, QStringLiteral("sent"), {}, ResponseCheck::None};
+    return {MessageStatus::Sent, reply, u"sent"_s, {}, ResponseCheck::None};
 }
 
 Response PipelineHarness::failed(MessageStatus status, const QString &error)
 {
-    return {status, {}, QStringLiteral("failed"), error, ResponseCheck::None};
+    return {status, {}, u"failed"_s, error, ResponseCheck::None};
 }
 
 void PipelineHarness::useStore(std::function<std::unique_ptr<MessageStore>(MessageStore &)> wrap)
@@ -122,7 +143,15 @@ void PipelineHarness::useStore(std::function<std::unique_ptr<MessageStore>(Messa
 Result<void> PipelineHarness::deploy()
 {
     m_channel.reset();
-    const ChannelServices services{m_wrapped ? *m_wrapped : *m_store, m_connectors, m_dataTypes, *this, m_globalMap, m_configurationMap, {}, globalScripts, &eventBus};
+    const ChannelServices services{m_wrapped ? *m_wrapped : *m_store,
+                                   m_connectors,
+                                   m_dataTypes,
+                                   *this,
+                                   m_globalMap,
+                                   m_configurationMap,
+                                   {},
+                                   globalScripts,
+                                   &eventBus};
     auto built = Channel::build(config, services, m_globalChannelMap);
     if (!built)
         return built.error();
@@ -132,7 +161,8 @@ Result<void> PipelineHarness::deploy()
     return m_channel->start();
 }
 
-Result<DispatchResult> PipelineHarness::dispatch(const QByteArray &content, Channel::Admission admission)
+Result<DispatchResult> PipelineHarness::dispatch(const QByteArray &content,
+                                                 Channel::Admission admission)
 {
     RawMessage raw;
     raw.content = content;
@@ -155,7 +185,8 @@ Message PipelineHarness::process(const QByteArray &content)
 
 Message PipelineHarness::load(MessageId id)
 {
-    // Batches are applied in order, so an empty one ends behind all that went before it (T5 is not waited for).
+    // Batches are applied in order, so an empty one ends behind all that went before it (T5 is not
+    // waited for).
     if (auto flushed = m_store->commit(WriteBatch(config.id, {}), Durability::Relaxed); !flushed)
         qFatal("%s", qPrintable(flushed.error().message));
     auto message = m_store->openReader()->load(config.id, id);
@@ -164,7 +195,8 @@ Message PipelineHarness::load(MessageId id)
     return *message;
 }
 
-const ConnectorMessage *PipelineHarness::connectorMessage(const Message &message, MetaDataId metaDataId) const
+const ConnectorMessage *PipelineHarness::connectorMessage(const Message &message,
+                                                          MetaDataId metaDataId) const
 {
     for (const ConnectorMessage &m : message.connectorMessages) {
         if (m.metaDataId == metaDataId)
@@ -173,15 +205,18 @@ const ConnectorMessage *PipelineHarness::connectorMessage(const Message &message
     return nullptr;
 }
 
-Result<std::optional<Response>> PipelineHarness::routeMessage(const ChannelId &target, RawMessage message)
+Result<std::optional<Response>> PipelineHarness::routeMessage(const ChannelId &target,
+                                                              RawMessage message)
 {
-    return route ? route(target, std::move(message)) : Result<std::optional<Response>>(Error{ErrorCode::NotFound, target});
+    return route ? route(target, std::move(message))
+                 : Result<std::optional<Response>>(Error{ErrorCode::NotFound, target});
 }
 
-void PipelineHarness::connectionChanged(const ChannelId &, MetaDataId, ConnectionState state, const QString &text)
+void PipelineHarness::connectionChanged(const ChannelId &, MetaDataId, ConnectionState state,
+                                        const QString &text)
 {
     const std::lock_guard lock(m_mutex);
-    m_events.append(connectionStateName(state) + QStringLiteral(": ") + text);
+    m_events.append(connectionStateName(state) + u": "_s + text);
 }
 
 QStringList PipelineHarness::events() const

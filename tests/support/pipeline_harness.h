@@ -39,7 +39,8 @@ public:
 
     /// Builds and starts the channel, replacing the previous one.
     Result<void> deploy();
-    Result<DispatchResult> dispatch(const QByteArray &content, Channel::Admission admission = Channel::Admission::Normal);
+    Result<DispatchResult> dispatch(const QByteArray &content,
+                                    Channel::Admission admission = Channel::Admission::Normal);
     /// Dispatches `content`, confirms delivery of the response and returns the stored message.
     Message process(const QByteArray &content);
     Message load(MessageId id);
@@ -57,9 +58,11 @@ public:
     /// Receives messages routed to other channels, on the channel's threads.
     std::function<Result<std::optional<Response>>(const ChannelId &, RawMessage)> route;
 
-    Result<std::optional<Response>> routeMessage(const ChannelId &target, RawMessage message) override;
+    Result<std::optional<Response>> routeMessage(const ChannelId &target,
+                                                 RawMessage message) override;
     ChannelId channelIdByName(const QString &name) const override { return name; }
-    void connectionChanged(const ChannelId &, MetaDataId, ConnectionState state, const QString &text) override;
+    void connectionChanged(const ChannelId &, MetaDataId, ConnectionState state,
+                           const QString &text) override;
     /// Returns the connection log as lines like "FAILURE: no such folder". Thread-safe.
     QStringList events() const;
     SharedMap &globalMap() { return m_globalMap; }

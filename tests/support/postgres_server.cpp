@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/postgres_server.h"
 
+#include "engine/base/literals.h"
+
 #include <QDir>
 #include <QElapsedTimer>
 #include <QSqlDatabase>
@@ -21,25 +23,28 @@ Result<QString> output(const QStringList &command)
     QProcess process;
     process.setProcessChannelMode(QProcess::SeparateChannels);
     process.start(command.first(), command.mid(1));
-    if (!process.waitForFinished(patience) || process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0)
-        return Error{ErrorCode::Io, QStringLiteral("%1: %2").arg(command.join(u' '), QString::fromUtf8(process.readAllStandardError()))};
+    if (!process.waitForFinished(patience) || process.exitStatus() != QProcess::NormalExit
+        || process.exitCode() != 0)
+        return Error{
+            ErrorCode::Io,
+            u"%1: %2"_s.arg(command.join(u' '), QString::fromUtf8(process.readAllStandardError()))};
     return QString::fromUtf8(process.readAllStandardOutput()).trimmed();
 }
 
 // Debian's folder for each version; elsewhere they are in the path.
 QString findPrograms()
 {
-    const QDir versions(QStringLiteral("/usr/lib/postgresql"));
+    const QDir versions(u"/usr/lib/postgresql"_s);
     QString best;
     int newest = 0;
     for (const QString &version : versions.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-        const QString programs = versions.filePath(version + QStringLiteral("/bin"));
-        if (version.toInt() > newest && QFileInfo(programs + QStringLiteral("/initdb")).isExecutable()) {
+        const QString programs = versions.filePath(version + u"/bin"_s);
+        if (version.toInt() > newest && QFileInfo(programs + u"/initdb"_s).isExecutable()) {
             newest = version.toInt();
             best = programs;
         }
     }
-    return best.isEmpty() ? QFileInfo(QStandardPaths::findExecutable(QStringLiteral("initdb"))).path() : best;
+    return best.isEmpty() ? QFileInfo(QStandardPaths::findExecutable(u"initdb"_s)).path() : best;
 }
 
 } // namespace
@@ -48,17 +53,20 @@ Result<std::unique_ptr<PostgresServer>> PostgresServer::start()
 {
     auto server = std::unique_ptr<PostgresServer>(new PostgresServer);
     server->m_programs = findPrograms();
-    if (!QFileInfo(server->m_programs + QStringLiteral("/initdb")).isExecutable())
-        return Error{ErrorCode::NotFound, QStringLiteral("no PostgreSQL server is installed (packaging/test.sh installs one)")};
-    if (!QSqlDatabase::isDriverAvailable(QStringLiteral("QPSQL")))
-        return Error{ErrorCode::NotFound, QStringLiteral("Qt's driver for PostgreSQL is not installed (libqt6sql6-psql)")};
+    if (!QFileInfo(server->m_programs + u"/initdb"_s).isExecutable())
+        return Error{ErrorCode::NotFound,
+                     u"no PostgreSQL server is installed (packaging/test.sh installs one)"_s};
+    if (!QSqlDatabase::isDriverAvailable(u"QPSQL"_s))
+        return Error{ErrorCode::NotFound,
+                     u"Qt's driver for PostgreSQL is not installed (libqt6sql6-psql)"_s};
     if (::geteuid() == 0) {
-        if (const auto given = output({QStringLiteral("chown"), QStringLiteral("postgres"), server->folder()}); !given)
+        if (const auto given = output({u"chown"_s, u"postgres"_s, server->folder()}); !given)
             return given.error();
     }
-    const auto made = output(server->asOwner({server->m_programs + QStringLiteral("/initdb"), QStringLiteral("-D"), server->folder() + QStringLiteral("/data"),
-        QStringLiteral("-U"), QStringLiteral("millrace"), QStringLiteral("-A"), QStringLiteral("trust"), QStringLiteral("-E"), QStringLiteral("UTF8"),
-        QStringLiteral("--no-locale"), QStringLiteral("--no-sync")}));
+    const auto made = output(
+        server->asOwner({server->m_programs + u"/initdb"_s, u"-D"_s, server->folder() + u"/data"_s,
+                         u"-U"_s, u"millrace"_s, u"-A"_s, u"trust"_s, u"-E"_s, u"UTF8"_s,
+                         u"--no-locale"_s, u"--no-sync"_s}));
     if (!made)
         return made.error();
     if (const Result<void> launched = server->launch(); !launched)
@@ -81,17 +89,17 @@ void PostgresServer::stop()
 
 Result<void> PostgresServer::launch()
 {
-    const QStringList command = asOwner({m_programs + QStringLiteral("/postgres"), QStringLiteral("-D"), folder() + QStringLiteral("/data"),
-        QStringLiteral("-k"), folder(), QStringLiteral("-c"), QStringLiteral("listen_addresses="),
-        QStringLiteral("-c"), QStringLiteral("deadlock_timeout=100ms"), QStringLiteral("-c"), QStringLiteral("max_connections=60"),
-        QStringLiteral("-c"), QStringLiteral("shared_buffers=32MB"), QStringLiteral("-c"), QStringLiteral("fsync=off")});
+    const QStringList command = asOwner(
+        {m_programs + u"/postgres"_s, u"-D"_s, folder() + u"/data"_s, u"-k"_s, folder(), u"-c"_s,
+         u"listen_addresses="_s, u"-c"_s, u"deadlock_timeout=100ms"_s, u"-c"_s,
+         u"max_connections=60"_s, u"-c"_s, u"shared_buffers=32MB"_s, u"-c"_s, u"fsync=off"_s});
     m_server.setStandardOutputFile(QProcess::nullDevice());
-    m_server.setStandardErrorFile(folder() + QStringLiteral("/log"));
+    m_server.setStandardErrorFile(folder() + u"/log"_s);
     m_server.start(command.first(), command.mid(1));
     QElapsedTimer waited;
     waited.start();
     for (;;) {
-        const Result<QString> answer = run(addressOf(QStringLiteral("postgres")), QStringLiteral("SELECT 1"));
+        const Result<QString> answer = run(addressOf(u"postgres"_s), u"SELECT 1"_s);
         if (answer)
             return {};
         if (m_server.state() == QProcess::NotRunning || waited.elapsed() > patience)
@@ -102,36 +110,38 @@ Result<void> PostgresServer::launch()
 
 QString PostgresServer::addressOf(const QString &name) const
 {
-    return QStringLiteral("postgresql://millrace@/%1?host=%2").arg(name, folder());
+    return u"postgresql://millrace@/%1?host=%2"_s.arg(name, folder());
 }
 
 // The server dies with the test, also when that crashes.
 QStringList PostgresServer::asOwner(const QStringList &command) const
 {
-    QStringList full{QStringLiteral("setpriv"), QStringLiteral("--pdeathsig"), QStringLiteral("QUIT")};
+    QStringList full{u"setpriv"_s, u"--pdeathsig"_s, u"QUIT"_s};
     if (::geteuid() == 0)
-        full += {QStringLiteral("--reuid=postgres"), QStringLiteral("--regid=postgres"), QStringLiteral("--init-groups")};
+        full += {u"--reuid=postgres"_s, u"--regid=postgres"_s, u"--init-groups"_s};
     return full + command;
 }
 
 Result<QString> PostgresServer::makeDatabase()
 {
-    const QString name = QStringLiteral("test%1").arg(++m_databases);
-    const Result<QString> made = run(addressOf(QStringLiteral("postgres")), QStringLiteral("CREATE DATABASE %1").arg(name));
+    const QString name = u"test%1"_s.arg(++m_databases);
+    const Result<QString> made = run(addressOf(u"postgres"_s), u"CREATE DATABASE %1"_s.arg(name));
     return made ? Result<QString>(addressOf(name)) : made;
 }
 
 Result<void> PostgresServer::disconnectAll()
 {
-    const Result<QString> done = run(addressOf(QStringLiteral("postgres")),
-        QStringLiteral("SELECT count(pg_terminate_backend(pid, 10000)) FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND backend_type = 'client backend'"));
+    const Result<QString> done = run(
+        addressOf(u"postgres"_s),
+        u"SELECT count(pg_terminate_backend(pid, 10000)) FROM pg_stat_activity WHERE "
+        "pid <> pg_backend_pid() AND backend_type = 'client backend'"_s);
     return done ? Result<void>() : Result<void>(done.error());
 }
 
 Result<QString> PostgresServer::run(const QString &address, const QString &sql)
 {
-    return output({m_programs + QStringLiteral("/psql"), QStringLiteral("-X"), QStringLiteral("-A"), QStringLiteral("-t"), QStringLiteral("-q"),
-                   QStringLiteral("-c"), sql, address});
+    return output(
+        {m_programs + u"/psql"_s, u"-X"_s, u"-A"_s, u"-t"_s, u"-q"_s, u"-c"_s, sql, address});
 }
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/base/result.h"
 
 #include <QProcess>
@@ -27,7 +28,11 @@ public:
     /// Stops the server abruptly, like a crash. launch() restarts it on the same data.
     void stop();
     Result<void> launch();
-    Result<void> restart() { stop(); return launch(); }
+    Result<void> restart()
+    {
+        stop();
+        return launch();
+    }
     /// Terminates all client connections. Fails with Io.
     Result<void> disconnectAll();
     /// Runs one SQL command on the database at `address`. Fails with Io.
@@ -39,8 +44,8 @@ private:
     QString addressOf(const QString &name) const;
     QStringList asOwner(const QStringList &command) const;
 
-    QTemporaryDir m_folder{QStringLiteral("/tmp/millrace-pg-XXXXXX")}; // a socket's path must be short
-    QString m_programs;                                                // the folder of initdb, postgres, psql
+    QTemporaryDir m_folder{u"/tmp/millrace-pg-XXXXXX"_s}; // a socket's path must be short
+    QString m_programs; // the folder of initdb, postgres, psql
     QProcess m_server;
     int m_databases = 0;
 };

@@ -59,7 +59,8 @@ namespace {
 
 using Private = PowerLossVfs::Private;
 
-struct ShimFile // SQLite allocates it and frees it without a destructor; the real file stands behind it
+struct ShimFile // SQLite allocates it and frees it without a destructor; the real file stands
+                // behind it
 {
     sqlite3_file base;
     Private *disk;
@@ -126,7 +127,8 @@ int syncFile(sqlite3_file *file, int flags)
         return methodsOf(file)->xSync(self->real(), flags);
     if (self->disk->fault == PowerLossVfs::Fault::SyncFails)
         return SQLITE_IOERR_FSYNC;
-    // The real sync is left out: what is on this pretended disk is only what is remembered here, and the test runs fast.
+    // The real sync is left out: what is on this pretended disk is only what is remembered here,
+    // and the test runs fast.
     const std::lock_guard lock(self->disk->mutex);
     FileState &state = **self->state;
     for (const Change &change : state.unsynced)
@@ -193,8 +195,25 @@ int unmapSharedMemory(sqlite3_file *file, int deleteIt)
 
 // Version 2: shared memory for the log, but no memory-mapped reading and writing behind our back.
 const sqlite3_io_methods shimMethods = {
-    2, closeFile, readFile, writeFile, truncateFile, syncFile, sizeOfFile, lockFile, unlockFile, checkLock, controlFile,
-    sectorSize, characteristics, mapSharedMemory, lockSharedMemory, sharedMemoryBarrier, unmapSharedMemory, nullptr, nullptr,
+    2,
+    closeFile,
+    readFile,
+    writeFile,
+    truncateFile,
+    syncFile,
+    sizeOfFile,
+    lockFile,
+    unlockFile,
+    checkLock,
+    controlFile,
+    sectorSize,
+    characteristics,
+    mapSharedMemory,
+    lockSharedMemory,
+    sharedMemoryBarrier,
+    unmapSharedMemory,
+    nullptr,
+    nullptr,
 };
 
 Private *diskOf(sqlite3_vfs *vfs)
@@ -259,13 +278,15 @@ PowerLossVfs::~PowerLossVfs()
     sqlite3_vfs_unregister(&d->vfs);
 }
 
-bool PowerLossVfs::saveAfterPowerLoss(const QString &folder, const QString &target, Lost lost, std::uint32_t seed) const
+bool PowerLossVfs::saveAfterPowerLoss(const QString &folder, const QString &target, Lost lost,
+                                      std::uint32_t seed) const
 {
     std::map<QString, FileState> atThisMoment;
     {
         const std::lock_guard lock(d->mutex);
         for (const auto &[path, state] : d->files) {
-            if (QFileInfo(path).absolutePath() == QDir::cleanPath(QFileInfo(folder).absoluteFilePath()))
+            if (QFileInfo(path).absolutePath()
+                == QDir::cleanPath(QFileInfo(folder).absoluteFilePath()))
                 atThisMoment.emplace(path, *state);
         }
     }

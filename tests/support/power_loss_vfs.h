@@ -24,7 +24,8 @@ public:
 
     /// Copies the SQLite files of `folder` to `target` as a power loss would leave them, even while
     /// they are in use. Returns false if writing fails.
-    bool saveAfterPowerLoss(const QString &folder, const QString &target, Lost lost, std::uint32_t seed = 0) const;
+    bool saveAfterPowerLoss(const QString &folder, const QString &target, Lost lost,
+                            std::uint32_t seed = 0) const;
     void setFault(Fault fault);
     /// Returns the number of syncs so far.
     std::uint64_t syncs() const;

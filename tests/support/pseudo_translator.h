@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
+
 #include <QTranslator>
 
 namespace millrace::ui::test {
@@ -22,7 +24,8 @@ public:
         for (qsizetype at = 0; at < text.size(); ++at) {
             isTag = text[at] == QLatin1Char('<') || (isTag && text[at] != QLatin1Char('>'));
             // Keep placeholders and mnemonics.
-            if ((text[at] == QLatin1Char('%') || text[at] == QLatin1Char('&')) && at + 1 < text.size()) {
+            if ((text[at] == QLatin1Char('%') || text[at] == QLatin1Char('&'))
+                && at + 1 < text.size()) {
                 accented += text[at];
                 accented += text[++at];
                 continue;
@@ -30,12 +33,12 @@ public:
             const qsizetype vowel = isTag ? -1 : vowels.indexOf(text[at]);
             accented += vowel < 0 ? text[at] : accents[vowel];
         }
-        return QStringLiteral("⟦%1%2⟧").arg(accented, QString(text.size() / 3, QLatin1Char('~')));
+        return u"⟦%1%2⟧"_s.arg(accented, QString(text.size() / 3, QLatin1Char('~')));
     }
 
 private:
-    static inline const QString vowels = QStringLiteral("aeiouAEIOU");
-    static inline const QString accents = QStringLiteral("åéîøüÅÉÎØÜ");
+    static inline const QString vowels = u"aeiouAEIOU"_s;
+    static inline const QString accents = u"åéîøüÅÉÎØÜ"_s;
 };
 
 } // namespace millrace::ui::test

@@ -26,6 +26,7 @@ struct FillPlan
 
 /// Writes messages as if a channel had processed them, and periodically passes the count to
 /// `progress`. Returns the store's error on failure. Only one call per channel may run at a time.
-Result<void> fillStore(MessageStore &store, const FillPlan &plan, const std::function<void(qint64)> &progress = {});
+Result<void> fillStore(MessageStore &store, const FillPlan &plan,
+                       const std::function<void(qint64)> &progress = {});
 
 } // namespace millrace

@@ -36,10 +36,13 @@ int runTestClass(int argc, char **argv)
 } // namespace millrace::test
 
 /// Registers a TestMain function, for a test that needs its own start-up code.
-#define MILLRACE_TEST_MAIN(run) const ::millrace::test::TestRegistration registration(__FILE__, run);
+#define MILLRACE_TEST_MAIN(run)                                                                    \
+    const ::millrace::test::TestRegistration registration(__FILE__, run);
 
 /// Registers a Qt Test class that needs no widgets.
-#define MILLRACE_TEST(Test) MILLRACE_TEST_MAIN((::millrace::test::runTestClass<QCoreApplication, Test>))
+#define MILLRACE_TEST(Test)                                                                        \
+    MILLRACE_TEST_MAIN((::millrace::test::runTestClass<QCoreApplication, Test>))
 
 /// Registers a Qt Test class that runs inside a QApplication.
-#define MILLRACE_GUI_TEST(Test) MILLRACE_TEST_MAIN((::millrace::test::runTestClass<QApplication, Test>))
+#define MILLRACE_GUI_TEST(Test)                                                                    \
+    MILLRACE_TEST_MAIN((::millrace::test::runTestClass<QApplication, Test>))

@@ -36,7 +36,11 @@ inline std::vector<Translation> readTranslations(const QString &fileName)
         if (xml.name() == QLatin1String("name")) {
             context = xml.readElementText();
         } else if (xml.name() == QLatin1String("message")) {
-            all.push_back({context, {}, {}, xml.attributes().value(QLatin1String("numerus")) == QLatin1String("yes")});
+            all.push_back(
+                {context,
+                 {},
+                 {},
+                 xml.attributes().value(QLatin1String("numerus")) == QLatin1String("yes")});
         } else if (xml.name() == QLatin1String("source")) {
             all.back().source = xml.readElementText();
         } else if (xml.name() == QLatin1String("translation")) {

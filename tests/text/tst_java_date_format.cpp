@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/text/java_date_format.h"
+#include "tests/support/test_main.h"
 
 #include <QDateTime>
 #include <QTest>
@@ -28,9 +29,10 @@ void TestJavaDateFormat::formats_data()
     QTest::addColumn<QString>("expected");
 
     const qint64 afternoon = 1704206045067; // 2024-01-02T14:34:05.067Z, a Tuesday
-    const qint64 midnight = 1735603200000;  // 2024-12-31T00:00:00Z, a Tuesday
+    const qint64 midnight = 1735603200000; // 2024-12-31T00:00:00Z, a Tuesday
     const auto row = [](const char *pattern, qint64 time, const char *expected) {
-        QTest::addRow("%s at %lld", pattern, time) << QString::fromLatin1(pattern) << time << QString::fromLatin1(expected);
+        QTest::addRow("%s at %lld", pattern, time)
+            << QString::fromLatin1(pattern) << time << QString::fromLatin1(expected);
     };
     row("yyyyMMddHHmmss.SSS", afternoon, "20240102143405.067");
     row("yyyyMMddHHmmss", afternoon, "20240102143405");
@@ -75,7 +77,7 @@ void TestJavaDateFormat::localTime()
     qputenv("TZ", "Europe/Berlin");
     tzset();
     const qint64 summer = 1719835200000; // 2024-07-01T12:00:00Z
-    QCOMPARE(*formatJavaDate(QStringLiteral("HH:mm Z XXX X z"), summer), QStringLiteral("14:00 +0200 +02:00 +02 CEST"));
+    QCOMPARE(*formatJavaDate(u"HH:mm Z XXX X z"_s, summer), u"14:00 +0200 +02:00 +02 CEST"_s);
     qputenv("TZ", "UTC");
     tzset();
 }
@@ -84,9 +86,9 @@ void TestJavaDateFormat::refuses_data()
 {
     QTest::addColumn<QString>("pattern");
     QTest::addColumn<QString>("named");
-    QTest::newRow("letter") << QStringLiteral("yyyy-bb") << QStringLiteral("'b'");
-    QTest::newRow("quote") << QStringLiteral("yyyy 'o") << QStringLiteral("not closed");
-    QTest::newRow("four X") << QStringLiteral("XXXX") << QStringLiteral("not 4");
+    QTest::newRow("letter") << u"yyyy-bb"_s << u"'b'"_s;
+    QTest::newRow("quote") << u"yyyy 'o"_s << u"not closed"_s;
+    QTest::newRow("four X") << u"XXXX"_s << u"not 4"_s;
 }
 
 void TestJavaDateFormat::refuses()

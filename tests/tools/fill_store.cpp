@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Fills a channel of a workspace that no engine has open with messages (support/store_filler.h).
 //
-//   fill_store --data-dir DIR --channel ID --count N [--mode development] [--state processed|received|queued] [--bytes 1000]
+//   fill_store --data-dir DIR --channel ID --count N [--mode development] [--state
+//   processed|received|queued] [--bytes 1000]
 //              [--destinations 2] [--days 30]
 
+#include "engine/base/literals.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/support/store_filler.h"
 
@@ -31,40 +33,45 @@ int main(int argc, char *argv[])
     const QCoreApplication app(argc, argv);
     QCommandLineParser parser;
     parser.addHelpOption();
-    parser.addOptions({{QStringLiteral("data-dir"), QStringLiteral("the workspace"), QStringLiteral("folder")},
-                       {QStringLiteral("channel"), QStringLiteral("the channel's id"), QStringLiteral("id")},
-                       {QStringLiteral("count"), QStringLiteral("number of messages"), QStringLiteral("n")},
-                       {QStringLiteral("mode"), QStringLiteral("storage mode"), QStringLiteral("mode"), QStringLiteral("development")},
-                       {QStringLiteral("state"), QStringLiteral("processed, received or queued"), QStringLiteral("state"), QStringLiteral("processed")},
-                       {QStringLiteral("bytes"), QStringLiteral("of each raw content"), QStringLiteral("n"), QStringLiteral("1000")},
-                       {QStringLiteral("destinations"), QStringLiteral("of each message"), QStringLiteral("n"), QStringLiteral("2")},
-                       {QStringLiteral("days"), QStringLiteral("the newest is of now, the oldest of so many days ago"), QStringLiteral("n"), QStringLiteral("30")}});
+    parser.addOptions(
+        {{u"data-dir"_s, u"the workspace"_s, u"folder"_s},
+         {u"channel"_s, u"the channel's id"_s, u"id"_s},
+         {u"count"_s, u"number of messages"_s, u"n"_s},
+         {u"mode"_s, u"storage mode"_s, u"mode"_s, u"development"_s},
+         {u"state"_s, u"processed, received or queued"_s, u"state"_s, u"processed"_s},
+         {u"bytes"_s, u"of each raw content"_s, u"n"_s, u"1000"_s},
+         {u"destinations"_s, u"of each message"_s, u"n"_s, u"2"_s},
+         {u"days"_s, u"the newest is of now, the oldest of so many days ago"_s, u"n"_s, u"30"_s}});
     parser.process(app);
-    static const std::map<QString, FillPlan::State> states{{QStringLiteral("processed"), FillPlan::State::Processed},
-                                                           {QStringLiteral("received"), FillPlan::State::Received},
-                                                           {QStringLiteral("queued"), FillPlan::State::Queued}};
-    const auto mode = storageModeFromName(parser.value(QStringLiteral("mode")).toUpper());
-    const auto state = states.find(parser.value(QStringLiteral("state")));
+    static const std::map<QString, FillPlan::State> states{
+        {u"processed"_s, FillPlan::State::Processed},
+        {u"received"_s, FillPlan::State::Received},
+        {u"queued"_s, FillPlan::State::Queued}};
+    const auto mode = storageModeFromName(parser.value(u"mode"_s).toUpper());
+    const auto state = states.find(parser.value(u"state"_s));
     FillPlan plan;
-    plan.channelId = parser.value(QStringLiteral("channel"));
-    plan.count = parser.value(QStringLiteral("count")).toLongLong();
-    if (!mode || state == states.end() || plan.channelId.isEmpty() || plan.count <= 0 || !parser.isSet(QStringLiteral("data-dir")))
+    plan.channelId = parser.value(u"channel"_s);
+    plan.count = parser.value(u"count"_s).toLongLong();
+    if (!mode || state == states.end() || plan.channelId.isEmpty() || plan.count <= 0
+        || !parser.isSet(u"data-dir"_s))
         parser.showHelp(2);
     plan.mode = *mode;
     plan.state = state->second;
-    plan.rawBytes = parser.value(QStringLiteral("bytes")).toLongLong();
-    plan.destinations = parser.value(QStringLiteral("destinations")).toInt();
+    plan.rawBytes = parser.value(u"bytes"_s).toLongLong();
+    plan.destinations = parser.value(u"destinations"_s).toInt();
     plan.to = QDateTime::currentMSecsSinceEpoch();
-    plan.from = plan.to - parser.value(QStringLiteral("days")).toLongLong() * 86'400'000;
+    plan.from = plan.to - parser.value(u"days"_s).toLongLong() * 86'400'000;
 
-    const auto opened = SqlMessageStore::open({QDir(parser.value(QStringLiteral("data-dir"))).filePath(QStringLiteral("millrace.db")), DatabaseAccess::ReadWrite});
+    const auto opened = SqlMessageStore::open(
+        {QDir(parser.value(u"data-dir"_s)).filePath(u"millrace.db"_s), DatabaseAccess::ReadWrite});
     if (!opened)
         return failed(opened.error().message);
     // The channel's custom metadata columns come with its deployment.
     if (const Result<void> open = (*opened)->openChannel(plan.channelId, {}); !open)
         return failed(open.error().message);
     const Result<void> filled = fillStore(**opened, plan, [&plan](qint64 done) {
-        std::fprintf(stderr, "\r%lld of %lld", static_cast<long long>(done), static_cast<long long>(plan.count));
+        std::fprintf(stderr, "\r%lld of %lld", static_cast<long long>(done),
+                     static_cast<long long>(plan.count));
     });
     std::fprintf(stderr, "\n");
     return filled ? 0 : failed(filled.error().message);

@@ -18,15 +18,17 @@ inline QByteArray adtChannel(const QString &out)
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no channel file");
     QByteArray xml = file.readAll();
-    xml.replace("<port>16661</port>", "<port>" + QByteArray::number(millrace::testing::freePort()) + "</port>");
+    xml.replace("<port>16661</port>",
+                "<port>" + QByteArray::number(millrace::testing::freePort()) + "</port>");
     xml.replace("@OUT@", out.toUtf8());
     return xml;
 }
 
 inline QByteArray adt(int number)
 {
-    return "MSH|^~\\&|SEND|FAC|RECV|FAC|20260102||ADT^A01|MSG" + QByteArray::number(number) + "|P|2.5\rPID|1||"
-        + QByteArray::number(1000 + number) + "||FAM" + QByteArray::number(number) + "^GIVEN\rPV1|1|I\r";
+    return "MSH|^~\\&|SEND|FAC|RECV|FAC|20260102||ADT^A01|MSG" + QByteArray::number(number)
+        + "|P|2.5\rPID|1||" + QByteArray::number(1000 + number) + "||FAM"
+        + QByteArray::number(number) + "^GIVEN\rPV1|1|I\r";
 }
 
 } // namespace millrace::ui::test

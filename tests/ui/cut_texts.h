@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Texts that do not fit where they are shown: labels and buttons that need more room than they have, and were not made to
-// shorten their text. What scrolls, wraps or can be selected to its end has its room. One line each, for a test to print.
+// Texts that do not fit where they are shown: labels and buttons that need more room than they
+// have, and were not made to shorten their text. What scrolls, wraps or can be selected to its end
+// has its room. One line each, for a test to print.
 
+#include "engine/base/literals.h"
 #include "ui/widgets/elided_label.h"
 
 #include <QAbstractButton>
@@ -17,19 +19,25 @@ inline QStringList cutTexts(const QWidget &window)
     QStringList cut;
     const auto check = [&cut](const QWidget *widget, const QString &text, QSize needed) {
         if (needed.width() > widget->width() + 1 || needed.height() > widget->height() + 2)
-            cut << QStringLiteral("cut: %1 “%2” (%3 × %4, needs %5 × %6)").arg(widget->objectName(), text).arg(widget->width()).arg(widget->height())
-                       .arg(needed.width()).arg(needed.height());
+            cut << u"cut: %1 “%2” (%3 × %4, needs %5 × %6)"_s.arg(widget->objectName(), text)
+                       .arg(widget->width())
+                       .arg(widget->height())
+                       .arg(needed.width())
+                       .arg(needed.height());
     };
     for (const QWidget *widget : window.findChildren<QWidget *>()) {
         if (!widget->isVisible())
             continue;
-        if (const auto *label = qobject_cast<const QLabel *>(widget); label && label->pixmap().isNull() && !label->text().isEmpty()) {
-            const bool shortens = qobject_cast<const ElidedLabel *>(label) || label->textInteractionFlags().testFlag(Qt::TextSelectableByMouse);
+        if (const auto *label = qobject_cast<const QLabel *>(widget);
+            label && label->pixmap().isNull() && !label->text().isEmpty()) {
+            const bool shortens = qobject_cast<const ElidedLabel *>(label)
+                || label->textInteractionFlags().testFlag(Qt::TextSelectableByMouse);
             if (label->wordWrap())
                 check(label, label->text(), {0, label->heightForWidth(label->width())});
             else if (!shortens)
                 check(label, label->text(), label->sizeHint());
-        } else if (const auto *button = qobject_cast<const QAbstractButton *>(widget); button && !button->text().isEmpty()) {
+        } else if (const auto *button = qobject_cast<const QAbstractButton *>(widget);
+                   button && !button->text().isEmpty()) {
             check(button, button->text(), {button->minimumSizeHint().width(), 0});
         }
     }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Letting go of something that is dragged. The offscreen platform ends each drag at once, so tests deliver what a platform would.
+// Letting go of something that is dragged. The offscreen platform ends each drag at once, so tests
+// deliver what a platform would.
 
 #include <QApplication>
 #include <QDropEvent>
@@ -11,7 +12,8 @@
 namespace millrace::ui::test {
 
 // True: the widget would take it, and got it.
-inline bool drop(QWidget *target, const QPoint &position, const QMimeData &data, Qt::DropAction action)
+inline bool drop(QWidget *target, const QPoint &position, const QMimeData &data,
+                 Qt::DropAction action)
 {
     QDragEnterEvent enter(position, action, &data, Qt::LeftButton, {});
     QApplication::sendEvent(target, &enter);

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The document that all editors of a channel share: edits, undo, saving, recovery copies. spec/gui.md section 5.4.
+// The document that all editors of a channel share: edits, undo, saving, recovery copies.
+// spec/gui.md section 5.4.
 
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
+#include "ui/commands/channel_template.h"
+#include "ui/core/navigation_target.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/tree_change.h"
-#include "ui/core/navigation_target.h"
-#include "ui/commands/channel_template.h"
 #include "workspace_fixture.h"
 
 #include <QSignalSpy>
@@ -21,7 +23,7 @@ class TestChannelDocument : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<test::Workspace> m_workspace;
+    std::unique_ptr<ui::test::Workspace> m_workspace;
     std::unique_ptr<ChannelDocuments> m_documents;
     ChannelId m_id;
 
@@ -42,8 +44,9 @@ private:
 private Q_SLOTS:
     void init()
     {
-        m_workspace = std::make_unique<test::Workspace>();
-        const auto imported = test::await(m_workspace->engine().importXml(exampleChannel(test::freePort())));
+        m_workspace = std::make_unique<ui::test::Workspace>();
+        const auto imported = ui::test::await(
+            m_workspace->engine().importXml(exampleChannel(ui::test::freePort())));
         QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
         m_id = imported->channels.front();
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
@@ -71,9 +74,9 @@ private Q_SLOTS:
         const QByteArray before = writeProperties(document->tree());
         QSignalSpy changed(document.get(), &ChannelDocument::changed);
         for (int at = 0; at < 40; ++at)
-            QVERIFY(document->edit(QStringLiteral("Rename"), rename("Name " + QByteArray::number(at))).ok());
+            QVERIFY(document->edit(u"Rename"_s, rename("Name " + QByteArray::number(at))).ok());
         QCOMPARE(document->undoStack()->count(), 40);
-        QCOMPARE(document->channel().name, QStringLiteral("Name 39"));
+        QCOMPARE(document->channel().name, u"Name 39"_s);
         QVERIFY(document->isModified());
         for (int at = 0; at < 40; ++at)
             document->undoStack()->undo();
@@ -86,21 +89,21 @@ private Q_SLOTS:
     {
         const auto document = open();
         for (const char *name : {"A", "AB", "ABC"})
-            QVERIFY(document->edit(QStringLiteral("Rename"), rename(name), QStringLiteral("name")).ok());
+            QVERIFY(document->edit(u"Rename"_s, rename(name), u"name"_s).ok());
         QCOMPARE(document->undoStack()->count(), 1);
         document->endMerging();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("ABCD"), QStringLiteral("name")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("ABCD"), u"name"_s).ok());
         QCOMPARE(document->undoStack()->count(), 2);
         document->undoStack()->undo();
-        QCOMPARE(document->channel().name, QStringLiteral("ABC"));
+        QCOMPARE(document->channel().name, u"ABC"_s);
     }
 
     void typingTakenBackLeavesNoStep()
     {
         const auto document = open();
         const QByteArray name = document->channel().name.toUtf8();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename(name + "x"), QStringLiteral("name")).ok());
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename(name), QStringLiteral("name")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename(name + "x"), u"name"_s).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename(name), u"name"_s).ok());
         QCOMPARE(document->undoStack()->count(), 0);
         QVERIFY(!document->isModified());
     }
@@ -108,9 +111,9 @@ private Q_SLOTS:
     void whatIsNoChannelIsRefused()
     {
         const auto document = open();
-        const auto refused = document->edit(QStringLiteral("Rename"), rename(""));
+        const auto refused = document->edit(u"Rename"_s, rename(""));
         QVERIFY(!refused.ok());
-        QVERIFY2(refused.error().message.contains(QStringLiteral("name")), qPrintable(refused.error().message));
+        QVERIFY2(refused.error().message.contains(u"name"_s), qPrintable(refused.error().message));
         QVERIFY(!document->isModified());
     }
 
@@ -118,24 +121,24 @@ private Q_SLOTS:
     {
         const auto document = open();
         const int revision = m_workspace->engine().channelConfig(m_id)->revision;
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Renamed")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Renamed")).ok());
         QSignalSpy saved(document.get(), &ChannelDocument::saved);
         document->save();
         QVERIFY(saved.wait(10000));
         QVERIFY(!document->isModified());
         const auto stored = m_workspace->engine().channelConfig(m_id);
-        QCOMPARE(stored->name, QStringLiteral("Renamed"));
+        QCOMPARE(stored->name, u"Renamed"_s);
         QCOMPARE(stored->revision, revision + 1);
     }
 
     void aNameThatIsTakenIsNotSaved()
     {
-        QByteArray other = exampleChannel(test::freePort());
+        QByteArray other = exampleChannel(ui::test::freePort());
         other.replace(m_id.toUtf8(), "another-id").replace("ADT example", "Taken");
-        QVERIFY(test::await(m_workspace->engine().importXml(other)).ok());
-        QCOMPARE(m_workspace->engine().channelConfig(QStringLiteral("another-id"))->name, QStringLiteral("Taken"));
+        QVERIFY(ui::test::await(m_workspace->engine().importXml(other)).ok());
+        QCOMPARE(m_workspace->engine().channelConfig(u"another-id"_s)->name, u"Taken"_s);
         const auto document = open();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Taken")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Taken")).ok());
         QSignalSpy failed(document.get(), &ChannelDocument::saveFailed);
         document->save();
         QTRY_VERIFY_WITH_TIMEOUT(!document->isSaving(), 10000);
@@ -147,14 +150,14 @@ private Q_SLOTS:
     {
         const auto document = open();
         QCOMPARE(open().get(), document.get());
-        QVERIFY(!m_documents->open(QStringLiteral("no such channel")));
+        QVERIFY(!m_documents->open(u"no such channel"_s));
     }
 
     void unsavedEditsOutliveACrash()
     {
         {
             const auto document = open();
-            QVERIFY(document->edit(QStringLiteral("Rename"), rename("Half done")).ok());
+            QVERIFY(document->edit(u"Rename"_s, rename("Half done")).ok());
             m_documents->writeRecoveryCopies();
         }
         // The next start: nothing was said to the document that died.
@@ -164,7 +167,7 @@ private Q_SLOTS:
         QCOMPARE(recoveries.front().channelId, m_id);
         const auto document = m_documents->recover(m_id);
         QVERIFY2(document.ok(), document.ok() ? "" : qPrintable(document.error().message));
-        QCOMPARE((*document)->channel().name, QStringLiteral("Half done"));
+        QCOMPARE((*document)->channel().name, u"Half done"_s);
         QVERIFY((*document)->isModified());
         (*document)->undoStack()->undo();
         QVERIFY(!(*document)->isModified());
@@ -176,21 +179,21 @@ private Q_SLOTS:
     {
         {
             const auto document = open();
-            QVERIFY(document->edit(QStringLiteral("Rename"), rename("Half done")).ok());
+            QVERIFY(document->edit(u"Rename"_s, rename("Half done")).ok());
             m_documents->writeRecoveryCopies();
         }
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
         const auto document = open();
         QCOMPARE(m_documents->recoveries().size(), size_t(1));
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Other")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Other")).ok());
         m_documents->writeRecoveryCopies();
-        QCOMPARE(m_documents->recoveries().front().name, QStringLiteral("Half done"));
+        QCOMPARE(m_documents->recoveries().front().name, u"Half done"_s);
         document->undoStack()->undo();
         QVERIFY(!document->isModified());
         m_documents->discardOwnCopy(m_id);
         QCOMPARE(m_documents->recoveries().size(), size_t(1));
         QVERIFY(m_documents->recover(m_id).ok());
-        QCOMPARE(document->channel().name, QStringLiteral("Half done"));
+        QCOMPARE(document->channel().name, u"Half done"_s);
         QVERIFY(m_documents->recoveries().empty());
     }
 
@@ -198,24 +201,24 @@ private Q_SLOTS:
     {
         {
             const auto document = open();
-            QVERIFY(document->edit(QStringLiteral("Rename"), rename("Half done")).ok());
+            QVERIFY(document->edit(u"Rename"_s, rename("Half done")).ok());
             m_documents->writeRecoveryCopies();
         }
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
         const auto document = open();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Other")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Other")).ok());
         m_documents->writeRecoveryCopies(); // which waits for the decision
         m_documents->discardRecovery(m_id);
         m_documents->writeRecoveryCopies();
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
         QCOMPARE(m_documents->recoveries().size(), size_t(1));
-        QCOMPARE(m_documents->recoveries().front().name, QStringLiteral("Other"));
+        QCOMPARE(m_documents->recoveries().front().name, u"Other"_s);
     }
 
     void whatWasSavedElsewhereIsTaken()
     {
         const auto document = open();
-        QVERIFY(test::await(m_workspace->engine().setChannelEnabled(m_id, false)).ok());
+        QVERIFY(ui::test::await(m_workspace->engine().setChannelEnabled(m_id, false)).ok());
         QTRY_VERIFY(!document->channel().enabled);
         QVERIFY(!document->isModified());
     }
@@ -223,12 +226,12 @@ private Q_SLOTS:
     void whatWasSavedElsewhereIsToldWhereThereAreEdits()
     {
         const auto document = open();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Edited")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Edited")).ok());
         QSignalSpy elsewhere(document.get(), &ChannelDocument::changedElsewhere);
-        QVERIFY(test::await(m_workspace->engine().setChannelEnabled(m_id, false)).ok());
+        QVERIFY(ui::test::await(m_workspace->engine().setChannelEnabled(m_id, false)).ok());
         QTRY_COMPARE(elsewhere.count(), 1);
         QVERIFY(document->channel().enabled);
-        QCOMPARE(document->channel().name, QStringLiteral("Edited"));
+        QCOMPARE(document->channel().name, u"Edited"_s);
         document->reload();
         QVERIFY(!document->channel().enabled);
         QVERIFY(!document->isModified());
@@ -239,22 +242,22 @@ private Q_SLOTS:
         const auto document = open();
         QSignalSpy elsewhere(document.get(), &ChannelDocument::changedElsewhere);
         QSignalSpy told(&m_workspace->engine(), &Engine::channelsChanged);
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Edited")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Edited")).ok());
         document->save();
         QTRY_VERIFY(!document->isSaving());
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Edited again")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Edited again")).ok());
         QTRY_VERIFY(told.count() > 0);
         document->compareWithStored();
         QCOMPARE(elsewhere.count(), 0);
-        QCOMPARE(document->channel().name, QStringLiteral("Edited again"));
+        QCOMPARE(document->channel().name, u"Edited again"_s);
     }
 
     void noOlderStepCountsAsSaved()
     {
         const auto document = open();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("One")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("One")).ok());
         document->save();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Two")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Two")).ok());
         QTRY_VERIFY(!document->isSaving());
         QVERIFY(document->isModified());
         document->undoStack()->undo();
@@ -267,13 +270,13 @@ private Q_SLOTS:
     void theSavedTextIsCleanHoweverOneComesToIt()
     {
         const auto document = open();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("One"), QStringLiteral("name")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("One"), u"name"_s).ok());
         document->save();
         QTRY_VERIFY(!document->isSaving() && !document->isModified());
         document->undoStack()->undo();
         QVERIFY(document->isModified());
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Two"), QStringLiteral("name")).ok());
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("One"), QStringLiteral("name")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Two"), u"name"_s).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("One"), u"name"_s).ok());
         QVERIFY(!document->isModified());
     }
 
@@ -281,19 +284,19 @@ private Q_SLOTS:
     {
         const auto document = open();
         QSignalSpy saved(document.get(), &ChannelDocument::saved);
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("One")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("One")).ok());
         document->save();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Two")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Two")).ok());
         document->save();
         QTRY_COMPARE(saved.count(), 1);
-        QCOMPARE(m_workspace->engine().channelConfig(m_id)->name, QStringLiteral("Two"));
+        QCOMPARE(m_workspace->engine().channelConfig(m_id)->name, u"Two"_s);
         QVERIFY(!document->isModified());
     }
 
     void savingDropsTheRecoveryCopy()
     {
         const auto document = open();
-        QVERIFY(document->edit(QStringLiteral("Rename"), rename("Done")).ok());
+        QVERIFY(document->edit(u"Rename"_s, rename("Done")).ok());
         m_documents->writeRecoveryCopies();
         QSignalSpy saved(document.get(), &ChannelDocument::saved);
         document->save();
@@ -307,24 +310,42 @@ private Q_SLOTS:
         const auto document = open();
         const size_t before = document->channel().destinations.size();
         MetaDataId added = 0;
-        QVERIFY(document->edit(QStringLiteral("Add"), [&](PropertyTree &tree) { added = addDestination(tree, QStringLiteral("Lab"), type("TCP Sender")); }).ok());
+        QVERIFY(document
+                    ->edit(u"Add"_s,
+                           [&](PropertyTree &tree) {
+                               added = addDestination(tree, u"Lab"_s, type("TCP Sender"));
+                           })
+                    .ok());
         const ConnectorConfig *lab = document->channel().connector(added);
         QVERIFY(lab);
-        QCOMPARE(lab->transportName, QStringLiteral("TCP Sender"));
+        QCOMPARE(lab->transportName, u"TCP Sender"_s);
         QCOMPARE(lab->properties.value("remotePort"), QByteArray("6660"));
         // OIE deploys no connector without it.
-        const PropertyTree *resources = lab->properties.find("destinationConnectorProperties/resourceIds");
+        const PropertyTree *resources = lab->properties.find(
+            "destinationConnectorProperties/resourceIds");
         QVERIFY(resources);
-        QVERIFY(*resources == *document->channel().source.properties.find("sourceConnectorProperties/resourceIds"));
-        QCOMPARE(lab->transformer.inbound.name, document->channel().source.transformer.outbound.name);
+        QVERIFY(*resources
+                == *document->channel().source.properties.find(
+                    "sourceConnectorProperties/resourceIds"));
+        QCOMPARE(lab->transformer.inbound.name,
+                 document->channel().source.transformer.outbound.name);
 
         MetaDataId copy = 0;
-        QVERIFY(document->edit(QStringLiteral("Clone"), [&](PropertyTree &tree) { copy = cloneDestination(tree, added, QStringLiteral("Lab 2")); }).ok());
+        QVERIFY(document
+                    ->edit(u"Clone"_s,
+                           [&](PropertyTree &tree) {
+                               copy = cloneDestination(tree, added, u"Lab 2"_s);
+                           })
+                    .ok());
         QVERIFY(copy > added);
         QCOMPARE(document->channel().destinations.back().metaDataId, copy);
-        QVERIFY(document->edit(QStringLiteral("Move"), [&](PropertyTree &tree) { moveDestination(tree, copy, 0); }).ok());
+        QVERIFY(
+            document->edit(u"Move"_s, [&](PropertyTree &tree) { moveDestination(tree, copy, 0); })
+                .ok());
         QCOMPARE(document->channel().destinations.front().metaDataId, copy);
-        QVERIFY(document->edit(QStringLiteral("Remove"), [&](PropertyTree &tree) { removeDestination(tree, added); }).ok());
+        QVERIFY(
+            document->edit(u"Remove"_s, [&](PropertyTree &tree) { removeDestination(tree, added); })
+                .ok());
         QVERIFY(!document->channel().connector(added));
         QCOMPARE(document->channel().destinations.size(), before + 1);
         QCOMPARE(document->channel().nextMetaDataId, copy + 1);
@@ -334,23 +355,30 @@ private Q_SLOTS:
     {
         const auto document = open();
         const MetaDataId id = document->channel().destinations.front().metaDataId;
-        QVERIFY(document->edit(QStringLiteral("Change type"), [&](PropertyTree &tree) {
-            connectorElement(tree, id)->set("properties/destinationConnectorProperties/queueEnabled", "true");
-            setConnectorType(tree, id, type("HTTP Sender"), nullptr);
-        }).ok());
+        QVERIFY(document
+                    ->edit(u"Change type"_s,
+                           [&](PropertyTree &tree) {
+                               connectorElement(tree, id)->set(
+                                   "properties/destinationConnectorProperties/queueEnabled",
+                                   "true");
+                               setConnectorType(tree, id, type("HTTP Sender"), nullptr);
+                           })
+                    .ok());
         const ConnectorConfig *changed = document->channel().connector(id);
-        QCOMPARE(changed->transportName, QStringLiteral("HTTP Sender"));
+        QCOMPARE(changed->transportName, u"HTTP Sender"_s);
         QVERIFY(DestinationSettings::from(changed->properties).queueEnabled);
         QVERIFY(!changed->properties.attribute("class").isEmpty());
     }
 
-    // A Channel Reader answers nobody; that nobody chose that must not silence the listener it becomes.
+    // A Channel Reader answers nobody; that nobody chose that must not silence the listener it
+    // becomes.
     void anotherConnectorTypeTakesItsOwnDefaults()
     {
         const auto types = m_workspace->engine().connectorTypes();
         const auto source = [&](const char *name) {
             return *std::find_if(types.begin(), types.end(), [&](const ConnectorTypeInfo &each) {
-                return each.transportName == QLatin1String(name) && each.mode == ConnectorMode::Source;
+                return each.transportName == QLatin1String(name)
+                    && each.mode == ConnectorMode::Source;
             });
         };
         const ConnectorTypeInfo reader = source("Channel Reader");
@@ -358,7 +386,9 @@ private Q_SLOTS:
         const QByteArray response = "properties/sourceConnectorProperties/responseVariable";
         PropertyTree tree = open()->tree();
         setConnectorType(tree, sourceMetaDataId, reader, &listener);
-        const auto value = [&] { return connectorElement(tree, sourceMetaDataId)->value(response); };
+        const auto value = [&] {
+            return connectorElement(tree, sourceMetaDataId)->value(response);
+        };
         connectorElement(tree, sourceMetaDataId)->set(response, "None");
         setConnectorType(tree, sourceMetaDataId, listener, &reader);
         QCOMPARE(value(), QByteArray("Auto-generate (After source transformer)"));
@@ -369,8 +399,8 @@ private Q_SLOTS:
 
     void placesAreTextAndBack()
     {
-        const NavigationTarget place{QStringLiteral("channel"), QStringLiteral("a/b c"), {QStringLiteral("destinations"), QStringLiteral("2")}};
-        QCOMPARE(place.toString(), QStringLiteral("channel/a%2Fb%20c/destinations/2"));
+        const NavigationTarget place{u"channel"_s, u"a/b c"_s, {u"destinations"_s, u"2"_s}};
+        QCOMPARE(place.toString(), u"channel/a%2Fb%20c/destinations/2"_s);
         QVERIFY(NavigationTarget::fromString(place.toString()) == place);
         QVERIFY(NavigationTarget::fromString({}).isNull());
     }

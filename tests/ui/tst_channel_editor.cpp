@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The editor of a channel, with real clicks and keys: its tabs, forms, destinations, saving and deploying. spec/gui.md 5.4.
-// With MILLRACE_SCREENSHOTS=<folder> the screens are kept for a person to look at.
+// The editor of a channel, with real clicks and keys: its tabs, forms, destinations, saving and
+// deploying. spec/gui.md 5.4. With MILLRACE_SCREENSHOTS=<folder> the screens are kept for a person
+// to look at.
 
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/channel/channel_header.h"
 #include "ui/channel/channel_page.h"
@@ -12,13 +14,13 @@
 #include "ui/channel/flow_strip.h"
 #include "ui/channel/summary_view.h"
 #include "ui/code/code_area.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/commands/channel_template.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/property_form.h"
 #include "ui/problems/problem_list.h"
 #include "ui/scripts/channel_scripts_view.h"
-#include "ui/commands/channel_commands.h"
-#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/key_cap.h"
 #include "ui/widgets/message_bar.h"
@@ -46,7 +48,7 @@ class TestChannelEditor : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<test::Workspace> m_workspace;
+    std::unique_ptr<ui::test::Workspace> m_workspace;
     std::unique_ptr<Theme> m_theme;
     std::unique_ptr<ChannelDocuments> m_documents;
     std::unique_ptr<ProblemList> m_problems;
@@ -67,12 +69,15 @@ private:
         }
         return nullptr;
     }
-    QLineEdit *line(const char *key) { return child<QLineEdit>(QStringLiteral("field.properties/") + QLatin1String(key)); }
+    QLineEdit *line(const char *key)
+    {
+        return child<QLineEdit>(u"field.properties/"_s + QLatin1String(key));
+    }
     DestinationTable *table() { return m_page->findChild<DestinationTable *>(); }
     DestinationsView *destinations() { return m_page->findChild<DestinationsView *>(); }
     void openTab(const QString &text)
     {
-        auto *tabs = m_page->findChild<QTabBar *>(QStringLiteral("editorTabs"));
+        auto *tabs = m_page->findChild<QTabBar *>(u"editorTabs"_s);
         for (int tab = 0; tab < tabs->count(); ++tab) {
             if (tabs->tabText(tab) == text)
                 QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tab).center());
@@ -81,7 +86,8 @@ private:
     }
     void openPage()
     {
-        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine(), *m_channels, *m_commands, *m_problems);
+        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine(), *m_channels,
+                                               *m_commands, *m_problems);
         m_page->resize(1200, 760);
         m_page->show();
         m_page->activateWindow();
@@ -94,7 +100,7 @@ private:
     }
     void addByMenu(const QString &type)
     {
-        auto *menu = m_page->findChild<QMenu *>(QStringLiteral("addDestinationMenu"));
+        auto *menu = m_page->findChild<QMenu *>(u"addDestinationMenu"_s);
         for (QAction *action : menu->actions()) {
             if (action->text() == type) {
                 action->trigger();
@@ -122,16 +128,17 @@ private:
         if (folder.isEmpty())
             return;
         QTest::qWait(20); // what is laid out later
-        m_page->grab().save(QStringLiteral("%1/editor-%2.png").arg(folder, name));
+        m_page->grab().save(u"%1/editor-%2.png"_s.arg(folder, name));
     }
 
 private Q_SLOTS:
     void init()
     {
-        m_workspace = std::make_unique<test::Workspace>();
+        m_workspace = std::make_unique<ui::test::Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
         m_channels = std::make_unique<ChannelList>(m_workspace->engine());
-        const auto imported = test::await(m_workspace->engine().importXml(exampleChannel(test::freePort())));
+        const auto imported = ui::test::await(
+            m_workspace->engine().importXml(exampleChannel(ui::test::freePort())));
         QVERIFY2(imported.ok(), imported.ok() ? "" : qPrintable(imported.error().message));
         m_id = imported->channels.front();
         m_channels->reload();
@@ -152,13 +159,14 @@ private Q_SLOTS:
 
     void scriptsAreATabOfTheEditor()
     {
-        QTest::mouseClick(m_page->findChild<FlowStrip *>()->node({FlowTarget::Part::Post}), Qt::LeftButton);
-        QCOMPARE(m_page->place().subpath.value(0), QStringLiteral("scripts"));
-        m_page->goTo({QStringLiteral("channel"), m_id, {QStringLiteral("scripts"), QStringLiteral("Deploy"), QStringLiteral("1")}});
-        QCOMPARE(m_page->place().subpath, (QStringList{QStringLiteral("scripts"), QStringLiteral("deploy"), QStringLiteral("1"), QStringLiteral("1")}));
+        QTest::mouseClick(m_page->findChild<FlowStrip *>()->node({FlowTarget::Part::Post}),
+                          Qt::LeftButton);
+        QCOMPARE(m_page->place().subpath.value(0), u"scripts"_s);
+        m_page->goTo({u"channel"_s, m_id, {u"scripts"_s, u"Deploy"_s, u"1"_s}});
+        QCOMPARE(m_page->place().subpath, (QStringList{u"scripts"_s, u"deploy"_s, u"1"_s, u"1"_s}));
         auto *area = qobject_cast<CodeArea *>(m_page->focusWidget());
         QVERIFY(area);
-        QTest::keyClicks(area, QStringLiteral("a"));
+        QTest::keyClicks(area, u"a"_s);
         QVERIFY(m_page->isModified());
         QVERIFY(channel().scripts.deploy.startsWith(QLatin1Char('a')));
     }
@@ -169,22 +177,24 @@ private Q_SLOTS:
         using enum FlowTarget::Part;
         QCOMPARE(strip->nodes().size(), 4 + channel().destinations.size());
         QTest::mouseClick(strip->node({Source}), Qt::LeftButton);
-        QCOMPARE(m_page->place().subpath, QStringList{QStringLiteral("source")});
+        QCOMPARE(m_page->place().subpath, QStringList{u"source"_s});
         const MetaDataId second = channel().destinations[1].metaDataId;
         strip->node({Destination, second})->setFocus();
         QTest::keyClick(strip->node({Destination, second}), Qt::Key_Space);
         QCOMPARE(destinations()->current(), second);
         QCOMPARE(m_page->place().subpath.value(1), QString::number(second));
-        shoot(QStringLiteral("destinations"));
+        shoot(u"destinations"_s);
     }
 
     void theFlowStripMakesRoomForItsScrollBar()
     {
         auto *strip = m_page->findChild<FlowStrip *>();
-        const auto fits = [strip] { return strip->viewport()->height() >= strip->widget()->sizeHint().height(); };
+        const auto fits = [strip] {
+            return strip->viewport()->height() >= strip->widget()->sizeHint().height();
+        };
         QVERIFY(fits());
         for (int more = 0; more < 6; ++more)
-            addByMenu(QStringLiteral("TCP Sender"));
+            addByMenu(u"TCP Sender"_s);
         QTRY_VERIFY(strip->widget()->sizeHint().width() > strip->viewport()->width());
         QTRY_VERIFY(strip->horizontalScrollBar()->isVisible());
         QTRY_VERIFY(fits());
@@ -192,13 +202,14 @@ private Q_SLOTS:
 
     void aFieldIsEditedUndoneAndSaved()
     {
-        openTab(QStringLiteral("Source"));
+        openTab(u"Source"_s);
         QLineEdit *port = line("listenerConnectorProperties/port");
         QVERIFY(port);
-        QCOMPARE(port->accessibleName(), QStringLiteral("Local port"));
+        QCOMPARE(port->accessibleName(), u"Local port"_s);
         const QString before = port->text();
-        replaceText(port, QStringLiteral("7001"));
-        QCOMPARE(channel().source.properties.value("listenerConnectorProperties/port"), QByteArray("7001"));
+        replaceText(port, u"7001"_s);
+        QCOMPARE(channel().source.properties.value("listenerConnectorProperties/port"),
+                 QByteArray("7001"));
         QCOMPARE(document()->undoStack()->count(), 1);
         QVERIFY(m_page->isModified());
         m_page->undoStack()->undo();
@@ -206,32 +217,36 @@ private Q_SLOTS:
         QVERIFY(!m_page->isModified());
         m_page->undoStack()->redo();
         QSignalSpy saved(document().get(), &ChannelDocument::saved);
-        auto *save = m_page->findChild<QPushButton *>(QStringLiteral("editorSave"));
+        auto *save = m_page->findChild<QPushButton *>(u"editorSave"_s);
         QVERIFY(save->isEnabled());
         QTest::mouseClick(save, Qt::LeftButton);
         QVERIFY(saved.wait(10000));
         QVERIFY(!m_page->isModified());
         QVERIFY(!save->isEnabled());
-        QCOMPARE(m_workspace->engine().channelConfig(m_id)->source.properties.value("listenerConnectorProperties/port"), QByteArray("7001"));
-        shoot(QStringLiteral("source"));
+        QCOMPARE(m_workspace->engine().channelConfig(m_id)->source.properties.value(
+                     "listenerConnectorProperties/port"),
+                 QByteArray("7001"));
+        shoot(u"source"_s);
     }
 
     void aWrongValueIsToldWhenTheFieldIsLeft()
     {
-        openTab(QStringLiteral("Source"));
+        openTab(u"Source"_s);
         QLineEdit *port = line("listenerConnectorProperties/port");
-        replaceText(port, QStringLiteral("70100"));
-        auto *sentence = m_page->findChild<QWidget *>(QStringLiteral("problem.properties/listenerConnectorProperties/port"));
+        replaceText(port, u"70100"_s);
+        auto *sentence = m_page->findChild<QWidget *>(
+            u"problem.properties/listenerConnectorProperties/port"_s);
         QVERIFY(sentence->isHidden());
         QTest::keyClick(port, Qt::Key_Tab);
         QVERIFY(sentence->isVisible());
-        QVERIFY2(sentence->accessibleName().startsWith(QStringLiteral("70100 is not a port.")), qPrintable(sentence->accessibleName()));
+        QVERIFY2(sentence->accessibleName().startsWith(u"70100 is not a port."_s),
+                 qPrintable(sentence->accessibleName()));
         QVERIFY(port->property("invalid").toBool());
-        auto *deploy = m_page->findChild<QPushButton *>(QStringLiteral("saveAndDeploy"));
+        auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         QVERIFY(!deploy->isEnabled());
-        QVERIFY(deploy->accessibleDescription().contains(QStringLiteral("70100 is not a port")));
+        QVERIFY(deploy->accessibleDescription().contains(u"70100 is not a port"_s));
         QCOMPARE(m_page->findChild<FlowStrip *>()->node({FlowTarget::Part::Source})->problems(), 1);
-        shoot(QStringLiteral("error"));
+        shoot(u"error"_s);
         port->setFocus();
         QTest::keyClick(port, Qt::Key_Backspace);
         QVERIFY(sentence->isHidden());
@@ -241,27 +256,31 @@ private Q_SLOTS:
     // All at once were felt; and what is made later would come last in the window for the keys.
     void tabsAreMadeWhenTheyAreShown()
     {
-        const QStringList tabs{QStringLiteral("summary"), QStringLiteral("source"), QStringLiteral("destinations"), QStringLiteral("scripts")};
+        const QStringList tabs{u"summary"_s, u"source"_s, u"destinations"_s, u"scripts"_s};
         const auto inWindow = [this](const QStringList &shown) {
             auto window = std::make_unique<QWidget>();
             auto *layout = new QVBoxLayout(window.get());
-            auto *page = new ChannelPage(document(), m_workspace->engine(), *m_channels, *m_commands, *m_problems, shown.front(), window.get());
+            auto *page = new ChannelPage(document(), m_workspace->engine(), *m_channels,
+                                         *m_commands, *m_problems, shown.front(), window.get());
             layout->addWidget(page);
             auto *behind = new QLineEdit(window.get());
-            behind->setObjectName(QStringLiteral("behind"));
+            behind->setObjectName(u"behind"_s);
             layout->addWidget(behind);
             window->resize(1200, 760);
             window->show();
             for (const QString &tab : shown)
-                page->goTo({QStringLiteral("channel"), m_id, {tab}});
+                page->goTo({u"channel"_s, m_id, {tab}});
             return window;
         };
         const auto keysPath = [](QWidget *window) {
             QStringList path;
-            QWidget *const first = window->findChild<QTabBar *>(QStringLiteral("editorTabs"));
-            for (QWidget *next = first->nextInFocusChain(); next != first; next = next->nextInFocusChain()) {
-                if (next->isVisible() && next->isEnabled() && !next->focusProxy() && (next->focusPolicy() & Qt::TabFocus))
-                    path += QLatin1String(next->metaObject()->className()) + QLatin1Char('#') + next->objectName();
+            QWidget *const first = window->findChild<QTabBar *>(u"editorTabs"_s);
+            for (QWidget *next = first->nextInFocusChain(); next != first;
+                 next = next->nextInFocusChain()) {
+                if (next->isVisible() && next->isEnabled() && !next->focusProxy()
+                    && (next->focusPolicy() & Qt::TabFocus))
+                    path += QLatin1String(next->metaObject()->className()) + QLatin1Char('#')
+                        + next->objectName();
                 if (next->objectName() == QLatin1String("behind"))
                     break;
             }
@@ -271,10 +290,11 @@ private Q_SLOTS:
             const auto alone = inWindow({tab});
             QCOMPARE(int(alone->findChildren<SummaryView *>().size()), tab == tabs[0] ? 1 : 0);
             QCOMPARE(int(alone->findChildren<DestinationsView *>().size()), tab == tabs[2] ? 1 : 0);
-            QCOMPARE(int(alone->findChildren<ChannelScriptsView *>().size()), tab == tabs[3] ? 1 : 0);
+            QCOMPARE(int(alone->findChildren<ChannelScriptsView *>().size()),
+                     tab == tabs[3] ? 1 : 0);
             const QStringList path = keysPath(alone.get());
             QVERIFY(path.size() > 2);
-            QCOMPARE(path.last(), QStringLiteral("QLineEdit#behind"));
+            QCOMPARE(path.last(), u"QLineEdit#behind"_s);
             QStringList others = tabs;
             others.removeAll(tab);
             const auto afterOthers = inWindow(others + QStringList{tab});
@@ -285,9 +305,12 @@ private Q_SLOTS:
     // Its commands, in the menu and the locator, are there before the table is.
     void destinationsCanBeChangedBeforeTheyAreShown()
     {
-        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine(), *m_channels, *m_commands, *m_problems, QStringLiteral("summary"));
+        m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine(), *m_channels,
+                                               *m_commands, *m_problems, u"summary"_s);
         QVERIFY(!destinations());
-        const auto command = [this](const char *name) { return m_page->findChild<QAction *>(QStringLiteral("page.") + QLatin1String(name)); };
+        const auto command = [this](const char *name) {
+            return m_page->findChild<QAction *>(u"page."_s + QLatin1String(name));
+        };
         QVERIFY(command("deleteDestination")->isEnabled());
         QVERIFY(!command("moveDestinationUp")->isEnabled());
         QVERIFY(command("moveDestinationDown")->isEnabled());
@@ -303,15 +326,22 @@ private Q_SLOTS:
 
     void whatOnlyTheEngineFindsIsShownAtItsTab()
     {
-        auto *deploy = m_page->findChild<QPushButton *>(QStringLiteral("saveAndDeploy"));
-        const auto badge = [this](int tab) { return qobject_cast<CountBadge *>(m_page->findChild<QTabBar *>(QStringLiteral("editorTabs"))->tabButton(tab, QTabBar::RightSide))->count(); };
+        auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
+        const auto badge = [this](int tab) {
+            return qobject_cast<CountBadge *>(m_page->findChild<QTabBar *>(u"editorTabs"_s)
+                                                  ->tabButton(tab, QTabBar::RightSide))
+                ->count();
+        };
         QVERIFY(deploy->isEnabled());
         const MetaDataId first = channel().destinations.front().metaDataId;
         const QString second = channel().destinations.at(1).name;
-        QVERIFY(document()->edit(QStringLiteral("Rename"), [&](PropertyTree &tree) {
-            tree.set("deployScript", "var a = ;");
-            connectorElement(tree, first)->set("name", second.toUtf8());
-        }).ok());
+        QVERIFY(document()
+                    ->edit(u"Rename"_s,
+                           [&](PropertyTree &tree) {
+                               tree.set("deployScript", "var a = ;");
+                               connectorElement(tree, first)->set("name", second.toUtf8());
+                           })
+                    .ok());
         QTRY_VERIFY(!deploy->isEnabled());
         QTRY_COMPARE(badge(3), 1);
         QVERIFY(badge(2) > 0);
@@ -324,18 +354,23 @@ private Q_SLOTS:
     // Saving and deploying was blocked, and no field said why.
     void aPortClashIsMarkedAtItsField()
     {
-        QByteArray other = exampleChannel(test::freePort());
+        QByteArray other = exampleChannel(ui::test::freePort());
         other.replace(m_id.toUtf8(), "another-id").replace("ADT example", "Another");
-        QVERIFY(test::await(m_workspace->engine().importXml(other)).ok());
-        QVERIFY(test::await(m_workspace->engine().deploy(QStringLiteral("another-id"))).ok());
-        const QByteArray port = m_workspace->engine().channelConfig(QStringLiteral("another-id"))->source.properties.value("listenerConnectorProperties/port");
-        openTab(QStringLiteral("Source"));
+        QVERIFY(ui::test::await(m_workspace->engine().importXml(other)).ok());
+        QVERIFY(ui::test::await(m_workspace->engine().deploy(u"another-id"_s)).ok());
+        const QByteArray port = m_workspace->engine()
+                                    .channelConfig(u"another-id"_s)
+                                    ->source.properties.value("listenerConnectorProperties/port");
+        openTab(u"Source"_s);
         replaceText(line("listenerConnectorProperties/port"), QString::fromUtf8(port));
         QTest::keyClick(line("listenerConnectorProperties/port"), Qt::Key_Tab);
-        auto *sentence = m_page->findChild<QWidget *>(QStringLiteral("problem.properties/listenerConnectorProperties/port"));
+        auto *sentence = m_page->findChild<QWidget *>(
+            u"problem.properties/listenerConnectorProperties/port"_s);
         QTRY_VERIFY_WITH_TIMEOUT(sentence->isVisible(), 10000);
-        QVERIFY2(sentence->accessibleName().startsWith(QStringLiteral("The channel \"Another\" is running and listens on port")), qPrintable(sentence->accessibleName()));
-        auto *deploy = m_page->findChild<QPushButton *>(QStringLiteral("saveAndDeploy"));
+        QVERIFY2(sentence->accessibleName().startsWith(
+                     u"The channel \"Another\" is running and listens on port"_s),
+                 qPrintable(sentence->accessibleName()));
+        auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         QVERIFY(!deploy->isEnabled() && deploy->toolTip().contains(QString::fromUtf8(port)));
         m_page->undoStack()->undo();
         QTRY_VERIFY(!sentence->isVisible() && deploy->isEnabled());
@@ -347,22 +382,29 @@ private Q_SLOTS:
         for (size_t left = channel().destinations.size(); left > 0; --left)
             QTest::keyClick(table(), Qt::Key_Delete);
         QVERIFY(channel().destinations.empty());
-        shoot(QStringLiteral("empty"));
-        const QAbstractItemModelTester tester(table()->model(), QAbstractItemModelTester::FailureReportingMode::QtTest);
-        addByMenu(QStringLiteral("File Writer"));
-        addByMenu(QStringLiteral("TCP Sender"));
+        shoot(u"empty"_s);
+        const QAbstractItemModelTester tester(
+            table()->model(), QAbstractItemModelTester::FailureReportingMode::QtTest);
+        addByMenu(u"File Writer"_s);
+        addByMenu(u"TCP Sender"_s);
         QCOMPARE(channel().destinations.size(), size_t(2));
         QVERIFY(channel().destinations[1].waitForPrevious);
         const MetaDataId sender = channel().destinations[1].metaDataId;
         QCOMPARE(destinations()->current(), sender);
         QLineEdit *host = line("remoteAddress");
         QVERIFY(host);
-        replaceText(host, QStringLiteral("lab.test"));
-        QCOMPARE(channel().connector(sender)->properties.value("remoteAddress"), QByteArray("lab.test"));
-        QCOMPARE(table()->model()->index(1, DestinationTableModel::Endpoint).data().toString(), QStringLiteral("lab.test:6660"));
+        replaceText(host, u"lab.test"_s);
+        QCOMPARE(channel().connector(sender)->properties.value("remoteAddress"),
+                 QByteArray("lab.test"));
+        QCOMPARE(table()->model()->index(1, DestinationTableModel::Endpoint).data().toString(),
+                 u"lab.test:6660"_s);
         // The queue, by its switch.
-        QTest::mouseClick(child<QAbstractButton>(QStringLiteral("field.properties/destinationConnectorProperties/queueEnabled.onFailure")), Qt::LeftButton);
-        const DestinationSettings settings = DestinationSettings::from(channel().connector(sender)->properties);
+        QTest::mouseClick(
+            child<QAbstractButton>(
+                u"field.properties/destinationConnectorProperties/queueEnabled.onFailure"_s),
+            Qt::LeftButton);
+        const DestinationSettings settings = DestinationSettings::from(
+            channel().connector(sender)->properties);
         QVERIFY(settings.queueEnabled && settings.sendFirst);
         // Clearing the tick on the bracket splits the chain.
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
@@ -373,15 +415,19 @@ private Q_SLOTS:
 
     void aRowIsDraggedAndMovedByKeys()
     {
-        addByMenu(QStringLiteral("TCP Sender"));
+        addByMenu(u"TCP Sender"_s);
         const QStringList before = names();
         QVERIFY(before.size() >= 3);
         QWidget *area = table()->viewport();
-        const auto middle = [&](int row) { return table()->visualRect(table()->model()->index(row, DestinationTableModel::Name)).center(); };
+        const auto middle = [&](int row) {
+            return table()
+                ->visualRect(table()->model()->index(row, DestinationTableModel::Name))
+                .center();
+        };
         QTest::mousePress(area, Qt::LeftButton, {}, middle(0));
         QTest::mouseMove(area, middle(1));
         QTest::mouseMove(area, middle(1) + QPoint(0, 8));
-        shoot(QStringLiteral("drag"));
+        shoot(u"drag"_s);
         QTest::mouseRelease(area, Qt::LeftButton, {}, middle(1) + QPoint(0, 8));
         QStringList expected = before;
         expected.swapItemsAt(0, 1);
@@ -406,13 +452,13 @@ private Q_SLOTS:
         auto *editor = table()->viewport()->findChild<QLineEdit *>();
         QVERIFY(editor);
         editor->selectAll();
-        QTest::keyClicks(editor, QStringLiteral("Renamed"));
+        QTest::keyClicks(editor, u"Renamed"_s);
         QTest::keyClick(editor, Qt::Key_Return);
-        QTRY_COMPARE(names().front(), QStringLiteral("Renamed"));
+        QTRY_COMPARE(names().front(), u"Renamed"_s);
         const qsizetype count = names().size();
         QTest::keyClick(table(), Qt::Key_D, Qt::ControlModifier);
         QCOMPARE(names().size(), count + 1);
-        QCOMPARE(channel().connector(destinations()->current())->name, QStringLiteral("Renamed 1"));
+        QCOMPARE(channel().connector(destinations()->current())->name, u"Renamed 1"_s);
         const int row = table()->currentIndex().row();
         QTest::keyClick(table(), Qt::Key_Delete);
         QCOMPARE(names().size(), count);
@@ -421,68 +467,77 @@ private Q_SLOTS:
         table()->setCurrentIndex(on);
         QTest::keyClick(table(), Qt::Key_Space);
         QVERIFY(!channel().destinations.front().enabled);
-        QVERIFY(!m_page->findChild<FlowStrip *>()->node({FlowTarget::Part::Destination, channel().destinations.front().metaDataId})->isActive());
+        QVERIFY(
+            !m_page->findChild<FlowStrip *>()
+                 ->node({FlowTarget::Part::Destination, channel().destinations.front().metaDataId})
+                 ->isActive());
     }
 
     void keysOfTheTableDoNothingElsewhere()
     {
         for (const QAction *action : m_page->actions())
-            QVERIFY(action->shortcut().isEmpty()); // the frame would let them work in all of the window
+            QVERIFY(
+                action->shortcut().isEmpty()); // the frame would let them work in all of the window
         const QStringList before = names();
-        child<QComboBox>(QStringLiteral("connectorType"))->setFocus();
-        QTest::keyClick(child<QComboBox>(QStringLiteral("connectorType")), Qt::Key_Delete);
+        child<QComboBox>(u"connectorType"_s)->setFocus();
+        QTest::keyClick(child<QComboBox>(u"connectorType"_s), Qt::Key_Delete);
         QCOMPARE(names(), before);
     }
 
     void anotherConnectorTypeDrawsAnotherForm()
     {
-        openTab(QStringLiteral("Destinations"));
-        auto *type = child<QComboBox>(QStringLiteral("connectorType"));
+        openTab(u"Destinations"_s);
+        auto *type = child<QComboBox>(u"connectorType"_s);
         type->setFocus();
-        type->setCurrentIndex(type->findText(QStringLiteral("HTTP Sender")));
+        type->setCurrentIndex(type->findText(u"HTTP Sender"_s));
         Q_EMIT type->activated(type->currentIndex());
-        QCOMPARE(channel().destinations.front().transportName, QStringLiteral("HTTP Sender"));
+        QCOMPARE(channel().destinations.front().transportName, u"HTTP Sender"_s);
         QTRY_VERIFY(line("host"));
-        shoot(QStringLiteral("http"));
+        shoot(u"http"_s);
         m_page->undoStack()->undo();
         QTRY_VERIFY(!line("host"));
     }
 
     void saveAndDeployPutsTheChannelIntoService()
     {
-        openTab(QStringLiteral("Destinations"));
+        openTab(u"Destinations"_s);
         clickCell(0, DestinationTableModel::Name);
         const int revision = m_workspace->engine().channelConfig(m_id)->revision;
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
-        auto *deploy = m_page->findChild<QPushButton *>(QStringLiteral("saveAndDeploy"));
+        auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         QTest::mouseClick(deploy, Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(m_channels->find(m_id)->state == ChannelState::Started && deploy->isEnabled(), 30000);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_channels->find(m_id)->state == ChannelState::Started && deploy->isEnabled(), 30000);
         QCOMPARE(m_channels->find(m_id)->deployedRevision, revision + 1);
-        QCOMPARE(m_page->findChild<MessageBar *>(QStringLiteral("editorBar"))->text().trimmed(), QStringLiteral("The channel is deployed."));
-        QVERIFY(m_page->findChild<QPushButton *>(QStringLiteral("editorSend"))->isEnabled());
-        QTRY_COMPARE(m_page->findChild<QLabel *>(QStringLiteral("channelState"))->text(), QStringLiteral("Started"));
+        QCOMPARE(m_page->findChild<MessageBar *>(u"editorBar"_s)->text().trimmed(),
+                 u"The channel is deployed."_s);
+        QVERIFY(m_page->findChild<QPushButton *>(u"editorSend"_s)->isEnabled());
+        QTRY_COMPARE(m_page->findChild<QLabel *>(u"channelState"_s)->text(), u"Started"_s);
         // Saved again, another revision runs than the one that is saved.
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->tickRect(1).center());
         QSignalSpy saved(document().get(), &ChannelDocument::saved);
         m_page->save();
         QVERIFY(saved.wait(10000));
-        auto *tag = m_page->findChild<QLabel *>(QStringLiteral("revisionTag"));
-        QTRY_COMPARE_WITH_TIMEOUT(tag->text(), QStringLiteral("r%1 ≠ r%2").arg(revision + 2).arg(revision + 1), 10000);
-        shoot(QStringLiteral("deployed"));
+        auto *tag = m_page->findChild<QLabel *>(u"revisionTag"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(tag->text(), u"r%1 ≠ r%2"_s.arg(revision + 2).arg(revision + 1),
+                                  10000);
+        shoot(u"deployed"_s);
     }
 
     void placesLeadToFields()
     {
         const MetaDataId second = channel().destinations[1].metaDataId;
-        m_page->goTo({QStringLiteral("channel"), m_id, {QStringLiteral("destinations"), QString::number(second),
-                                                        QStringLiteral("destinationConnectorProperties/threadAssignmentVariable")}});
+        m_page->goTo({u"channel"_s,
+                      m_id,
+                      {u"destinations"_s, QString::number(second),
+                       u"destinationConnectorProperties/threadAssignmentVariable"_s}});
         QCOMPARE(destinations()->current(), second);
         // It is shown only with a queue: as near as can be.
-        m_page->goTo({QStringLiteral("channel"), m_id, {QStringLiteral("source"), QStringLiteral("bufferSize")}});
+        m_page->goTo({u"channel"_s, m_id, {u"source"_s, u"bufferSize"_s}});
         QLineEdit *bufferSize = line("bufferSize");
         QVERIFY(bufferSize); // behind "More", unfolded now
         QTRY_VERIFY(bufferSize->hasFocus());
-        QCOMPARE(m_page->place().subpath, (QStringList{QStringLiteral("source"), QStringLiteral("bufferSize")}));
+        QCOMPARE(m_page->place().subpath, (QStringList{u"source"_s, u"bufferSize"_s}));
     }
 
     void screensForLooking()
@@ -490,18 +545,21 @@ private Q_SLOTS:
         const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
         if (folder.isEmpty())
             QSKIP("only with MILLRACE_SCREENSHOTS");
-        addByMenu(QStringLiteral("TCP Sender"));
-        addByMenu(QStringLiteral("HTTP Sender"));
-        addByMenu(QStringLiteral("File Writer"));
+        addByMenu(u"TCP Sender"_s);
+        addByMenu(u"HTTP Sender"_s);
+        addByMenu(u"File Writer"_s);
         for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
             m_theme->setChoice(choice);
-            const QString suffix = choice == ThemeChoice::Light ? QStringLiteral("light") : QStringLiteral("dark");
+            const QString suffix = choice == ThemeChoice::Light ? u"light"_s : u"dark"_s;
             for (const char *tab : {"Source", "Destinations"}) {
                 openTab(QLatin1String(tab));
-                for (int row = 0; row < (QLatin1String(tab) == QLatin1String("Destinations") ? table()->model()->rowCount() : 1); ++row) {
+                for (int row = 0; row < (QLatin1String(tab) == QLatin1String("Destinations")
+                                             ? table()->model()->rowCount()
+                                             : 1);
+                     ++row) {
                     clickCell(row, DestinationTableModel::Id);
                     QTest::qWait(10);
-                    shoot(QStringLiteral("look-%1-%2-%3").arg(suffix, QLatin1String(tab)).arg(row));
+                    shoot(u"look-%1-%2-%3"_s.arg(suffix, QLatin1String(tab)).arg(row));
                 }
             }
         }

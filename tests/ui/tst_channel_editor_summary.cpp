@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Summary of a channel: its own settings, and message storage with the table of what each mode keeps, proved against what
-// runs in all five modes stored. spec/gui.md sections 5.4, 5.5 and 6.
+// The Summary of a channel: its own settings, and message storage with the table of what each mode
+// keeps, proved against what runs in all five modes stored. spec/gui.md sections 5.4, 5.5 and 6.
 
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/channel/storage_meter.h"
 #include "ui/channel/storage_slider.h"
 #include "ui/channel/storage_table_model.h"
 #include "ui/channel/storage_view.h"
 #include "ui/channel/summary_view.h"
+#include "ui/commands/channel_template.h"
+#include "ui/core/channel_list.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
-#include "ui/core/channel_list.h"
-#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
@@ -39,7 +40,7 @@ class TestChannelEditorSummary : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<test::Workspace> m_workspace;
+    std::unique_ptr<ui::test::Workspace> m_workspace;
     std::unique_ptr<Theme> m_theme;
     std::unique_ptr<ChannelList> m_channels;
     std::unique_ptr<ChannelDocuments> m_documents;
@@ -48,13 +49,16 @@ private:
 
     const ChannelConfig &channel() { return m_document->channel(); }
     Engine &engine() { return m_workspace->engine(); }
-    void edit(const ChannelDocument::Change &change) { QVERIFY(m_document->edit(QStringLiteral("x"), change).ok()); }
+    void edit(const ChannelDocument::Change &change)
+    {
+        QVERIFY(m_document->edit(u"x"_s, change).ok());
+    }
     void saveAndDeploy()
     {
         QSignalSpy saved(m_document.get(), &ChannelDocument::saved);
         m_document->save();
         QTRY_COMPARE_WITH_TIMEOUT(saved.count(), 1, 10000); // at once, where nothing changed
-        const auto deployed = test::await(engine().deploy(m_document->id()));
+        const auto deployed = ui::test::await(engine().deploy(m_document->id()));
         QVERIFY2(deployed.ok(), deployed.ok() ? "" : qPrintable(deployed.error().message));
     }
     void shoot(const QString &name)
@@ -63,7 +67,7 @@ private:
         if (folder.isEmpty())
             return;
         QTest::qWait(50);
-        m_view->grab().save(QStringLiteral("%1/summary-%2.png").arg(folder, name));
+        m_view->grab().save(u"%1/summary-%2.png"_s.arg(folder, name));
     }
     template<typename T>
     T *child(const char *name)
@@ -73,18 +77,20 @@ private:
     static RawMessage message()
     {
         RawMessage message;
-        message.content = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\rEVN|A01\rPID|1||123||Doe^Jane\rNTE|1||ATTACHME\r";
-        message.sourceMap.insert(QStringLiteral("from"), Value(QStringLiteral("a test")));
+        message.content = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\rEVN|A01\rPID|1||123||Doe^"
+                          "Jane\rNTE|1||ATTACHME\r";
+        message.sourceMap.insert(u"from"_s, Value(u"a test"_s));
         return message;
     }
 
 private Q_SLOTS:
     void init()
     {
-        m_workspace = std::make_unique<test::Workspace>();
+        m_workspace = std::make_unique<ui::test::Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
         m_channels = std::make_unique<ChannelList>(engine());
-        const auto imported = test::await(engine().importXml(exampleChannel(test::freePort())));
+        const auto imported = ui::test::await(
+            engine().importXml(exampleChannel(ui::test::freePort())));
         QVERIFY(imported.ok());
         m_channels->reload();
         m_documents = std::make_unique<ChannelDocuments>(engine());
@@ -118,26 +124,32 @@ private Q_SLOTS:
         edit([&](PropertyTree &document) {
             document.set("properties/messageStorageMode", storageModeName(storageMode).toUtf8());
             document.set("preprocessingScript", "return message + 'NTE|2||more\\r';");
-            setMetaDataColumns(document, {{QStringLiteral("MRN"), MetaDataColumnType::String, QStringLiteral("mrn")}});
-            setAttachmentHandler(document, {QStringLiteral("Regex"), QStringLiteral("com.mirth.connect.server.attachments.regex.RegexAttachmentHandlerProvider"),
-                                            {{QStringLiteral("regex.pattern0"), QStringLiteral("NTE\\|1\\|\\|(\\w+)")},
-                                             {QStringLiteral("regex.mimetype0"), QStringLiteral("text/plain")}}});
+            setMetaDataColumns(document, {{u"MRN"_s, MetaDataColumnType::String, u"mrn"_s}});
+            setAttachmentHandler(
+                document,
+                {u"Regex"_s,
+                 u"com.mirth.connect.server.attachments.regex.RegexAttachmentHandlerProvider"_s,
+                 {{u"regex.pattern0"_s, u"NTE\\|1\\|\\|(\\w+)"_s},
+                  {u"regex.mimetype0"_s, u"text/plain"_s}}});
         });
         saveAndDeploy();
-        const auto sent = test::await(engine().send(m_document->id(), message()));
+        const auto sent = ui::test::await(engine().send(m_document->id(), message()));
         QVERIFY(sent.ok());
-        const auto loaded = test::await(engine().loadMessage(m_document->id(), sent->messageId));
+        const auto loaded = ui::test::await(
+            engine().loadMessage(m_document->id(), sent->messageId));
         const Message stored = loaded ? *loaded : Message();
         const auto bytes = messageBytes(stored);
         for (int at = 0; at < int(StorageRow::Metadata); ++at) {
             const auto row = StorageRow(at);
             const bool isThere = loaded.ok() && bytes[size_t(at)] > 0;
             QVERIFY2(isThere == StorageTableModel::keeps(row, storageMode),
-                     qPrintable(QStringLiteral("row %1: stored %2 bytes").arg(at).arg(bytes[size_t(at)])));
+                     qPrintable(u"row %1: stored %2 bytes"_s.arg(at).arg(bytes[size_t(at)])));
         }
-        const bool hasMetadata = loaded.ok() && stored.connectorMessages.size() == 4 && stored.connectorMessages.front().metaData.contains(QStringLiteral("MRN"));
+        const bool hasMetadata = loaded.ok() && stored.connectorMessages.size() == 4
+            && stored.connectorMessages.front().metaData.contains(u"MRN"_s);
         QCOMPARE(hasMetadata, StorageTableModel::keeps(StorageRow::Metadata, storageMode));
-        QCOMPARE(loaded.ok() && stored.attachments.size() == 1, StorageTableModel::keeps(StorageRow::Attachments, storageMode));
+        QCOMPARE(loaded.ok() && stored.attachments.size() == 1,
+                 StorageTableModel::keeps(StorageRow::Attachments, storageMode));
         const auto isCounted = [this] { // beside the answer, where nothing else is stored
             m_channels->reload();
             return m_channels->find(m_document->id())->statistics.current.received > 0;
@@ -152,19 +164,27 @@ private Q_SLOTS:
         const auto storageMode = StorageMode(mode);
         const auto deploys = [&](bool sourceQueue, bool destinationQueue) {
             edit([&](PropertyTree &document) {
-                document.set("properties/messageStorageMode", storageModeName(storageMode).toUtf8());
-                document.set("sourceConnector/properties/sourceConnectorProperties/respondAfterProcessing", sourceQueue ? "false" : "true");
-                document.set("sourceConnector/properties/sourceConnectorProperties/responseVariable", "None");
+                document.set("properties/messageStorageMode",
+                             storageModeName(storageMode).toUtf8());
+                document.set(
+                    "sourceConnector/properties/sourceConnectorProperties/respondAfterProcessing",
+                    sourceQueue ? "false" : "true");
+                document.set(
+                    "sourceConnector/properties/sourceConnectorProperties/responseVariable",
+                    "None");
                 connectorElement(document, channel().destinations.front().metaDataId)
-                    ->set("properties/destinationConnectorProperties/queueEnabled", destinationQueue ? "true" : "false");
+                    ->set("properties/destinationConnectorProperties/queueEnabled",
+                          destinationQueue ? "true" : "false");
             });
             QSignalSpy saved(m_document.get(), &ChannelDocument::saved);
             m_document->save();
             [&] { QTRY_COMPARE_WITH_TIMEOUT(saved.count(), 1, 10000); }();
-            return test::await(engine().deploy(m_document->id())).ok();
+            return ui::test::await(engine().deploy(m_document->id())).ok();
         };
-        QCOMPARE(deploys(true, false), StorageTableModel::keeps(StorageRow::SourceQueue, storageMode));
-        QCOMPARE(deploys(false, true), StorageTableModel::keeps(StorageRow::DestinationQueue, storageMode));
+        QCOMPARE(deploys(true, false),
+                 StorageTableModel::keeps(StorageRow::SourceQueue, storageMode));
+        QCOMPARE(deploys(false, true),
+                 StorageTableModel::keeps(StorageRow::DestinationQueue, storageMode));
     }
 
     void theSliderMovesByKeysClicksAndUndo()
@@ -174,48 +194,58 @@ private Q_SLOTS:
         slider->setFocus();
         QTest::keyClick(slider, Qt::Key_Right);
         QCOMPARE(channel().storageMode, StorageMode::Production);
-        QVERIFY(slider->accessibleDescription().startsWith(QStringLiteral("Production. Keeps Raw message;")));
+        QVERIFY(slider->accessibleDescription().startsWith(u"Production. Keeps Raw message;"_s));
         QTest::keyClick(slider, Qt::Key_Right);
         QCOMPARE(channel().storageMode, StorageMode::Raw);
         QTest::keyClick(slider, Qt::Key_Left);
         QCOMPARE(channel().storageMode, StorageMode::Production);
         // A click on a column is the same.
         auto *table = child<QTableView>("storageTable");
-        const QRect cell = table->visualRect(table->model()->index(0, StorageTableModel::firstMode + 3));
+        const QRect cell = table->visualRect(
+            table->model()->index(0, StorageTableModel::firstMode + 3));
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, cell.center());
         QCOMPARE(channel().storageMode, StorageMode::Metadata);
         // The stop stands over its column.
         const QPoint stop = slider->mapTo(m_view.get(), QPoint(0, 0));
         Q_UNUSED(stop)
-        QTest::mouseClick(slider, Qt::LeftButton, {}, QPoint(table->visualRect(table->model()->index(0, StorageTableModel::firstMode + 4)).center().x(), slider->height() / 2));
+        QTest::mouseClick(
+            slider, Qt::LeftButton, {},
+            QPoint(table->visualRect(table->model()->index(0, StorageTableModel::firstMode + 4))
+                       .center()
+                       .x(),
+                   slider->height() / 2));
         QCOMPARE(channel().storageMode, StorageMode::Disabled);
         while (m_document->undoStack()->canUndo())
             m_document->undoStack()->undo();
         QCOMPARE(slider->value(), 0);
-        const QAbstractItemModelTester tester(table->model(), QAbstractItemModelTester::FailureReportingMode::QtTest);
+        const QAbstractItemModelTester tester(
+            table->model(), QAbstractItemModelTester::FailureReportingMode::QtTest);
     }
 
     void aConflictShowsTwoWaysOut()
     {
         const MetaDataId id = channel().destinations.front().metaDataId;
         edit([id](PropertyTree &document) {
-            connectorElement(document, id)->set("properties/destinationConnectorProperties/queueEnabled", "true");
-            connectorElement(document, id)->set("properties/destinationConnectorProperties/sendFirst", "true");
+            connectorElement(document, id)
+                ->set("properties/destinationConnectorProperties/queueEnabled", "true");
+            connectorElement(document, id)
+                ->set("properties/destinationConnectorProperties/sendFirst", "true");
         });
         auto *bar = child<MessageBar>("storageBar");
         QVERIFY(!bar->isVisible());
         child<QSlider>("storageSlider")->setValue(2);
         QVERIFY(bar->isVisible());
-        QVERIFY2(bar->text().contains(QStringLiteral("Raw does not support a destination queue.")), qPrintable(bar->text()));
-        QVERIFY2(bar->text().contains(QStringLiteral("queues on failure")), qPrintable(bar->text()));
+        QVERIFY2(bar->text().contains(u"Raw does not support a destination queue."_s),
+                 qPrintable(bar->text()));
+        QVERIFY2(bar->text().contains(u"queues on failure"_s), qPrintable(bar->text()));
         QCOMPARE(SummaryView::problemCount(*m_document), 1);
-        shoot(QStringLiteral("conflict"));
+        shoot(u"conflict"_s);
         QSignalSpy spots(m_view->storage(), &StorageView::spotRequested);
         const auto links = bar->findChildren<LinkButton *>();
         QCOMPARE(links.size(), 2);
         QTest::mouseClick(links[0], Qt::LeftButton);
         QCOMPARE(spots.first().first().toStringList().value(1), QString::number(id));
-        QCOMPARE(links[1]->text(), QStringLiteral("Use Production"));
+        QCOMPARE(links[1]->text(), u"Use Production"_s);
         QTest::mouseClick(links[1], Qt::LeftButton);
         QCOMPARE(channel().storageMode, StorageMode::Production);
         QVERIFY(!bar->isVisible());
@@ -228,7 +258,7 @@ private Q_SLOTS:
         QVERIFY(meter.cost().isEstimated[size_t(StorageRow::Raw)]);
         saveAndDeploy();
         for (int count = 0; count < 3; ++count)
-            QVERIFY(test::await(engine().send(m_document->id(), message())).ok());
+            QVERIFY(ui::test::await(engine().send(m_document->id(), message())).ok());
         QSignalSpy measured(&meter, &StorageMeter::measured);
         meter.measure();
         QVERIFY(measured.wait(10000));
@@ -236,7 +266,7 @@ private Q_SLOTS:
         QVERIFY(!meter.cost().isEstimated[size_t(StorageRow::Raw)]);
         QCOMPARE(meter.cost().bytes[size_t(StorageRow::Raw)], double(message().content.size()));
         m_view->storage()->measure();
-        shoot(QStringLiteral("measured"));
+        shoot(u"measured"_s);
     }
 
     void contentIsRemovedOnCompletion()
@@ -245,7 +275,7 @@ private Q_SLOTS:
         child<QCheckBox>("removeContent")->click();
         QVERIFY(channel().removeContentOnCompletion);
         auto *model = m_view->storage()->model();
-        QCOMPARE(model->index(0, StorageTableModel::afterColumn).data().toString(), QStringLiteral("removed"));
+        QCOMPARE(model->index(0, StorageTableModel::afterColumn).data().toString(), u"removed"_s);
         QVERIFY(model->bytesAfter() < model->totalBytes());
         child<QCheckBox>("removeOnlyFiltered")->click();
         QVERIFY(channel().removeOnlyFilteredOnCompletion);
@@ -258,11 +288,11 @@ private Q_SLOTS:
         auto *name = child<QLineEdit>("field.name");
         name->setFocus();
         name->selectAll();
-        QTest::keyClicks(name, QStringLiteral("Renamed"));
-        QCOMPARE(channel().name, QStringLiteral("Renamed"));
+        QTest::keyClicks(name, u"Renamed"_s);
+        QCOMPARE(channel().name, u"Renamed"_s);
         name->selectAll();
         QTest::keyClick(name, Qt::Key_Delete); // no channel without a name: refused, and told
-        QCOMPARE(channel().name, QStringLiteral("Renamed"));
+        QCOMPARE(channel().name, u"Renamed"_s);
         QVERIFY(child<QWidget>("problem.name")->isVisible());
         auto *starts = child<QComboBox>("field.properties/initialState");
         starts->setFocus();
@@ -272,7 +302,7 @@ private Q_SLOTS:
         QVERIFY(!channel().enabled);
         auto *days = child<QLineEdit>("field.exportData/metadata/pruningSettings/pruneContentDays");
         days->setFocus();
-        QTest::keyClicks(days, QStringLiteral("30"));
+        QTest::keyClicks(days, u"30"_s);
         QCOMPARE(channel().pruning.contentDays, std::optional(30));
         days->selectAll();
         QTest::keyClick(days, Qt::Key_Delete);
@@ -281,12 +311,14 @@ private Q_SLOTS:
 
     void placesLeadToItsParts()
     {
-        edit([](PropertyTree &document) { setDependencies(document, {QStringLiteral("not-there")}); });
-        m_view->goTo(QStringLiteral("dependencies"));
-        QVERIFY(QApplication::focusWidget() && QApplication::focusWidget()->objectName().startsWith(QStringLiteral("needs")));
-        m_view->goTo(QStringLiteral("attachments"));
-        QVERIFY(QApplication::focusWidget() && !QApplication::focusWidget()->objectName().startsWith(QStringLiteral("needs")));
-        m_view->goTo(QStringLiteral("dataTypes"));
+        edit([](PropertyTree &document) { setDependencies(document, {u"not-there"_s}); });
+        m_view->goTo(u"dependencies"_s);
+        QVERIFY(QApplication::focusWidget()
+                && QApplication::focusWidget()->objectName().startsWith(u"needs"_s));
+        m_view->goTo(u"attachments"_s);
+        QVERIFY(QApplication::focusWidget()
+                && !QApplication::focusWidget()->objectName().startsWith(u"needs"_s));
+        m_view->goTo(u"dataTypes"_s);
         QTRY_VERIFY(QApplication::activeModalWidget());
         QApplication::activeModalWidget()->close();
     }
@@ -305,16 +337,16 @@ private Q_SLOTS:
         const size_t last = channel().metaDataColumns.size();
         QTest::mouseClick(child<QAbstractButton>("addMetaDataColumn"), Qt::LeftButton);
         auto *table = child<QTableWidget>("metaDataColumns");
-        QTest::keyClicks(table->viewport()->findChild<QLineEdit *>(), QStringLiteral("mrn"));
+        QTest::keyClicks(table->viewport()->findChild<QLineEdit *>(), u"mrn"_s);
         QTest::keyClick(table->viewport()->findChild<QLineEdit *>(), Qt::Key_Return);
         QTRY_COMPARE(channel().metaDataColumns.size(), last + 1);
-        QCOMPARE(channel().metaDataColumns[last].name, QStringLiteral("MRN"));
-        table->item(int(last), 2)->setText(QStringLiteral("patientMrn"));
-        QCOMPARE(channel().metaDataColumns[last].mappingName, QStringLiteral("patientMrn"));
-        table->item(int(last), 0)->setText(QStringLiteral("1 bad"));
+        QCOMPARE(channel().metaDataColumns[last].name, u"MRN"_s);
+        table->item(int(last), 2)->setText(u"patientMrn"_s);
+        QCOMPARE(channel().metaDataColumns[last].mappingName, u"patientMrn"_s);
+        table->item(int(last), 0)->setText(u"1 bad"_s);
         auto *problem = child<QWidget>("metaDataColumnsProblem");
         QVERIFY(problem->isVisible());
-        QVERIFY(problem->accessibleName().startsWith(QStringLiteral("1 BAD is not a valid column name.")));
+        QVERIFY(problem->accessibleName().startsWith(u"1 BAD is not a valid column name."_s));
         QCOMPARE(SummaryView::problemCount(*m_document), 1);
         table->setCurrentCell(int(last), 0);
         table->setFocus();
@@ -326,26 +358,27 @@ private Q_SLOTS:
     void tagsAndNeedsAreChips()
     {
         QVERIFY(!child<QWidget>("needs")->isVisible()); // there is no other channel
-        QByteArray other = exampleChannel(test::freePort());
+        QByteArray other = exampleChannel(ui::test::freePort());
         other.replace(m_document->id().toUtf8(), "another-id").replace("ADT example", "Another");
-        QVERIFY(test::await(engine().importXml(other)).ok());
+        QVERIFY(ui::test::await(engine().importXml(other)).ok());
         m_channels->reload();
         QTest::mouseClick(child<QAbstractButton>("needs.add"), Qt::LeftButton);
         auto *menu = child<QMenu>("needs.menu");
-        QCOMPARE(menu->actions().front()->text(), QStringLiteral("Another"));
+        QCOMPARE(menu->actions().front()->text(), u"Another"_s);
         menu->actions().front()->trigger();
         menu->close();
-        QCOMPARE(channel().dependencyIds, std::vector<ChannelId>{QStringLiteral("another-id")});
+        QCOMPARE(channel().dependencyIds, std::vector<ChannelId>{u"another-id"_s});
         QTest::mouseClick(child<QAbstractButton>("needs.another-id"), Qt::LeftButton);
         QVERIFY(channel().dependencyIds.empty());
 
         QTest::mouseClick(child<QAbstractButton>("tags.add"), Qt::LeftButton);
         auto *line = child<QLineEdit>("tags.new");
         QVERIFY(line);
-        QTest::keyClicks(line, QStringLiteral("admissions"));
+        QTest::keyClicks(line, u"admissions"_s);
         QTest::keyClick(line, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(tagsOf(engine().channelTags(), m_document->id()).size(), size_t(1), 10000);
-        shoot(QStringLiteral("typical"));
+        QTRY_COMPARE_WITH_TIMEOUT(tagsOf(engine().channelTags(), m_document->id()).size(),
+                                  size_t(1), 10000);
+        shoot(u"typical"_s);
     }
 
     void attachmentHandlersHaveTheirSettings()
@@ -355,17 +388,18 @@ private Q_SLOTS:
             type->setCurrentIndex(type->findData(name));
             Q_EMIT type->activated(type->currentIndex());
         };
-        choose(QStringLiteral("Entire Message"));
-        QCOMPARE(channel().attachmentHandler.type, QStringLiteral("Entire Message"));
+        choose(u"Entire Message"_s);
+        QCOMPARE(channel().attachmentHandler.type, u"Entire Message"_s);
         auto *mime = child<QLineEdit>("field.identity.mimetype");
         QVERIFY(mime);
         mime->setFocus();
         mime->selectAll();
-        QTest::keyClicks(mime, QStringLiteral("application/pdf"));
-        QCOMPARE(channel().attachmentHandler.properties.value(QStringLiteral("identity.mimetype")), QStringLiteral("application/pdf"));
+        QTest::keyClicks(mime, u"application/pdf"_s);
+        QCOMPARE(channel().attachmentHandler.properties.value(u"identity.mimetype"_s),
+                 u"application/pdf"_s);
         m_document->undoStack()->undo();
         m_document->undoStack()->undo();
-        QCOMPARE(channel().attachmentHandler.type, QStringLiteral("None"));
+        QCOMPARE(channel().attachmentHandler.type, u"None"_s);
         QVERIFY(!child<QLineEdit>("field.identity.mimetype"));
     }
 
@@ -374,21 +408,26 @@ private Q_SLOTS:
         QTest::mouseClick(child<QPushButton>("setDataTypes"), Qt::LeftButton);
         auto *dialog = child<QDialog>("dataTypesDialog");
         QTRY_VERIFY(dialog && dialog->isVisible());
-        auto *list = dialog->findChild<QListWidget *>(QStringLiteral("dataTypeList"));
+        auto *list = dialog->findChild<QListWidget *>(u"dataTypeList"_s);
         QCOMPARE(list->count(), 2 + 4 * int(channel().destinations.size()));
-        if (const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS"); !folder.isEmpty()) {
+        if (const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
+            !folder.isEmpty()) {
             QTest::qWait(50);
-            dialog->grab().save(folder + QStringLiteral("/summary-datatypes.png"));
+            dialog->grab().save(folder + u"/summary-datatypes.png"_s);
         }
         list->setCurrentRow(1);
-        auto *type = dialog->findChild<QComboBox *>(QStringLiteral("field.outboundDataType"));
+        auto *type = dialog->findChild<QComboBox *>(u"field.outboundDataType"_s);
         type->setCurrentIndex(type->findData(QByteArray("XML")));
         Q_EMIT type->activated(type->currentIndex());
-        QCOMPARE(channel().source.transformer.outbound.name, QStringLiteral("XML"));
-        const PropertyTree *properties = m_document->tree().find("sourceConnector/transformer/outboundProperties");
-        QCOMPARE(properties->attribute("class"), QByteArray("com.mirth.connect.plugins.datatypes.xml.XMLDataTypeProperties"));
-        QCOMPARE(properties->child("batchProperties")->attribute("class"), QByteArray("com.mirth.connect.plugins.datatypes.xml.XMLBatchProperties"));
-        QTRY_VERIFY(dialog->findChild<QWidget *>(QStringLiteral("field.outboundProperties/serializationProperties/stripNamespaces")));
+        QCOMPARE(channel().source.transformer.outbound.name, u"XML"_s);
+        const PropertyTree *properties = m_document->tree().find(
+            "sourceConnector/transformer/outboundProperties");
+        QCOMPARE(properties->attribute("class"),
+                 QByteArray("com.mirth.connect.plugins.datatypes.xml.XMLDataTypeProperties"));
+        QCOMPARE(properties->child("batchProperties")->attribute("class"),
+                 QByteArray("com.mirth.connect.plugins.datatypes.xml.XMLBatchProperties"));
+        QTRY_VERIFY(dialog->findChild<QWidget *>(
+            u"field.outboundProperties/serializationProperties/stripNamespaces"_s));
         QTest::keyClick(dialog, Qt::Key_Escape);
         QTRY_VERIFY(!child<QDialog>("dataTypesDialog"));
     }
@@ -398,13 +437,14 @@ private Q_SLOTS:
         if (qEnvironmentVariableIsEmpty("MILLRACE_SCREENSHOTS"))
             QSKIP("only with MILLRACE_SCREENSHOTS");
         edit([](PropertyTree &document) {
-            setMetaDataColumns(document, {{QStringLiteral("SOURCE"), MetaDataColumnType::String, QStringLiteral("mirth_source")},
-                                          {QStringLiteral("AGE"), MetaDataColumnType::Number, QStringLiteral("patientAge")}});
+            setMetaDataColumns(document,
+                               {{u"SOURCE"_s, MetaDataColumnType::String, u"mirth_source"_s},
+                                {u"AGE"_s, MetaDataColumnType::Number, u"patientAge"_s}});
             document.set("properties/messageStorageMode", "PRODUCTION");
         });
         for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
             m_theme->setChoice(choice);
-            shoot(choice == ThemeChoice::Light ? QStringLiteral("light") : QStringLiteral("dark"));
+            shoot(choice == ThemeChoice::Light ? u"light"_s : u"dark"_s);
         }
         m_theme->setChoice(ThemeChoice::System);
     }

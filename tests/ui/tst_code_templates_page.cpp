@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The page of code templates with real clicks and keys. With MILLRACE_SHOTS=folder it leaves pictures there.
+// The page of code templates with real clicks and keys. With MILLRACE_SHOTS=folder it leaves
+// pictures there.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/code_area.h"
 #include "ui/code/script_editor.h"
+#include "ui/core/channel_list.h"
 #include "ui/scripts/code_template_tree.h"
 #include "ui/scripts/code_templates_page.h"
-#include "ui/core/channel_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/link_button.h"
@@ -31,7 +33,7 @@ class tst_CodeTemplatesPage : public QObject
 {
     Q_OBJECT
 
-    std::unique_ptr<test::Workspace> m_workspace;
+    std::unique_ptr<ui::test::Workspace> m_workspace;
     std::unique_ptr<Theme> m_theme;
     std::unique_ptr<ChannelList> m_channels;
     std::unique_ptr<CodeTemplatesPage> m_page;
@@ -57,18 +59,20 @@ class tst_CodeTemplatesPage : public QObject
     static CodeTemplateLibrary dates()
     {
         CodeTemplateLibrary library;
-        library.id = QStringLiteral("lib1");
-        library.name = QStringLiteral("Dates");
-        library.description = QStringLiteral("What our systems call a date");
+        library.id = u"lib1"_s;
+        library.name = u"Dates"_s;
+        library.description = u"What our systems call a date"_s;
         library.includeNewChannels = true;
         CodeTemplate toIso;
-        toIso.id = QStringLiteral("t1");
-        toIso.name = QStringLiteral("toIso");
-        toIso.code = "/** A date as ISO 8601. */\nfunction toIso(date) {\n    return DateUtil.convertDate('yyyyMMdd', 'yyyy-MM-dd', date);\n}\n";
-        toIso.contexts = {CodeContext::SourceFilterTransformer, CodeContext::DestinationFilterTransformer};
+        toIso.id = u"t1"_s;
+        toIso.name = u"toIso"_s;
+        toIso.code = "/** A date as ISO 8601. */\nfunction toIso(date) {\n    return "
+                     "DateUtil.convertDate('yyyyMMdd', 'yyyy-MM-dd', date);\n}\n";
+        toIso.contexts = {CodeContext::SourceFilterTransformer,
+                          CodeContext::DestinationFilterTransformer};
         CodeTemplate snippet;
-        snippet.id = QStringLiteral("t2");
-        snippet.name = QStringLiteral("Loop over OBX");
+        snippet.id = u"t2"_s;
+        snippet.name = u"Loop over OBX"_s;
         snippet.type = CodeTemplateType::DragAndDropCode;
         snippet.code = "for each (var obx in msg.OBX) {\n";
         library.templates = {toIso, snippet};
@@ -76,7 +80,7 @@ class tst_CodeTemplatesPage : public QObject
     }
     void openWithDates()
     {
-        QVERIFY(test::await(engine().saveCodeTemplateLibraries({dates()})).ok());
+        QVERIFY(ui::test::await(engine().saveCodeTemplateLibraries({dates()})).ok());
         open();
     }
     void save()
@@ -88,13 +92,13 @@ class tst_CodeTemplatesPage : public QObject
     {
         const QString folder = qEnvironmentVariable("MILLRACE_SHOTS");
         if (!folder.isEmpty())
-            m_page->grab().save(QStringLiteral("%1/%2.png").arg(folder, QLatin1String(name)));
+            m_page->grab().save(u"%1/%2.png"_s.arg(folder, QLatin1String(name)));
     }
 
 private Q_SLOTS:
     void init()
     {
-        m_workspace = std::make_unique<test::Workspace>();
+        m_workspace = std::make_unique<ui::test::Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
         m_theme->setChoice(ThemeChoice::Light);
     }
@@ -114,23 +118,24 @@ private Q_SLOTS:
         click("codeTemplatesEmptyNew");
         auto *name = find<QLineEdit>("libraryName");
         QTRY_VERIFY(name->hasFocus());
-        QTest::keyClicks(name, QStringLiteral("Dates")); // over the name it came with
+        QTest::keyClicks(name, u"Dates"_s); // over the name it came with
         click("codeTemplates.newTemplate.button");
         auto *templateName = find<QLineEdit>("templateName");
         QTRY_VERIFY(templateName->hasFocus());
-        QTest::keyClicks(templateName, QStringLiteral("toIso"));
+        QTest::keyClicks(templateName, u"toIso"_s);
         area()->setFocus();
         QTest::keyClick(area(), Qt::Key_A, Qt::ControlModifier);
-        QTest::keyClicks(area(), QStringLiteral("function toIso(d) { return d; }"));
+        QTest::keyClicks(area(), u"function toIso(d) { return d; }"_s);
         QVERIFY(m_page->isModified());
         save();
         const auto saved = engine().codeTemplateLibraries();
         QCOMPARE(saved.size(), size_t(1));
-        QCOMPARE(saved.front().name, QStringLiteral("Dates"));
-        QVERIFY(saved.front().isEnabledFor(QStringLiteral("any")));
+        QCOMPARE(saved.front().name, u"Dates"_s);
+        QVERIFY(saved.front().isEnabledFor(u"any"_s));
         QCOMPARE(saved.front().templates.size(), size_t(1));
-        QCOMPARE(saved.front().templates.front().name, QStringLiteral("toIso"));
-        QCOMPARE(saved.front().templates.front().code, QByteArray("function toIso(d) { return d; }"));
+        QCOMPARE(saved.front().templates.front().name, u"toIso"_s);
+        QCOMPARE(saved.front().templates.front().code,
+                 QByteArray("function toIso(d) { return d; }"));
         QCOMPARE(saved.front().templates.front().contexts, allCodeContexts());
     }
 
@@ -140,10 +145,10 @@ private Q_SLOTS:
         new QAbstractItemModelTester(tree()->model(), m_page.get());
         QCOMPARE(tree()->model()->rowCount(), 1);
         QCOMPARE(tree()->model()->rowCount(tree()->model()->index(0, 0)), 2);
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("t1")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
         click("codeTemplates.duplicate.button");
         QCOMPARE(tree()->model()->rowCount(tree()->model()->index(0, 0)), 3);
-        QCOMPARE(tree()->currentIndex().data().toString(), QStringLiteral("toIso copy"));
+        QCOMPARE(tree()->currentIndex().data().toString(), u"toIso copy"_s);
         m_page->undoStack()->undo();
         QCOMPARE(tree()->model()->rowCount(tree()->model()->index(0, 0)), 2);
         QVERIFY(!m_page->isModified());
@@ -152,7 +157,7 @@ private Q_SLOTS:
     void contexts()
     {
         openWithDates();
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("t1")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
         QVERIFY(find<QCheckBox>("SOURCE_FILTER_TRANSFORMER")->isChecked());
         QCOMPARE(find<QCheckBox>("contexts3")->checkState(), Qt::PartiallyChecked); // the source
         QCOMPARE(find<QCheckBox>("contexts1")->checkState(), Qt::Unchecked);
@@ -161,8 +166,10 @@ private Q_SLOTS:
         QCOMPARE(find<QCheckBox>("contexts3")->checkState(), Qt::Checked);
         save();
         const auto saved = engine().codeTemplateLibraries().front().templates.front().contexts;
-        QCOMPARE(saved, (std::set<CodeContext>{CodeContext::Deploy, CodeContext::SourceReceiver, CodeContext::SourceFilterTransformer,
-                                               CodeContext::DestinationFilterTransformer}));
+        QCOMPARE(saved,
+                 (std::set<CodeContext>{CodeContext::Deploy, CodeContext::SourceReceiver,
+                                        CodeContext::SourceFilterTransformer,
+                                        CodeContext::DestinationFilterTransformer}));
         find<QCheckBox>("contexts3")->click();
         QCOMPARE(find<QCheckBox>("contexts3")->checkState(), Qt::Unchecked);
         m_page->undoStack()->undo();
@@ -173,18 +180,18 @@ private Q_SLOTS:
     {
         QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const auto imported = test::await(engine().importXml(file.readAll()));
+        const auto imported = ui::test::await(engine().importXml(file.readAll()));
         QVERIFY(imported.ok());
         const ChannelId id = imported->channels.front();
         openWithDates();
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("lib1")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"lib1"_s}});
         auto *list = find<QListWidget>("libraryChannels");
         QCOMPARE(list->count(), 1);
         QCOMPARE(list->item(0)->checkState(), Qt::Checked);
         list->setFocus();
         list->setCurrentRow(0);
         QTest::keyClick(list, Qt::Key_Space);
-        QCOMPARE(find<QLabel>("libraryChannelsTitle")->text(), QStringLiteral("Enabled for 0 of 1 channels"));
+        QCOMPARE(find<QLabel>("libraryChannelsTitle")->text(), u"Enabled for 0 of 1 channels"_s);
         save();
         QVERIFY(!engine().codeTemplateLibraries().front().isEnabledFor(id));
         // New channels off: those that are there stay as they are.
@@ -192,17 +199,17 @@ private Q_SLOTS:
         find<QCheckBox>("libraryNewChannels")->click();
         save();
         QVERIFY(engine().codeTemplateLibraries().front().isEnabledFor(id));
-        QVERIFY(!engine().codeTemplateLibraries().front().isEnabledFor(QStringLiteral("new")));
+        QVERIFY(!engine().codeTemplateLibraries().front().isEnabledFor(u"new"_s));
     }
 
     void namesMustDiffer()
     {
         openWithDates();
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("t2")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t2"_s}});
         auto *name = find<QLineEdit>("templateName");
         name->setFocus();
         name->selectAll();
-        QTest::keyClicks(name, QStringLiteral("TOISO"));
+        QTest::keyClicks(name, u"TOISO"_s);
         QVERIFY(find<QWidget>("templateNameProblem")->isVisible());
         QVERIFY(name->property("invalid").toBool());
         m_page->save();
@@ -210,7 +217,7 @@ private Q_SLOTS:
         QTRY_VERIFY(bar->isVisible());
         QCOMPARE(bar->kind(), MessageBar::Kind::Error);
         QVERIFY(m_page->isModified());
-        QTest::keyClicks(name, QStringLiteral("2"));
+        QTest::keyClicks(name, u"2"_s);
         QVERIFY(!find<QWidget>("templateNameProblem")->isVisible());
         save();
     }
@@ -218,14 +225,14 @@ private Q_SLOTS:
     void piecesAreNotChecked()
     {
         openWithDates();
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("t2")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t2"_s}});
         auto *editor = find<ScriptEditor>("templateCode");
         auto *type = find<QComboBox>("templateType");
-        QCOMPARE(type->currentText(), QStringLiteral("Drag and drop"));
+        QCOMPARE(type->currentText(), u"Drag and drop"_s);
         QVERIFY(editor->problems().empty());
         type->setFocus();
         QTest::keyClick(type, Qt::Key_Home);
-        QCOMPARE(type->currentText(), QStringLiteral("Function"));
+        QCOMPARE(type->currentText(), u"Function"_s);
         QTRY_COMPARE(editor->problems().size(), size_t(1)); // the brace that is missing
         m_page->undoStack()->undo();
         QTRY_VERIFY(editor->problems().empty());
@@ -234,25 +241,25 @@ private Q_SLOTS:
     void deletesByKeyAndUndoBringsBack()
     {
         openWithDates();
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("lib1")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"lib1"_s}});
         tree()->setFocus();
         QTest::keyClick(tree(), Qt::Key_Delete);
         QVERIFY(find<QLabel>("codeTemplatesEmpty")->isVisible());
         m_page->undoStack()->undo();
-        QCOMPARE(tree()->currentIndex().data().toString(), QStringLiteral("Dates"));
+        QCOMPARE(tree()->currentIndex().data().toString(), u"Dates"_s);
         QVERIFY(!m_page->isModified());
     }
 
     void exportsAndImports()
     {
         openWithDates();
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("t1")}});
-        const QString path = m_workspace->file(QStringLiteral("dates.xml"), {});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s}});
+        const QString path = m_workspace->file(u"dates.xml"_s, {});
         m_page->exportTo(path);
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().contains("<name>toIso</name>"));
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("lib1")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"lib1"_s}});
         tree()->setFocus();
         QTest::keyClick(tree(), Qt::Key_Delete);
         // Unsaved: first it asks.
@@ -263,65 +270,79 @@ private Q_SLOTS:
         QTest::mouseClick(bar->findChild<LinkButton *>(), Qt::LeftButton);
         QTRY_COMPARE(tree()->model()->rowCount(), 1);
         QCOMPARE(engine().codeTemplateLibraries().front().templates.size(), size_t(2));
-        m_page->importFile(m_workspace->file(QStringLiteral("junk.xml"), "junk"));
+        m_page->importFile(m_workspace->file(u"junk.xml"_s, "junk"));
         QTRY_COMPARE(bar->kind(), MessageBar::Kind::Error);
     }
 
     // Issue 5: an export of one template, as the reference writes it.
     void oneTemplateIsImported()
     {
-        const QByteArray xml = "<codeTemplate version=\"4.5.2\"><id>t9</id><name>pad</name><revision>3</revision><contextSet><delegate>"
-                               "<contextType>SOURCE_FILTER_TRANSFORMER</contextType></delegate></contextSet>"
-                               "<properties class=\"com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties\"><type>FUNCTION</type>"
-                               "<code>function pad(n) { return n; }</code></properties></codeTemplate>";
-        const QString path = m_workspace->file(QStringLiteral("pad.xml"), xml);
+        const QByteArray xml =
+            "<codeTemplate "
+            "version=\"4.5.2\"><id>t9</id><name>pad</name><revision>3</"
+            "revision><contextSet><delegate>"
+            "<contextType>SOURCE_FILTER_TRANSFORMER</contextType></delegate></contextSet>"
+            "<properties "
+            "class=\"com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties\"><type>"
+            "FUNCTION</type>"
+            "<code>function pad(n) { return n; }</code></properties></codeTemplate>";
+        const QString path = m_workspace->file(u"pad.xml"_s, xml);
         openWithDates();
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("lib1")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"lib1"_s}});
         m_page->importFile(path);
-        QCOMPARE(m_page->place().subpath, QStringList(QStringLiteral("t9")));
-        QCOMPARE(area()->text(), QStringLiteral("function pad(n) { return n; }"));
+        QCOMPARE(m_page->place().subpath, QStringList(u"t9"_s));
+        QCOMPARE(area()->text(), u"function pad(n) { return n; }"_s);
         QVERIFY(m_page->isModified());
         save();
         QCOMPARE(engine().codeTemplateLibraries().front().templates.size(), size_t(3));
-        QCOMPARE(engine().codeTemplateLibraries().front().templates[2].contexts, std::set{CodeContext::SourceFilterTransformer});
+        QCOMPARE(engine().codeTemplateLibraries().front().templates[2].contexts,
+                 std::set{CodeContext::SourceFilterTransformer});
 
         // Known: it asks.
-        m_page->importFile(m_workspace->file(QStringLiteral("pad2.xml"), QByteArray(xml).replace("return n;", "return '0' + n;")));
+        m_page->importFile(m_workspace->file(
+            u"pad2.xml"_s, QByteArray(xml).replace("return n;", "return '0' + n;")));
         auto *bar = m_page->findChild<MessageBar *>();
         QVERIFY(bar->asks() && bar->text().contains(QLatin1String("Dates / pad")));
         QVERIFY(!m_page->isModified());
         shoot("templates-known");
         QTest::mouseClick(bar->findChildren<LinkButton *>().at(1), Qt::LeftButton);
-        QCOMPARE(tree()->currentIndex().data().toString(), QStringLiteral("pad copy"));
+        QCOMPARE(tree()->currentIndex().data().toString(), u"pad copy"_s);
         QVERIFY(area()->text().contains(QLatin1String("'0' + n")));
         m_page->undoStack()->undo();
         QVERIFY(!m_page->isModified());
-        m_page->importFile(m_workspace->file(QStringLiteral("pad2.xml"), QByteArray(xml).replace("return n;", "return '0' + n;")));
+        m_page->importFile(m_workspace->file(
+            u"pad2.xml"_s, QByteArray(xml).replace("return n;", "return '0' + n;")));
         QTest::mouseClick(bar->findChildren<LinkButton *>().at(0), Qt::LeftButton);
-        QCOMPARE(m_page->place().subpath, QStringList(QStringLiteral("t9")));
+        QCOMPARE(m_page->place().subpath, QStringList(u"t9"_s));
         save();
         const CodeTemplateLibrary library = engine().codeTemplateLibraries().front();
         QCOMPARE(library.templates.size(), size_t(3));
         QVERIFY(library.templates[2].code.contains("'0' + n"));
         QCOMPARE(library.templates[2].revision, 4);
 
-        m_page->importFile(m_workspace->file(QStringLiteral("list.xml"), "<list><codeTemplate><name>no id</name></codeTemplate></list>"));
+        m_page->importFile(m_workspace->file(
+            u"list.xml"_s, "<list><codeTemplate><name>no id</name></codeTemplate></list>"));
         QCOMPARE(bar->kind(), MessageBar::Kind::Error);
         QVERIFY(!m_page->isModified());
 
         // One that comes twice in a file: the later one stays.
         const QByteArray once = QByteArray(xml).replace("t9", "t10");
-        m_page->importFile(m_workspace->file(QStringLiteral("twice.xml"), "<list>" + once + QByteArray(once).replace("return n;", "return -n;") + "</list>"));
-        QCOMPARE(m_page->place().subpath, QStringList(QStringLiteral("t10")));
+        m_page->importFile(m_workspace->file(
+            u"twice.xml"_s,
+            "<list>" + once + QByteArray(once).replace("return n;", "return -n;") + "</list>"));
+        QCOMPARE(m_page->place().subpath, QStringList(u"t10"_s));
         QVERIFY(area()->text().contains(QLatin1String("-n")));
     }
 
     void oneTemplateMakesItsLibrary()
     {
         open();
-        m_page->importFile(m_workspace->file(QStringLiteral("pad.xml"), "<codeTemplate><id>t9</id><name>pad</name><properties><type>FUNCTION</type><code>1</code></properties></codeTemplate>"));
+        m_page->importFile(m_workspace->file(
+            u"pad.xml"_s,
+            "<codeTemplate><id>t9</id><name>pad</name><properties><type>FUNCTION</type><code>1</"
+            "code></properties></codeTemplate>"));
         QCOMPARE(tree()->model()->rowCount(), 1);
-        QCOMPARE(m_page->place().subpath, QStringList(QStringLiteral("t9")));
+        QCOMPARE(m_page->place().subpath, QStringList(u"t9"_s));
         save();
         QCOMPARE(engine().codeTemplateLibraries().front().templates.size(), size_t(1));
     }
@@ -330,27 +351,27 @@ private Q_SLOTS:
     {
         openWithDates();
         CodeTemplateLibrary library = engine().codeTemplateLibraries().front();
-        library.name = QStringLiteral("Times");
-        QVERIFY(test::await(engine().saveCodeTemplateLibraries({library})).ok());
-        QTRY_COMPARE(tree()->model()->index(0, 0).data().toString(), QStringLiteral("Times"));
+        library.name = u"Times"_s;
+        QVERIFY(ui::test::await(engine().saveCodeTemplateLibraries({library})).ok());
+        QTRY_COMPARE(tree()->model()->index(0, 0).data().toString(), u"Times"_s);
         // Not over what is being edited.
         auto *name = find<QLineEdit>("libraryName");
         name->setFocus();
-        QTest::keyClicks(name, QStringLiteral("!"));
-        library.name = QStringLiteral("Days");
-        QVERIFY(test::await(engine().saveCodeTemplateLibraries({library})).ok());
+        QTest::keyClicks(name, u"!"_s);
+        library.name = u"Days"_s;
+        QVERIFY(ui::test::await(engine().saveCodeTemplateLibraries({library})).ok());
         auto *bar = m_page->findChild<MessageBar *>();
         QTRY_COMPARE(bar->kind(), MessageBar::Kind::Warning);
-        QCOMPARE(tree()->model()->index(0, 0).data().toString(), QStringLiteral("Times!"));
+        QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Times!"_s);
         QTest::mouseClick(bar->findChild<LinkButton *>(), Qt::LeftButton);
-        QCOMPARE(tree()->model()->index(0, 0).data().toString(), QStringLiteral("Days"));
+        QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Days"_s);
     }
 
     void savingKeepsUndo()
     {
         openWithDates();
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("t1"), QStringLiteral("2")}});
-        QTest::keyClicks(area(), QStringLiteral("x"));
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s, u"2"_s}});
+        QTest::keyClicks(area(), u"x"_s);
         save();
         QTest::qWait(0);
         QVERIFY(m_page->undoStack()->canUndo());
@@ -363,14 +384,19 @@ private Q_SLOTS:
     {
         openWithDates();
         for (QWidget *widget : m_page->findChildren<QWidget *>()) {
-            if (widget->focusPolicy() == Qt::NoFocus || widget->inherits("QScrollBar") || widget->objectName().startsWith(QLatin1String("qt_")))
+            if (widget->focusPolicy() == Qt::NoFocus || widget->inherits("QScrollBar")
+                || widget->objectName().startsWith(QLatin1String("qt_")))
                 continue;
-            const bool hasText = widget->inherits("QAbstractButton") && !static_cast<QAbstractButton *>(widget)->text().isEmpty();
-            if (qobject_cast<QToolButton *>(widget) || qobject_cast<QLineEdit *>(widget) || qobject_cast<QCheckBox *>(widget) || qobject_cast<QComboBox *>(widget)
+            const bool hasText = widget->inherits("QAbstractButton")
+                && !static_cast<QAbstractButton *>(widget)->text().isEmpty();
+            if (qobject_cast<QToolButton *>(widget) || qobject_cast<QLineEdit *>(widget)
+                || qobject_cast<QCheckBox *>(widget) || qobject_cast<QComboBox *>(widget)
                 || qobject_cast<QAbstractItemView *>(widget)) {
-                if (widget->parentWidget() && widget->parentWidget()->inherits("QComboBoxPrivateContainer"))
+                if (widget->parentWidget()
+                    && widget->parentWidget()->inherits("QComboBoxPrivateContainer"))
                     continue;
-                QVERIFY2(hasText || !widget->accessibleName().isEmpty(), qPrintable(widget->objectName()));
+                QVERIFY2(hasText || !widget->accessibleName().isEmpty(),
+                         qPrintable(widget->objectName()));
             }
         }
     }
@@ -381,21 +407,21 @@ private Q_SLOTS:
             QSKIP("only for looking: MILLRACE_SHOTS names a folder");
         QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        QVERIFY(test::await(engine().importXml(file.readAll())).ok());
+        QVERIFY(ui::test::await(engine().importXml(file.readAll())).ok());
         openWithDates();
         QTest::qWait(100);
         shoot("templates-library-light");
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("t1"), QStringLiteral("3")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t1"_s, u"3"_s}});
         QTest::qWait(100);
         shoot("templates-light");
         m_theme->setChoice(ThemeChoice::Dark);
         QTest::qWait(50);
         shoot("templates-dark");
-        m_page->goTo({QStringLiteral("codeTemplates"), {}, {QStringLiteral("t2")}});
+        m_page->goTo({u"codeTemplates"_s, {}, {u"t2"_s}});
         auto *name = find<QLineEdit>("templateName");
         name->setFocus();
         name->selectAll();
-        QTest::keyClicks(name, QStringLiteral("toIso"));
+        QTest::keyClicks(name, u"toIso"_s);
         m_page->save();
         QTest::qWait(200);
         shoot("templates-wrong-dark");

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/commands/channel_template.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/dashboard/dashboard_page.h"
 #include "ui/shell/main_window.h"
-#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/filter_edit.h"
@@ -69,7 +70,10 @@ private:
     ChannelId import(const QString &name, int port);
     void waitFor(const ChannelId &id, ChannelState state);
     QModelIndex cell(const QString &channel, int column) const;
-    QPoint centreOf(const QModelIndex &index) const { return m_page->view()->visualRect(index).center(); }
+    QPoint centreOf(const QModelIndex &index) const
+    {
+        return m_page->view()->visualRect(index).center();
+    }
 
     std::unique_ptr<Theme> m_theme;
     std::unique_ptr<Workspace> m_workspace;
@@ -122,35 +126,36 @@ void tst_Dashboard::waitFor(const ChannelId &id, ChannelState state)
 QModelIndex tst_Dashboard::cell(const QString &channel, int column) const
 {
     const QAbstractItemModel *model = m_page->view()->model();
-    const QModelIndexList found = model->match(model->index(0, 0), Qt::DisplayRole, channel, 1, Qt::MatchExactly | Qt::MatchRecursive);
+    const QModelIndexList found = model->match(model->index(0, 0), Qt::DisplayRole, channel, 1,
+                                               Qt::MatchExactly | Qt::MatchRecursive);
     return found.isEmpty() ? QModelIndex() : found.first().siblingAtColumn(column);
 }
 
 void tst_Dashboard::numbersAndTimes()
 {
-    QCOMPARE(grouped(0), QStringLiteral("0"));
-    QCOMPARE(grouped(999), QStringLiteral("999"));
-    QCOMPARE(grouped(12040), QStringLiteral("12\u202F040"));
-    QCOMPARE(grouped(-1234567), QStringLiteral("-1\u202F234\u202F567"));
-    QCOMPARE(age(0, 1000), QStringLiteral("–"));
-    QCOMPARE(age(1000, 3000), QStringLiteral("2 s"));
-    QCOMPARE(age(3000, 1000), QStringLiteral("0 s")); // a clock that went back
-    QCOMPARE(age(1, 4 * 60 * 1000), QStringLiteral("3 min"));
-    QCOMPARE(age(1, 7 * 3600 * 1000 + 1), QStringLiteral("7 h"));
-    QCOMPARE(age(1, 72LL * 3600 * 1000 + 1), QStringLiteral("3 d"));
-    QCOMPARE(byteSize(1023), QStringLiteral("1023 B"));
-    QCOMPARE(byteSize(4200), QStringLiteral("4.1 KB"));
+    QCOMPARE(grouped(0), u"0"_s);
+    QCOMPARE(grouped(999), u"999"_s);
+    QCOMPARE(grouped(12040), u"12\u202F040"_s);
+    QCOMPARE(grouped(-1234567), u"-1\u202F234\u202F567"_s);
+    QCOMPARE(age(0, 1000), u"–"_s);
+    QCOMPARE(age(1000, 3000), u"2 s"_s);
+    QCOMPARE(age(3000, 1000), u"0 s"_s); // a clock that went back
+    QCOMPARE(age(1, 4 * 60 * 1000), u"3 min"_s);
+    QCOMPARE(age(1, 7 * 3600 * 1000 + 1), u"7 h"_s);
+    QCOMPARE(age(1, 72LL * 3600 * 1000 + 1), u"3 d"_s);
+    QCOMPARE(byteSize(1023), u"1023 B"_s);
+    QCOMPARE(byteSize(4200), u"4.1 KB"_s);
 }
 
 void tst_Dashboard::seriesMoveOn()
 {
-    const ChannelId id = import(QStringLiteral("Series"), freePort());
+    const ChannelId id = import(u"Series"_s, freePort());
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     waitFor(id, ChannelState::Started);
     QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
     QTRY_COMPARE(m_activity->series(id).last(), 1);
     QCOMPARE(m_activity->series(id, 1).last(), 1);
-    QCOMPARE(m_activity->series(QStringLiteral("nobody")).size(), Activity::stepCount);
+    QCOMPARE(m_activity->series(u"nobody"_s).size(), Activity::stepCount);
     for (int second = 0; second < Activity::stepSeconds; ++second)
         m_activity->advance();
     QCOMPARE(m_activity->series(id).last(), 0);
@@ -164,18 +169,19 @@ void tst_Dashboard::seriesMoveOn()
 void tst_Dashboard::rowsFollowTheChannels()
 {
     DashboardModel model(*m_channels, *m_activity);
-    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
+    const QAbstractItemModelTester tester(&model,
+                                          QAbstractItemModelTester::FailureReportingMode::QtTest);
     QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
     QCOMPARE(model.rowCount(), 0);
     const ChannelId example = import(exampleChannel(freePort()));
     QTRY_COMPARE(model.rowCount(), 1);
     const QModelIndex row = model.index(0, 0);
-    QCOMPARE(row.data().toString(), QStringLiteral("ADT example"));
+    QCOMPARE(row.data().toString(), u"ADT example"_s);
     QCOMPARE(model.rowCount(row), 4);
-    QCOMPARE(model.index(0, 0, row).data().toString(), QStringLiteral("Source"));
-    QCOMPARE(model.index(1, 0, row).data().toString(), QStringLiteral("D1 Lab"));
-    QCOMPARE(model.index(0, DashboardModel::State).data().toString(), QStringLiteral("Not deployed"));
-    QCOMPARE(model.index(0, DashboardModel::Received).data().toString(), QStringLiteral("–"));
+    QCOMPARE(model.index(0, 0, row).data().toString(), u"Source"_s);
+    QCOMPARE(model.index(1, 0, row).data().toString(), u"D1 Lab"_s);
+    QCOMPARE(model.index(0, DashboardModel::State).data().toString(), u"Not deployed"_s);
+    QCOMPARE(model.index(0, DashboardModel::Received).data().toString(), u"–"_s);
     QVERIFY(await(m_workspace->engine().removeChannel(example)).ok());
     QTRY_COMPARE(model.rowCount(), 0);
     QCOMPARE(reset.count(), 0);
@@ -184,8 +190,8 @@ void tst_Dashboard::rowsFollowTheChannels()
 void tst_Dashboard::indexOutlivesItsNeighbour()
 {
     DashboardModel model(*m_channels, *m_activity);
-    const ChannelId first = import(QStringLiteral("First"), freePort());
-    const ChannelId second = import(QStringLiteral("Second"), freePort());
+    const ChannelId first = import(u"First"_s, freePort());
+    const ChannelId second = import(u"Second"_s, freePort());
     QTRY_COMPARE(model.rowCount(), 2);
     const QPersistentModelIndex connector(model.index(1, 0, model.indexOf(second)));
     QVERIFY(await(m_workspace->engine().removeChannel(first)).ok());
@@ -197,32 +203,34 @@ void tst_Dashboard::indexOutlivesItsNeighbour()
 
 void tst_Dashboard::countersAreLinks()
 {
-    const ChannelId id = import(QStringLiteral("Counted"), freePort());
+    const ChannelId id = import(u"Counted"_s, freePort());
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     for (int message = 0; message < 3; ++message)
         QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
-    QTRY_COMPARE(cell(QStringLiteral("Counted"), DashboardModel::Received).data().toString(), QStringLiteral("3"));
-    QTRY_COMPARE(cell(QStringLiteral("Counted"), DashboardModel::Sent).data().toString(), QStringLiteral("3"));
+    QTRY_COMPARE(cell(u"Counted"_s, DashboardModel::Received).data().toString(), u"3"_s);
+    QTRY_COMPARE(cell(u"Counted"_s, DashboardModel::Sent).data().toString(), u"3"_s);
 
     QSignalSpy asked(m_page.get(), &DashboardPage::messagesRequested);
     QWidget *viewport = m_page->view()->viewport();
-    QTest::mouseClick(viewport, Qt::LeftButton, {}, centreOf(cell(QStringLiteral("Counted"), DashboardModel::Sent)));
+    QTest::mouseClick(viewport, Qt::LeftButton, {},
+                      centreOf(cell(u"Counted"_s, DashboardModel::Sent)));
     QCOMPARE(asked.count(), 1);
     QCOMPARE(asked.last().at(0).toString(), id);
-    QCOMPARE(asked.last().at(1).value<std::vector<MessageStatus>>(), std::vector<MessageStatus>{MessageStatus::Sent});
+    QCOMPARE(asked.last().at(1).value<std::vector<MessageStatus>>(),
+             std::vector<MessageStatus>{MessageStatus::Sent});
     QCOMPARE(asked.last().at(2).toInt(), -1);
 
     // The same of one destination, by key.
-    m_page->view()->expand(cell(QStringLiteral("Counted"), 0));
-    const QModelIndex destination
-        = m_page->view()->model()->index(1, DashboardModel::Sent, cell(QStringLiteral("Counted"), 0));
+    m_page->view()->expand(cell(u"Counted"_s, 0));
+    const QModelIndex destination = m_page->view()->model()->index(1, DashboardModel::Sent,
+                                                                   cell(u"Counted"_s, 0));
     m_page->view()->setCurrentIndex(destination);
     QTest::keyClick(m_page->view(), Qt::Key_Return);
     QCOMPARE(asked.count(), 2);
     QCOMPARE(asked.last().at(2).toInt(), 1);
 
     // The name opens all of them.
-    const QPoint name = centreOf(cell(QStringLiteral("Counted"), DashboardModel::Name));
+    const QPoint name = centreOf(cell(u"Counted"_s, DashboardModel::Name));
     QTest::mouseClick(viewport, Qt::LeftButton, {}, name);
     QTest::mouseDClick(viewport, Qt::LeftButton, {}, name);
     QCOMPARE(asked.count(), 3);
@@ -231,59 +239,60 @@ void tst_Dashboard::countersAreLinks()
 
 void tst_Dashboard::lifetimeOutlivesADeploy()
 {
-    const ChannelId id = import(QStringLiteral("Twice"), freePort());
+    const ChannelId id = import(u"Twice"_s, freePort());
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
-    QTRY_COMPARE(cell(QStringLiteral("Twice"), DashboardModel::Received).data().toString(), QStringLiteral("1"));
+    QTRY_COMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"1"_s);
     QVERIFY(await(m_workspace->engine().undeploy(id)).ok());
     waitFor(id, ChannelState::Undeployed);
-    QTRY_COMPARE(cell(QStringLiteral("Twice"), DashboardModel::Received).data().toString(), QStringLiteral("–"));
-    m_page->findChild<SegmentedSwitch *>(QStringLiteral("dashboardPeriod"))->setCurrent(1);
-    QTRY_COMPARE(cell(QStringLiteral("Twice"), DashboardModel::Received).data().toString(), QStringLiteral("1"));
+    QTRY_COMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"–"_s);
+    m_page->findChild<SegmentedSwitch *>(u"dashboardPeriod"_s)->setCurrent(1);
+    QTRY_COMPARE(cell(u"Twice"_s, DashboardModel::Received).data().toString(), u"1"_s);
 }
 
 void tst_Dashboard::savedIsNotDeployed()
 {
-    const QByteArray xml = fillTemplate(channelTemplates()[1], {QStringLiteral("Changed"), freePort(), {}});
+    const QByteArray xml = fillTemplate(channelTemplates()[1], {u"Changed"_s, freePort(), {}});
     const ChannelId id = import(xml);
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     waitFor(id, ChannelState::Started);
-    QVERIFY(cell(QStringLiteral("Changed"), 0).data(TagRole).toString().isEmpty());
+    QVERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
     import(QByteArray(xml).replace("<description>", "<description>Another text"));
-    QTRY_VERIFY(cell(QStringLiteral("Changed"), 0).data(TagRole).toString().contains(QChar(u'≠')));
+    QTRY_VERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().contains(QChar(u'≠')));
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
-    QTRY_VERIFY(cell(QStringLiteral("Changed"), 0).data(TagRole).toString().isEmpty());
+    QTRY_VERIFY(cell(u"Changed"_s, 0).data(TagRole).toString().isEmpty());
 }
 
 // Issue 5: a code template that the channel uses was changed.
 void tst_Dashboard::changedCodeIsNotDeployed()
 {
-    const ChannelId id = import(QStringLiteral("Shares"), freePort());
-    CodeTemplateLibrary dates{QStringLiteral("l1"), QStringLiteral("Dates"), {}, 1, true, {}, {}, {{QStringLiteral("toIso"), "1", allCodeContexts(), QStringLiteral("t1")}}};
+    const ChannelId id = import(u"Shares"_s, freePort());
+    CodeTemplateLibrary dates{
+        u"l1"_s, u"Dates"_s, {}, 1, true, {}, {}, {{u"toIso"_s, "1", allCodeContexts(), u"t1"_s}}};
     QVERIFY(await(m_workspace->engine().saveCodeTemplateLibraries({dates})).ok());
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     waitFor(id, ChannelState::Started);
-    QVERIFY(cell(QStringLiteral("Shares"), 0).data(TagRole).toString().isEmpty());
+    QVERIFY(cell(u"Shares"_s, 0).data(TagRole).toString().isEmpty());
     dates.templates[0].code = "2";
     QVERIFY(await(m_workspace->engine().saveCodeTemplateLibraries({dates})).ok());
-    QTRY_COMPARE_WITH_TIMEOUT(cell(QStringLiteral("Shares"), 0).data(TagRole).toString(), QStringLiteral("≠ code"), 30000);
-    QCOMPARE(cell(QStringLiteral("Shares"), 0).data(Qt::ToolTipRole).toString(),
-             QStringLiteral("Code changed since deployment: Dates / toIso. Deploy (F9) to use it."));
+    QTRY_COMPARE_WITH_TIMEOUT(cell(u"Shares"_s, 0).data(TagRole).toString(), u"≠ code"_s, 30000);
+    QCOMPARE(cell(u"Shares"_s, 0).data(Qt::ToolTipRole).toString(),
+             u"Code changed since deployment: Dates / toIso. Deploy (F9) to use it."_s);
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
-    QTRY_VERIFY_WITH_TIMEOUT(cell(QStringLiteral("Shares"), 0).data(TagRole).toString().isEmpty(), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(cell(u"Shares"_s, 0).data(TagRole).toString().isEmpty(), 30000);
 }
 
 void tst_Dashboard::filterHides()
 {
-    import(QStringLiteral("Laboratory"), freePort());
-    import(QStringLiteral("Admissions"), freePort());
+    import(u"Laboratory"_s, freePort());
+    import(u"Admissions"_s, freePort());
     const QAbstractItemModel *model = m_page->view()->model();
     QTRY_COMPARE(model->rowCount(), 2);
-    auto *filter = m_page->findChild<FilterEdit *>(QStringLiteral("dashboardFilter"));
-    QTest::keyClicks(filter, QStringLiteral("lab not"));
+    auto *filter = m_page->findChild<FilterEdit *>(u"dashboardFilter"_s);
+    QTest::keyClicks(filter, u"lab not"_s);
     QCOMPARE(model->rowCount(), 1);
-    QCOMPARE(model->index(0, 0).data().toString(), QStringLiteral("Laboratory"));
-    QTest::keyClicks(filter, QStringLiteral("hing"));
+    QCOMPARE(model->index(0, 0).data().toString(), u"Laboratory"_s);
+    QTest::keyClicks(filter, u"hing"_s);
     QCOMPARE(model->rowCount(), 0);
     auto links = m_page->findChildren<LinkButton *>();
     QVERIFY(!links.isEmpty());
@@ -294,16 +303,17 @@ void tst_Dashboard::filterHides()
 void tst_Dashboard::problemIsTold()
 {
     const int port = freePort();
-    const ChannelId first = import(QStringLiteral("First"), port);
-    const ChannelId second = import(QStringLiteral("Second"), port);
+    const ChannelId first = import(u"First"_s, port);
+    const ChannelId second = import(u"Second"_s, port);
     QVERIFY(await(m_workspace->engine().deploy(first)).ok());
-    QTRY_VERIFY(cell(QStringLiteral("Second"), 0).isValid());
+    QTRY_VERIFY(cell(u"Second"_s, 0).isValid());
     m_page->selectChannel(second);
     QVERIFY(!m_page->findChild<MessageBar *>()->isVisible());
     const Result<void> refused = await(m_workspace->engine().deploy(second));
     QVERIFY(!refused.ok());
     QTRY_VERIFY(m_channels->find(second) && !m_channels->find(second)->problem.isEmpty());
-    QCOMPARE(cell(QStringLiteral("Second"), DashboardModel::State).data(TextColorTokenRole).toInt(), int(Token::Error));
+    QCOMPARE(cell(u"Second"_s, DashboardModel::State).data(TextColorTokenRole).toInt(),
+             int(Token::Error));
     const auto *bar = m_page->findChild<MessageBar *>();
     QTRY_VERIFY(bar->isVisible());
     QVERIFY2(bar->text().contains(QString::number(port)), qPrintable(bar->text()));
@@ -313,7 +323,7 @@ void tst_Dashboard::actionsFitTheState()
 {
     using enum ChannelCommands::Command;
     QVERIFY(!m_commands->action(Deploy)->isEnabled());
-    const ChannelId id = import(QStringLiteral("States"), freePort());
+    const ChannelId id = import(u"States"_s, freePort());
     QTRY_VERIFY(m_channels->find(id));
     m_commands->setSelection({id});
     QVERIFY(m_commands->action(Deploy)->isEnabled());
@@ -338,21 +348,22 @@ void tst_Dashboard::actionsFitTheState()
 void tst_Dashboard::groupsHoldTheirChannels()
 {
     DashboardModel model(*m_channels, *m_activity);
-    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
+    const QAbstractItemModelTester tester(&model,
+                                          QAbstractItemModelTester::FailureReportingMode::QtTest);
     QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
-    const ChannelId first = import(QStringLiteral("First"), freePort());
-    const ChannelId second = import(QStringLiteral("Second"), freePort());
+    const ChannelId first = import(u"First"_s, freePort());
+    const ChannelId second = import(u"Second"_s, freePort());
     QTRY_COMPARE(model.rowCount(), 2);
-    std::vector<ChannelGroup> groups{{QStringLiteral("g1"), QStringLiteral("Lab"), {}, 1, {second}}};
+    std::vector<ChannelGroup> groups{{u"g1"_s, u"Lab"_s, {}, 1, {second}}};
     m_channels->saveGroups(groups);
     QCOMPARE(model.rowCount(), 2); // First, and the group
     const QModelIndex group = model.indexOf(second).parent();
-    QCOMPARE(group.data().toString(), QStringLiteral("Lab"));
+    QCOMPARE(group.data().toString(), u"Lab"_s);
     QVERIFY(!model.indexOf(first).parent().isValid());
-    moveToGroup(groups, {first}, QStringLiteral("g1"));
+    moveToGroup(groups, {first}, u"g1"_s);
     m_channels->saveGroups(groups);
     QCOMPARE(model.rowCount(), 1);
-    QCOMPARE(model.indexOf(first).parent().data().toString(), QStringLiteral("Lab"));
+    QCOMPARE(model.indexOf(first).parent().data().toString(), u"Lab"_s);
     QCOMPARE(model.rowCount(model.indexOf(first)), 2);
     QTRY_COMPARE(m_workspace->engine().channelGroups().size(), size_t(1));
     m_channels->saveGroups({});
@@ -365,78 +376,85 @@ void tst_Dashboard::groupsHoldTheirChannels()
 void tst_Dashboard::groupsSumAndKeepTheirColours()
 {
     const int port = freePort();
-    const ChannelId first = import(QStringLiteral("First"), port);
-    const ChannelId second = import(QStringLiteral("Second"), freePort());
+    const ChannelId first = import(u"First"_s, port);
+    const ChannelId second = import(u"Second"_s, freePort());
     QTRY_COMPARE(m_channels->all().size(), size_t(2));
-    m_channels->saveGroups({{QStringLiteral("g1"), QStringLiteral("Lab"), {}, 1, {first, second}}});
+    m_channels->saveGroups({{u"g1"_s, u"Lab"_s, {}, 1, {first, second}}});
     for (const ChannelId &id : {first, second}) {
         QVERIFY(await(m_workspace->engine().deploy(id)).ok());
         QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
     }
-    QTRY_COMPARE(cell(QStringLiteral("Lab"), DashboardModel::Received).data().toString(), QStringLiteral("2"));
-    QVERIFY(!cell(QStringLiteral("Lab"), DashboardModel::Received).data(LinkRole).toBool());
-    QCOMPARE(cell(QStringLiteral("Lab"), DashboardModel::Errors).data(TextColorTokenRole).toInt(), int(Token::Text2));
-    QVERIFY(m_page->view()->isExpanded(cell(QStringLiteral("Lab"), 0)));
+    QTRY_COMPARE(cell(u"Lab"_s, DashboardModel::Received).data().toString(), u"2"_s);
+    QVERIFY(!cell(u"Lab"_s, DashboardModel::Received).data(LinkRole).toBool());
+    QCOMPARE(cell(u"Lab"_s, DashboardModel::Errors).data(TextColorTokenRole).toInt(),
+             int(Token::Text2));
+    QVERIFY(m_page->view()->isExpanded(cell(u"Lab"_s, 0)));
 
     // Folded by a person it stays so; Enter unfolds it.
-    m_page->view()->collapse(cell(QStringLiteral("Lab"), 0));
-    import(QStringLiteral("Third"), freePort());
-    QTRY_VERIFY(cell(QStringLiteral("Third"), 0).isValid());
-    QVERIFY(!m_page->view()->isExpanded(cell(QStringLiteral("Lab"), 0)));
-    m_page->view()->setCurrentIndex(cell(QStringLiteral("Lab"), 0));
+    m_page->view()->collapse(cell(u"Lab"_s, 0));
+    import(u"Third"_s, freePort());
+    QTRY_VERIFY(cell(u"Third"_s, 0).isValid());
+    QVERIFY(!m_page->view()->isExpanded(cell(u"Lab"_s, 0)));
+    m_page->view()->setCurrentIndex(cell(u"Lab"_s, 0));
     QTest::keyClick(m_page->view(), Qt::Key_Return);
-    QVERIFY(m_page->view()->isExpanded(cell(QStringLiteral("Lab"), 0)));
+    QVERIFY(m_page->view()->isExpanded(cell(u"Lab"_s, 0)));
     // The group stands for its channels.
     QCOMPARE(m_commands->selection().size(), size_t(2));
 }
 
 void tst_Dashboard::tagsFilter()
 {
-    const ChannelId lab = import(QStringLiteral("Laboratory"), freePort());
-    import(QStringLiteral("Admissions"), freePort());
+    const ChannelId lab = import(u"Laboratory"_s, freePort());
+    import(u"Admissions"_s, freePort());
     QTRY_COMPARE(m_page->view()->model()->rowCount(), 2);
-    m_channels->saveTags({{QStringLiteral("t"), QStringLiteral("Urgent"), {200, 40, 40, 255}, {lab}}});
-    const QModelIndex name = cell(QStringLiteral("Laboratory"), DashboardModel::Name);
-    QCOMPARE(name.data(DashboardModel::TagsRole).value<std::vector<ChannelTag>>().size(), size_t(1));
-    auto *filter = m_page->findChild<FilterEdit *>(QStringLiteral("dashboardFilter"));
-    QTest::keyClicks(filter, QStringLiteral("urg"));
+    m_channels->saveTags({{u"t"_s, u"Urgent"_s, {200, 40, 40, 255}, {lab}}});
+    const QModelIndex name = cell(u"Laboratory"_s, DashboardModel::Name);
+    QCOMPARE(name.data(DashboardModel::TagsRole).value<std::vector<ChannelTag>>().size(),
+             size_t(1));
+    auto *filter = m_page->findChild<FilterEdit *>(u"dashboardFilter"_s);
+    QTest::keyClicks(filter, u"urg"_s);
     QCOMPARE(m_page->view()->model()->rowCount(), 1);
     filter->clear();
     // A click on the chip behind the name.
-    const QRect row = m_page->view()->visualRect(cell(QStringLiteral("Laboratory"), DashboardModel::Name));
+    const QRect row = m_page->view()->visualRect(cell(u"Laboratory"_s, DashboardModel::Name));
     for (int x = row.left(); x < row.right() && filter->text().isEmpty(); x += 8)
         QTest::mouseClick(m_page->view()->viewport(), Qt::LeftButton, {}, {x, row.center().y()});
-    QCOMPARE(filter->text(), QStringLiteral("Urgent"));
+    QCOMPARE(filter->text(), u"Urgent"_s);
     QCOMPARE(m_page->view()->model()->rowCount(), 1);
 }
 
 void tst_Dashboard::oneConnectorIsStoppedAndStarted()
 {
-    const ChannelId id = import(QStringLiteral("Connectors"), freePort());
+    const ChannelId id = import(u"Connectors"_s, freePort());
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     waitFor(id, ChannelState::Started);
-    const auto action = [this](const char *name) { return m_page->findChild<QAction *>(QLatin1String(name)); };
-    m_page->view()->expand(cell(QStringLiteral("Connectors"), 0));
-    m_page->view()->setCurrentIndex(cell(QStringLiteral("Source"), 0));
+    const auto action = [this](const char *name) {
+        return m_page->findChild<QAction *>(QLatin1String(name));
+    };
+    m_page->view()->expand(cell(u"Connectors"_s, 0));
+    m_page->view()->setCurrentIndex(cell(u"Source"_s, 0));
     QVERIFY(action("dashboard.stopConnector")->isEnabled());
     QVERIFY(!action("dashboard.startConnector")->isEnabled());
     action("dashboard.stopConnector")->trigger();
     waitFor(id, ChannelState::Paused); // without its source it is
-    m_page->view()->setCurrentIndex(cell(QStringLiteral("Connectors"), 0));
+    m_page->view()->setCurrentIndex(cell(u"Connectors"_s, 0));
     QVERIFY(!action("dashboard.stopConnector")->isEnabled());
 }
 
 void tst_Dashboard::disabledIsNotDeployed()
 {
     using enum ChannelCommands::Command;
-    const ChannelId id = import(QStringLiteral("Off"), freePort());
+    const ChannelId id = import(u"Off"_s, freePort());
     QTRY_VERIFY(m_channels->find(id));
     m_commands->setSelection({id});
     QVERIFY(!m_commands->action(Enable)->isEnabled());
     m_commands->action(Disable)->trigger();
     QTRY_VERIFY(!m_channels->find(id)->enabled);
     QVERIFY(!m_commands->action(Deploy)->isEnabled());
-    QVERIFY(cell(QStringLiteral("Off"), DashboardModel::State).data().toString().contains(QStringLiteral("disabled"), Qt::CaseInsensitive));
+    QVERIFY(cell(u"Off"_s, DashboardModel::State)
+                .data()
+                .toString()
+                .contains(u"disabled"_s, Qt::CaseInsensitive));
     m_commands->action(Enable)->trigger();
     QTRY_VERIFY(m_channels->find(id)->enabled);
     QVERIFY(m_commands->action(Deploy)->isEnabled());
@@ -444,44 +462,44 @@ void tst_Dashboard::disabledIsNotDeployed()
 
 void tst_Dashboard::countersAreCleared()
 {
-    const ChannelId id = import(QStringLiteral("Cleared"), freePort());
+    const ChannelId id = import(u"Cleared"_s, freePort());
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
-    QTRY_COMPARE(cell(QStringLiteral("Cleared"), DashboardModel::Sent).data().toString(), QStringLiteral("1"));
+    QTRY_COMPARE(cell(u"Cleared"_s, DashboardModel::Sent).data().toString(), u"1"_s);
     m_commands->setSelection({id});
     QSignalSpy asked(m_commands.get(), &ChannelCommands::clearStatisticsRequested);
     m_commands->action(ChannelCommands::Command::ClearStatistics)->trigger();
     QCOMPARE(asked.count(), 1);
-    ClearStatisticsDialog dialog(QStringLiteral("Cleared"));
+    ClearStatisticsDialog dialog(u"Cleared"_s);
     dialog.show();
-    QTest::mouseClick(dialog.findChild<QCheckBox *>(QStringLiteral("clearSent")), Qt::LeftButton, {}, {8, 8});
-    QVERIFY(!dialog.findChild<QCheckBox *>(QStringLiteral("clearSent"))->isChecked());
-    QTest::mouseClick(dialog.findChild<QPushButton *>(QStringLiteral("clearNow")), Qt::LeftButton);
+    QTest::mouseClick(dialog.findChild<QCheckBox *>(u"clearSent"_s), Qt::LeftButton, {}, {8, 8});
+    QVERIFY(!dialog.findChild<QCheckBox *>(u"clearSent"_s)->isChecked());
+    QTest::mouseClick(dialog.findChild<QPushButton *>(u"clearNow"_s), Qt::LeftButton);
     QCOMPARE(dialog.result(), int(QDialog::Accepted));
     m_commands->clearStatistics({id}, dialog.clearing());
-    QTRY_COMPARE(cell(QStringLiteral("Cleared"), DashboardModel::Received).data().toString(), QStringLiteral("0"));
-    QCOMPARE(cell(QStringLiteral("Cleared"), DashboardModel::Sent).data().toString(), QStringLiteral("1"));
+    QTRY_COMPARE(cell(u"Cleared"_s, DashboardModel::Received).data().toString(), u"0"_s);
+    QCOMPARE(cell(u"Cleared"_s, DashboardModel::Sent).data().toString(), u"1"_s);
 }
 
 void tst_Dashboard::messagesAreRemoved()
 {
-    const ChannelId id = import(QStringLiteral("Emptied"), freePort());
+    const ChannelId id = import(u"Emptied"_s, freePort());
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
     m_commands->removeMessages({id}, true);
     const auto left = [&] { return await(m_workspace->engine().messageIds(id, 0, 10)); };
     QTRY_VERIFY(left().ok() && left()->empty());
     waitFor(id, ChannelState::Started); // again
-    QTRY_COMPARE(cell(QStringLiteral("Emptied"), DashboardModel::Received).data().toString(), QStringLiteral("0"));
+    QTRY_COMPARE(cell(u"Emptied"_s, DashboardModel::Received).data().toString(), u"0"_s);
 }
 
 void tst_Dashboard::severalAreDeployedAtOnce()
 {
     using enum ChannelCommands::Command;
     const int port = freePort();
-    const ChannelId first = import(QStringLiteral("First"), port);
-    const ChannelId second = import(QStringLiteral("Second"), freePort());
-    const ChannelId clash = import(QStringLiteral("Third"), port);
+    const ChannelId first = import(u"First"_s, port);
+    const ChannelId second = import(u"Second"_s, freePort());
+    const ChannelId clash = import(u"Third"_s, port);
     QTRY_COMPARE(m_page->view()->model()->rowCount(), 3);
     m_page->view()->selectAll();
     QCOMPARE(m_commands->selection().size(), size_t(3));
@@ -489,7 +507,8 @@ void tst_Dashboard::severalAreDeployedAtOnce()
     m_commands->action(Deploy)->trigger();
     waitFor(second, ChannelState::Started);
     QTRY_COMPARE(failed.count(), 1); // First and Third want the same port
-    QVERIFY2(failed.first().at(1).toString().contains(QString::number(port)), qPrintable(failed.first().at(1).toString()));
+    QVERIFY2(failed.first().at(1).toString().contains(QString::number(port)),
+             qPrintable(failed.first().at(1).toString()));
     Q_UNUSED(first)
     Q_UNUSED(clash)
 }
@@ -499,8 +518,10 @@ void tst_Dashboard::queuedMessagesAreTold()
     QFile file(QStringLiteral(MILLRACE_TEST_DATA "/channel_xml/data/queue_retry.xml"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QString xml = QString::fromUtf8(file.readAll());
-    xml.replace(QRegularExpression(QStringLiteral("<retryIntervalMillis>\\d+</")), QStringLiteral("<retryIntervalMillis>600000</")); // once tried, it waits
-    xml.replace(QRegularExpression(QStringLiteral("<retryCount>\\d+</")), QStringLiteral("<retryCount>0</")); // but where there is no queue
+    xml.replace(QRegularExpression(u"<retryIntervalMillis>\\d+</"_s),
+                u"<retryIntervalMillis>600000</"_s); // once tried, it waits
+    xml.replace(QRegularExpression(u"<retryCount>\\d+</"_s),
+                u"<retryCount>0</"_s); // but where there is no queue
     const ChannelId id = import(xml.toUtf8());
     QTRY_VERIFY(m_channels->find(id));
     QSignalSpy noticeRaised(m_commands.get(), &ChannelCommands::noticeRaised);
@@ -511,18 +532,20 @@ void tst_Dashboard::queuedMessagesAreTold()
     QTRY_VERIFY(m_channels->find(id)->statistics.current.queued > 0);
     m_commands->run(ChannelCommands::Command::Deploy, id);
     QCOMPARE(noticeRaised.count(), 1);
-    QVERIFY2(noticeRaised.first().at(0).toString().contains(QStringLiteral("queue_retry")), qPrintable(noticeRaised.first().at(0).toString()));
-    QCOMPARE(cell(QStringLiteral("queue_retry"), DashboardModel::Queued).data(TextColorTokenRole).toInt(), int(Token::Warning));
+    QVERIFY2(noticeRaised.first().at(0).toString().contains(u"queue_retry"_s),
+             qPrintable(noticeRaised.first().at(0).toString()));
+    QCOMPARE(cell(u"queue_retry"_s, DashboardModel::Queued).data(TextColorTokenRole).toInt(),
+             int(Token::Warning));
     waitFor(id, ChannelState::Started);
 }
 
 void tst_Dashboard::columnsAreChosenAndKept()
 {
-    auto *button = m_page->findChild<QToolButton *>(QStringLiteral("dashboardColumns"));
+    auto *button = m_page->findChild<QToolButton *>(u"dashboardColumns"_s);
     QVERIFY(m_page->view()->isColumnHidden(DashboardModel::Revision));
     Q_EMIT button->menu()->aboutToShow();
     for (QAction *action : button->menu()->actions()) {
-        if (action->text() == QStringLiteral("Revision") || action->text() == QStringLiteral("Filtered"))
+        if (action->text() == u"Revision"_s || action->text() == u"Filtered"_s)
             action->toggle();
     }
     QVERIFY(!m_page->view()->isColumnHidden(DashboardModel::Revision));
@@ -537,24 +560,24 @@ void tst_Dashboard::columnsAreChosenAndKept()
 void tst_Dashboard::sortIsFrozenUnderThePointer()
 {
     const int port = freePort();
-    const ChannelId first = import(QStringLiteral("Alpha"), port);
-    const ChannelId second = import(QStringLiteral("Beta"), freePort());
+    const ChannelId first = import(u"Alpha"_s, port);
+    const ChannelId second = import(u"Beta"_s, freePort());
     QVERIFY(await(m_workspace->engine().deploy(first)).ok());
     QVERIFY(await(m_workspace->engine().deploy(second)).ok());
     QTRY_COMPARE(m_page->view()->model()->rowCount(), 2);
     m_page->view()->sortByColumn(DashboardModel::Received, Qt::DescendingOrder);
     QVERIFY(await(m_workspace->engine().send(first, someMessage())).ok());
-    QTRY_COMPARE(m_page->view()->model()->index(0, 0).data().toString(), QStringLiteral("Alpha"));
+    QTRY_COMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Alpha"_s);
     const QPointF inside(20, 40);
     QEnterEvent enter(inside, inside, inside);
     QCoreApplication::sendEvent(m_page->view()->viewport(), &enter);
     for (int message = 0; message < 2; ++message)
         QVERIFY(await(m_workspace->engine().send(second, someMessage())).ok());
-    QTRY_COMPARE(cell(QStringLiteral("Beta"), DashboardModel::Received).data().toString(), QStringLiteral("2"));
-    QCOMPARE(m_page->view()->model()->index(0, 0).data().toString(), QStringLiteral("Alpha"));
+    QTRY_COMPARE(cell(u"Beta"_s, DashboardModel::Received).data().toString(), u"2"_s);
+    QCOMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Alpha"_s);
     QEvent leave(QEvent::Leave);
     QCoreApplication::sendEvent(m_page->view()->viewport(), &leave);
-    QTRY_COMPARE(m_page->view()->model()->index(0, 0).data().toString(), QStringLiteral("Beta"));
+    QTRY_COMPARE(m_page->view()->model()->index(0, 0).data().toString(), u"Beta"_s);
 }
 
 // Writes pictures of the window where MILLRACE_SCREENSHOTS says, to be looked at.
@@ -563,56 +586,66 @@ void tst_Dashboard::looks()
     const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS");
     if (folder.isEmpty())
         QSKIP("no folder for pictures");
-    const QString scale = qEnvironmentVariable("QT_SCALE_FACTOR", QStringLiteral("1"));
+    const QString scale = qEnvironmentVariable("QT_SCALE_FACTOR", u"1"_s);
     m_page->hide();
     const auto shoot = [&](const QString &name) {
         for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
             m_theme->setChoice(choice);
             MainWindow window(m_workspace->engine());
             window.resize(1440, 900);
-            window.navigateTo({QStringLiteral("dashboard"), {}, {}});
+            window.navigateTo({u"dashboard"_s, {}, {}});
             window.show();
             QTRY_VERIFY(window.isVisible());
-            if (const ChannelId id = m_channels->idOf(QStringLiteral("ADT in")); !id.isEmpty())
-                window.navigateTo({QStringLiteral("dashboard"), {}, {id}});
+            if (const ChannelId id = m_channels->idOf(u"ADT in"_s); !id.isEmpty())
+                window.navigateTo({u"dashboard"_s, {}, {id}});
             QCoreApplication::processEvents();
-            window.grab().save(QStringLiteral("%1/dashboard-%2-%3-%4.png").arg(folder, name, choice == ThemeChoice::Light ? QStringLiteral("light") : QStringLiteral("dark"), scale));
+            window.grab().save(u"%1/dashboard-%2-%3-%4.png"_s.arg(
+                folder, name, choice == ThemeChoice::Light ? u"light"_s : u"dark"_s, scale));
         }
     };
-    shoot(QStringLiteral("empty"));
+    shoot(u"empty"_s);
 
     const ChannelId example = import(exampleChannel(freePort()));
     std::map<QString, ChannelId> ids;
-    for (const char *name : {"ADT in", "ADT merge", "Nightly census", "Results in", "Orders out", "Report to PDF", "Scheduling with a name that is much too long for its column"}) {
+    for (const char *name :
+         {"ADT in", "ADT merge", "Nightly census", "Results in", "Orders out", "Report to PDF",
+          "Scheduling with a name that is much too long for its column"}) {
         ids[QLatin1String(name)] = import(QLatin1String(name), freePort());
     }
     m_channels->reload();
-    m_channels->saveGroups({{QStringLiteral("a"), QStringLiteral("Admissions"), {}, 1, {ids[QStringLiteral("ADT in")], ids[QStringLiteral("ADT merge")], ids[QStringLiteral("Nightly census")]}},
-                            {QStringLiteral("b"), QStringLiteral("Laboratory"), {}, 1, {ids[QStringLiteral("Results in")], ids[QStringLiteral("Orders out")]}},
-                            {QStringLiteral("c"), QStringLiteral("Imaging"), {}, 1, {}}});
-    m_channels->saveTags({{QStringLiteral("t"), QStringLiteral("Urgent"), {190, 60, 50, 255}, {ids[QStringLiteral("ADT in")], ids[QStringLiteral("Results in")]}},
-                          {QStringLiteral("u"), QStringLiteral("Ward 7"), {46, 125, 180, 255}, {ids[QStringLiteral("ADT in")], example}}});
+    m_channels->saveGroups(
+        {{u"a"_s,
+          u"Admissions"_s,
+          {},
+          1,
+          {ids[u"ADT in"_s], ids[u"ADT merge"_s], ids[u"Nightly census"_s]}},
+         {u"b"_s, u"Laboratory"_s, {}, 1, {ids[u"Results in"_s], ids[u"Orders out"_s]}},
+         {u"c"_s, u"Imaging"_s, {}, 1, {}}});
+    m_channels->saveTags(
+        {{u"t"_s, u"Urgent"_s, {190, 60, 50, 255}, {ids[u"ADT in"_s], ids[u"Results in"_s]}},
+         {u"u"_s, u"Ward 7"_s, {46, 125, 180, 255}, {ids[u"ADT in"_s], example}}});
     for (const char *name : {"ADT in", "ADT merge", "Results in", "Orders out"}) {
         QVERIFY(await(m_workspace->engine().deploy(ids[QLatin1String(name)])).ok());
         for (int message = 0; message < 12; ++message)
-            QVERIFY(await(m_workspace->engine().send(ids[QLatin1String(name)], someMessage())).ok());
+            QVERIFY(
+                await(m_workspace->engine().send(ids[QLatin1String(name)], someMessage())).ok());
     }
     QVERIFY(await(m_workspace->engine().deploy(example)).ok());
     QVERIFY(await(m_workspace->engine().send(example, someMessage())).ok());
-    QVERIFY(await(m_workspace->engine().pause(ids[QStringLiteral("ADT merge")])).ok());
-    QVERIFY(await(m_workspace->engine().stop(ids[QStringLiteral("Orders out")])).ok());
-    QVERIFY(await(m_workspace->engine().setChannelEnabled(ids[QStringLiteral("Nightly census")], false)).ok());
-    const auto text = m_workspace->engine().exportChannel(ids[QStringLiteral("ADT in")]);
+    QVERIFY(await(m_workspace->engine().pause(ids[u"ADT merge"_s])).ok());
+    QVERIFY(await(m_workspace->engine().stop(ids[u"Orders out"_s])).ok());
+    QVERIFY(await(m_workspace->engine().setChannelEnabled(ids[u"Nightly census"_s], false)).ok());
+    const auto text = m_workspace->engine().exportChannel(ids[u"ADT in"_s]);
     import(QByteArray(*text).replace("<description>", "<description>Changed"));
-    QTRY_VERIFY(m_channels->find(ids[QStringLiteral("ADT in")])->revision > 1);
-    shoot(QStringLiteral("typical"));
+    QTRY_VERIFY(m_channels->find(ids[u"ADT in"_s])->revision > 1);
+    shoot(u"typical"_s);
 
     std::vector<ChannelGroup> groups = m_channels->groups();
     for (int number = 0; number < 60; ++number)
-        groups[2].channels.push_back(import(QStringLiteral("Interface %1").arg(number), freePort()));
+        groups[2].channels.push_back(import(u"Interface %1"_s.arg(number), freePort()));
     m_channels->saveGroups(groups);
     m_channels->reload();
-    shoot(QStringLiteral("overfull"));
+    shoot(u"overfull"_s);
 }
 
 MILLRACE_GUI_TEST(tst_Dashboard)

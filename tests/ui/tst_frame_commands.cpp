@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Commands: the registry, keys that a person changes, and the locator that finds them and everything else.
+// Commands: the registry, keys that a person changes, and the locator that finds them and
+// everything else.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/shell/main_window.h"
-#include "ui/shell/pages.h"
+#include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
 #include "ui/shell/keys_page.h"
 #include "ui/shell/locator.h"
+#include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
+#include "ui/shell/pages.h"
 #include "ui/shell/phrase_match.h"
-#include "ui/commands/channel_template.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 
@@ -52,7 +54,10 @@ private Q_SLOTS:
 
 private:
     template<typename T>
-    T *find(const char *name) const { return m_window->findChild<T *>(QLatin1String(name)); }
+    T *find(const char *name) const
+    {
+        return m_window->findChild<T *>(QLatin1String(name));
+    }
     void open();
     ChannelId addChannel(const QString &name);
     Locator *locator() const { return find<Locator>("locator"); }
@@ -89,7 +94,8 @@ ChannelId tst_FrameCommands::addChannel(const QString &name)
 {
     // The window has heard of it by then: it listens since before.
     QSignalSpy heard(&m_workspace->engine(), &Engine::channelListChanged);
-    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {name, freePort(), {}})));
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(
+        fillTemplate(channelTemplates()[1], {name, freePort(), {}})));
     [&] { QTRY_VERIFY(!heard.isEmpty()); }();
     return outcome.ok() ? outcome->channels.front() : ChannelId();
 }
@@ -129,7 +135,7 @@ void tst_FrameCommands::phrases()
         const auto bad = matchPhrase(pattern, worse);
         QVERIFY(!bad || bad->score < good->score);
     }
-    QVERIFY(!matchPhrase(pattern + QStringLiteral("xq"), better));
+    QVERIFY(!matchPhrase(pattern + u"xq"_s, better));
 }
 
 void tst_FrameCommands::everyCommandIsComplete()
@@ -140,9 +146,12 @@ void tst_FrameCommands::everyCommandIsComplete()
         QVERIFY2(!ids.contains(action->objectName()), qPrintable(action->objectName()));
         ids << action->objectName();
         QVERIFY2(!action->text().isEmpty(), qPrintable(action->objectName()));
-        QVERIFY2(!m_window->registry()->descriptionOf(action).isEmpty(), qPrintable(action->objectName()));
+        QVERIFY2(!m_window->registry()->descriptionOf(action).isEmpty(),
+                 qPrintable(action->objectName()));
         if (!action->icon().isNull())
-            QVERIFY2(!action->icon().pixmap(16).isNull(), qPrintable(action->objectName())); // an icon that is not there ended the program
+            QVERIFY2(
+                !action->icon().pixmap(16).isNull(),
+                qPrintable(action->objectName())); // an icon that is not there ended the program
     }
     // Whatever has a key stands in a menu too, where one learns of it.
     QSet<const QAction *> inMenus;
@@ -151,30 +160,35 @@ void tst_FrameCommands::everyCommandIsComplete()
             inMenus << action;
     }
     for (const QAction *action : m_window->registry()->all())
-        QVERIFY2(action->shortcut().isEmpty() || inMenus.contains(action), qPrintable(action->objectName()));
+        QVERIFY2(action->shortcut().isEmpty() || inMenus.contains(action),
+                 qPrintable(action->objectName()));
 }
 
 void tst_FrameCommands::noTwoCommandsShareAKey_data()
 {
     QTest::addColumn<bool>("isOfAChannel");
     for (const PageType &type : pageTypes())
-        QTest::newRow(qPrintable(type.name)) << QStringList{QStringLiteral("messages"), QStringLiteral("channel"), QStringLiteral("steps")}.contains(type.name);
+        QTest::newRow(qPrintable(type.name))
+            << QStringList{u"messages"_s, u"channel"_s, u"steps"_s}.contains(type.name);
 }
 
-// A key that two may mean does nothing at all: neither the commands of the window nor those of the page in front, nor what else
-// in that page has a key.
+// A key that two may mean does nothing at all: neither the commands of the window nor those of the
+// page in front, nor what else in that page has a key.
 void tst_FrameCommands::noTwoCommandsShareAKey()
 {
     QFETCH(bool, isOfAChannel);
     const QString name = QString::fromLatin1(QTest::currentDataTag());
-    const ChannelId id = addChannel(QStringLiteral("Lab"));
+    const ChannelId id = addChannel(u"Lab"_s);
     m_window->navigateTo({name, isOfAChannel ? id : ChannelId(), {}});
     Page *page = m_window->pages()->current();
     QCOMPARE(page->place().page, name);
     const CommandRegistry *registry = m_window->registry();
-    const auto expectNoOther = [registry](const QKeySequence &key, const QString &whose, const QAction *except) {
+    const auto expectNoOther = [registry](const QKeySequence &key, const QString &whose,
+                                          const QAction *except) {
         const QAction *other = registry->commandWith(key, except);
-        QVERIFY2(!other, qPrintable(QStringLiteral("%1: %2 and %3").arg(key.toString(), whose, other ? other->objectName() : QString())));
+        QVERIFY2(!other,
+                 qPrintable(u"%1: %2 and %3"_s.arg(key.toString(), whose,
+                                                   other ? other->objectName() : QString())));
     };
     for (const QAction *action : registry->all())
         expectNoOther(action->shortcut(), action->objectName(), action);
@@ -188,17 +202,17 @@ void tst_FrameCommands::noTwoCommandsShareAKey()
 
 void tst_FrameCommands::editorAndExportHaveEachTheirKey()
 {
-    const ChannelId id = addChannel(QStringLiteral("Lab"));
+    const ChannelId id = addChannel(u"Lab"_s);
     QVERIFY(await(m_workspace->engine().deploy(id)).ok());
     QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
-    m_window->navigateTo({QStringLiteral("messages"), id, {}});
+    m_window->navigateTo({u"messages"_s, id, {}});
     QTRY_VERIFY(command("messages.export")->isEnabled());
     QSignalSpy exported(command("messages.export"), &QAction::triggered);
     QTest::keyClick(m_window.get(), Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(exported.count(), 1);
-    QCOMPARE(m_window->pages()->current()->place().page, QStringLiteral("messages"));
+    QCOMPARE(m_window->pages()->current()->place().page, u"messages"_s);
     QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(m_window->pages()->current()->place().page, QStringLiteral("channel"));
+    QCOMPARE(m_window->pages()->current()->place().page, u"channel"_s);
 }
 
 void tst_FrameCommands::locatorFindsCommands()
@@ -206,8 +220,8 @@ void tst_FrameCommands::locatorFindsCommands()
     QAbstractItemModelTester tester(locator()->list()->model());
     QTest::keyClick(m_window.get(), Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(QApplication::focusWidget(), locator());
-    QTest::keyClicks(locator(), QStringLiteral("keys"));
-    QCOMPARE(found().value(0), QStringLiteral("Shortcuts"));
+    QTest::keyClicks(locator(), u"keys"_s);
+    QCOMPARE(found().value(0), u"Shortcuts"_s);
     QVERIFY(locator()->list()->isVisible());
     QTest::keyClick(locator(), Qt::Key_Return);
     QVERIFY(qobject_cast<KeysPage *>(m_window->pages()->current()));
@@ -215,7 +229,7 @@ void tst_FrameCommands::locatorFindsCommands()
     QVERIFY(locator()->text().isEmpty());
     // Nothing of that name.
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
-    QTest::keyClicks(locator(), QStringLiteral("qqqq"));
+    QTest::keyClicks(locator(), u"qqqq"_s);
     QVERIFY(found().isEmpty());
     QTest::keyClick(locator(), Qt::Key_Return);
     QCOMPARE(QApplication::focusWidget(), locator());
@@ -223,16 +237,18 @@ void tst_FrameCommands::locatorFindsCommands()
 
 void tst_FrameCommands::locatorFindsChannels()
 {
-    addChannel(QStringLiteral("Lab results"));
-    const ChannelId id = addChannel(QStringLiteral("Admissions"));
+    addChannel(u"Lab results"_s);
+    const ChannelId id = addChannel(u"Admissions"_s);
     locator()->open();
-    locator()->setText(QStringLiteral("admis"));
-    QVERIFY(found().contains(QStringLiteral("Admissions")));
-    QVERIFY(!found().contains(QStringLiteral("Lab results")));
-    locator()->setText(QStringLiteral("admis mess"));
-    QCOMPARE(found().value(0), QStringLiteral("Admissions · Messages"));
-    QTest::mouseClick(locator()->list()->viewport(), Qt::LeftButton, {}, locator()->list()->visualRect(locator()->list()->model()->index(0, 0)).center());
-    QCOMPARE(m_window->pages()->current()->place(), (NavigationTarget{QStringLiteral("messages"), id, {}}));
+    locator()->setText(u"admis"_s);
+    QVERIFY(found().contains(u"Admissions"_s));
+    QVERIFY(!found().contains(u"Lab results"_s));
+    locator()->setText(u"admis mess"_s);
+    QCOMPARE(found().value(0), u"Admissions · Messages"_s);
+    QTest::mouseClick(
+        locator()->list()->viewport(), Qt::LeftButton, {},
+        locator()->list()->visualRect(locator()->list()->model()->index(0, 0)).center());
+    QCOMPARE(m_window->pages()->current()->place(), (NavigationTarget{u"messages"_s, id, {}}));
 }
 
 void tst_FrameCommands::locatorGoesBackOnEscape()
@@ -241,7 +257,7 @@ void tst_FrameCommands::locatorGoesBackOnEscape()
     filter->setFocus();
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
     QCOMPARE(QApplication::focusWidget(), locator());
-    QTest::keyClicks(locator(), QStringLiteral("da"));
+    QTest::keyClicks(locator(), u"da"_s);
     QTest::keyClick(locator(), Qt::Key_Down);
     QCOMPARE(locator()->list()->currentIndex().row(), 1);
     QTest::keyClick(locator(), Qt::Key_Up);
@@ -253,34 +269,34 @@ void tst_FrameCommands::locatorGoesBackOnEscape()
 
 void tst_FrameCommands::locatorShowsWhereOneWas()
 {
-    m_window->navigateTo({QStringLiteral("keys"), {}, {}});
-    m_window->navigateTo({QStringLiteral("start"), {}, {}});
+    m_window->navigateTo({u"keys"_s, {}, {}});
+    m_window->navigateTo({u"start"_s, {}, {}});
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
-    QCOMPARE(found(), QStringList{QStringLiteral("Shortcuts")}); // not where one is
+    QCOMPARE(found(), QStringList{u"Shortcuts"_s}); // not where one is
     QTest::keyClick(locator(), Qt::Key_Return);
     QVERIFY(qobject_cast<KeysPage *>(m_window->pages()->current()));
     // And back by key.
     QTest::keyClick(m_window.get(), Qt::Key_Left, Qt::AltModifier);
-    QCOMPARE(m_window->pages()->current()->place().page, QStringLiteral("start"));
+    QCOMPARE(m_window->pages()->current()->place().page, u"start"_s);
     QTest::keyClick(m_window.get(), Qt::Key_Right, Qt::AltModifier);
-    QCOMPARE(m_window->pages()->current()->place().page, QStringLiteral("keys"));
+    QCOMPARE(m_window->pages()->current()->place().page, u"keys"_s);
 }
 
 void tst_FrameCommands::locatorOpensAMessage()
 {
-    const ChannelId id = addChannel(QStringLiteral("Numbers"));
-    m_window->navigateTo({QStringLiteral("messages"), id, {}});
+    const ChannelId id = addChannel(u"Numbers"_s);
+    m_window->navigateTo({u"messages"_s, id, {}});
     QCOMPARE(m_window->pages()->current()->place().subject, id);
     locator()->open();
-    locator()->setText(QStringLiteral("#7"));
-    QCOMPARE(found(), QStringList{QStringLiteral("Message 7")});
-    locator()->setText(QStringLiteral("#x"));
+    locator()->setText(u"#7"_s);
+    QCOMPARE(found(), QStringList{u"Message 7"_s});
+    locator()->setText(u"#x"_s);
     QVERIFY(found().isEmpty());
 }
 
 void tst_FrameCommands::selectCommand(const char *id)
 {
-    m_window->navigateTo({QStringLiteral("keys"), {}, {QLatin1String(id)}});
+    m_window->navigateTo({u"keys"_s, {}, {QLatin1String(id)}});
 }
 
 // Found by tst_monkey: the buttons were for a command that was no longer the current one.
@@ -305,32 +321,32 @@ void tst_FrameCommands::keysAreChangedAndKept()
     QTest::keyClick(edit, Qt::Key_F12, Qt::ControlModifier);
     QTRY_VERIFY(assign->isEnabled());
     QTest::mouseClick(assign, Qt::LeftButton);
-    QCOMPARE(command("help.about")->shortcut(), QKeySequence(QStringLiteral("Ctrl+F12")));
-    QVERIFY(command("help.about")->toolTip().endsWith(QStringLiteral("(Ctrl+F12)")));
+    QCOMPARE(command("help.about")->shortcut(), QKeySequence(u"Ctrl+F12"_s));
+    QVERIFY(command("help.about")->toolTip().endsWith(u"(Ctrl+F12)"_s));
     // The dashboard loses its key; both are as they were set at the next start.
     selectCommand("view.dashboard");
     QTest::mouseClick(find<QPushButton>("keysRemove"), Qt::LeftButton);
     m_window.reset();
     open();
-    QCOMPARE(command("help.about")->shortcut(), QKeySequence(QStringLiteral("Ctrl+F12")));
+    QCOMPARE(command("help.about")->shortcut(), QKeySequence(u"Ctrl+F12"_s));
     QVERIFY(command("view.dashboard")->shortcut().isEmpty());
     selectCommand("view.dashboard");
     QTest::mouseClick(find<QPushButton>("keysDefault"), Qt::LeftButton);
-    QCOMPARE(command("view.dashboard")->shortcut(), QKeySequence(QStringLiteral("Ctrl+Alt+D")));
-    QVERIFY(!QSettings().contains(QStringLiteral("keys/view.dashboard")));
+    QCOMPARE(command("view.dashboard")->shortcut(), QKeySequence(u"Ctrl+Alt+D"_s));
+    QVERIFY(!QSettings().contains(u"keys/view.dashboard"_s));
 }
 
 void tst_FrameCommands::conflictsAreTold()
 {
     selectCommand("help.about");
     auto *edit = find<QKeySequenceEdit>("keysKey");
-    edit->setKeySequence(QKeySequence(QStringLiteral("Ctrl+S")));
+    edit->setKeySequence(QKeySequence(u"Ctrl+S"_s));
     auto *conflict = find<MessageBar>("keysConflict");
     QVERIFY(conflict->isVisible());
-    QVERIFY2(conflict->text().contains(QStringLiteral("“Save”")), qPrintable(conflict->text()));
+    QVERIFY2(conflict->text().contains(u"“Save”"_s), qPrintable(conflict->text()));
     QVERIFY(!find<QPushButton>("keysAssign")->isEnabled());
     QTest::mouseClick(conflict->findChild<LinkButton *>(), Qt::LeftButton);
-    QCOMPARE(command("help.about")->shortcut(), QKeySequence(QStringLiteral("Ctrl+S")));
+    QCOMPARE(command("help.about")->shortcut(), QKeySequence(u"Ctrl+S"_s));
     QVERIFY(command("file.save")->shortcut().isEmpty());
     QVERIFY(!conflict->isVisible());
 }

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where one works in the window, and what follows it: the channel that commands act on, the row that is marked in the workspace,
-// and where the keyboard goes.
+// Where one works in the window, and what follows it: the channel that commands act on, the row
+// that is marked in the workspace, and where the keyboard goes.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/shell/main_window.h"
-#include "ui/core/command_registry.h"
-#include "ui/shell/page_area.h"
 #include "ui/commands/channel_template.h"
+#include "ui/core/command_registry.h"
+#include "ui/shell/main_window.h"
+#include "ui/shell/page_area.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -44,7 +45,10 @@ private Q_SLOTS:
 
 private:
     template<typename T>
-    T *find(const char *name) const { return m_window->findChild<T *>(QLatin1String(name)); }
+    T *find(const char *name) const
+    {
+        return m_window->findChild<T *>(QLatin1String(name));
+    }
     Page *page() const { return m_window->pages()->current(); }
     ChannelId addChannel(const QString &name);
     ChannelState state(const ChannelId &id) const;
@@ -61,8 +65,8 @@ private:
 void tst_FrameFocus::init()
 {
     m_workspace = std::make_unique<Workspace>();
-    m_first = addChannel(QStringLiteral("First"));
-    m_second = addChannel(QStringLiteral("Second"));
+    m_first = addChannel(u"First"_s);
+    m_second = addChannel(u"Second"_s);
     m_window = std::make_unique<MainWindow>(m_workspace->engine());
     m_window->resize(1440, 900);
     m_window->show();
@@ -80,7 +84,8 @@ void tst_FrameFocus::cleanup()
 ChannelId tst_FrameFocus::addChannel(const QString &name)
 {
     const int port = freePort();
-    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {name, port, {}})));
+    const Result<ImportOutcome> outcome = await(
+        m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {name, port, {}})));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] { QVERIFY(await(m_workspace->engine().deploy(id)).ok()); }();
     return id;
@@ -98,15 +103,18 @@ ChannelState tst_FrameFocus::state(const ChannelId &id) const
 QString tst_FrameFocus::marked() const
 {
     const QModelIndexList rows = find<QTreeView>("workspaceTree")->selectionModel()->selectedRows();
-    return rows.size() == 1 ? rows.front().data().toString() : QStringLiteral("%1 rows").arg(rows.size());
+    return rows.size() == 1 ? rows.front().data().toString() : u"%1 rows"_s.arg(rows.size());
 }
 
 void tst_FrameFocus::clickRow(const QString &text) const
 {
     auto *tree = find<QTreeView>("workspaceTree");
-    const QModelIndexList rows = tree->model()->match(tree->model()->index(0, 0), Qt::DisplayRole, text, 1, Qt::MatchExactly | Qt::MatchRecursive);
+    const QModelIndexList rows = tree->model()->match(tree->model()->index(0, 0), Qt::DisplayRole,
+                                                      text, 1,
+                                                      Qt::MatchExactly | Qt::MatchRecursive);
     QCOMPARE(rows.size(), 1);
-    QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, tree->visualRect(rows.front()).center());
+    QTest::mouseClick(tree->viewport(), Qt::LeftButton, {},
+                      tree->visualRect(rows.front()).center());
 }
 
 void tst_FrameFocus::commandsActOnTheChannelLookedAt_data()
@@ -123,25 +131,26 @@ void tst_FrameFocus::commandsActOnTheChannelLookedAt()
     m_window->navigateTo({kind, m_first, {}});
     QVERIFY(page()->isAncestorOf(QApplication::focusWidget()));
     QPointer<QWidget> field = QApplication::focusWidget();
-    clickRow(QStringLiteral("Second"));
-    QCOMPARE(marked(), QStringLiteral("Second"));
+    clickRow(u"Second"_s);
+    QCOMPARE(marked(), u"Second"_s);
     QCOMPARE(m_window->pages()->current()->place().subject, m_first); // one click opens nothing
     field->setFocus(Qt::MouseFocusReason);
-    QCOMPARE(marked(), QStringLiteral("First"));
+    QCOMPARE(marked(), u"First"_s);
     QTRY_VERIFY(command("channel.stop")->isEnabled());
     QTest::keyClick(field, Qt::Key_F9, Qt::ControlModifier | Qt::ShiftModifier);
     QTRY_COMPARE(state(m_first), ChannelState::Stopped);
     QCOMPARE(state(m_second), ChannelState::Started);
     // In the workspace, its row is meant.
-    clickRow(QStringLiteral("Second"));
-    QTest::keyClick(find<QTreeView>("workspaceTree"), Qt::Key_F9, Qt::ControlModifier | Qt::ShiftModifier);
+    clickRow(u"Second"_s);
+    QTest::keyClick(find<QTreeView>("workspaceTree"), Qt::Key_F9,
+                    Qt::ControlModifier | Qt::ShiftModifier);
     QTRY_COMPARE(state(m_second), ChannelState::Stopped);
 }
 
 void tst_FrameFocus::commandsFollowAPressBesideTheFields()
 {
-    m_window->navigateTo({QStringLiteral("channel"), m_first, {QStringLiteral("summary")}});
-    clickRow(QStringLiteral("Second"));
+    m_window->navigateTo({u"channel"_s, m_first, {u"summary"_s}});
+    clickRow(u"Second"_s);
     QVERIFY(!page()->isAncestorOf(QApplication::focusWidget()));
     for (QLabel *label : page()->findChildren<QLabel *>()) {
         if (label->isVisible() && label->focusPolicy() == Qt::NoFocus) {
@@ -150,7 +159,7 @@ void tst_FrameFocus::commandsFollowAPressBesideTheFields()
         }
     }
     QVERIFY(page()->isAncestorOf(QApplication::focusWidget()));
-    QCOMPARE(marked(), QStringLiteral("First"));
+    QCOMPARE(marked(), u"First"_s);
     QTRY_VERIFY(command("channel.stop")->isEnabled());
     // The tool bar's buttons take no focus: they mean the page as well.
     for (QToolButton *button : find<QToolBar>("mainToolBar")->findChildren<QToolButton *>()) {
@@ -163,11 +172,11 @@ void tst_FrameFocus::commandsFollowAPressBesideTheFields()
 
 void tst_FrameFocus::commandsFollowTheTabInFront()
 {
-    m_window->navigateTo({QStringLiteral("messages"), m_first, {}});
-    clickRow(QStringLiteral("Second"));
+    m_window->navigateTo({u"messages"_s, m_first, {}});
+    clickRow(u"Second"_s);
     auto *tabs = find<QTabBar>("pageTabs");
     QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tabs->currentIndex()).center());
-    QCOMPARE(marked(), QStringLiteral("First"));
+    QCOMPARE(marked(), u"First"_s);
     QTRY_VERIFY(command("channel.stop")->isEnabled());
     command("channel.stop")->trigger();
     QTRY_COMPARE(state(m_first), ChannelState::Stopped);
@@ -176,63 +185,65 @@ void tst_FrameFocus::commandsFollowTheTabInFront()
 
 void tst_FrameFocus::commandsReachNoChannelOutOfSight()
 {
-    m_window->navigateTo({QStringLiteral("channel"), m_first, {}});
+    m_window->navigateTo({u"channel"_s, m_first, {}});
     QTRY_VERIFY(command("channel.stop")->isEnabled());
-    m_window->navigateTo({QStringLiteral("settings"), {}, {}});
+    m_window->navigateTo({u"settings"_s, {}, {}});
     QVERIFY(!command("channel.stop")->isEnabled());
     // A row of the workspace that is chosen while the page is in front is seen.
-    clickRow(QStringLiteral("Second"));
+    clickRow(u"Second"_s);
     QVERIFY(command("channel.stop")->isEnabled());
     QTest::keyClick(m_window.get(), Qt::Key_Tab, Qt::ControlModifier);
     QTest::keyClick(m_window.get(), Qt::Key_Tab, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(marked(), QStringLiteral("Settings"));
+    QCOMPARE(marked(), u"Settings"_s);
     QVERIFY(!command("channel.stop")->isEnabled());
 }
 
 void tst_FrameFocus::workspaceMarksThePageInFront()
 {
-    clickRow(QStringLiteral("Code templates"));
-    QCOMPARE(marked(), QStringLiteral("Code templates"));
-    for (const QString &kind : {QStringLiteral("steps"), QStringLiteral("messages"), QStringLiteral("channel")}) {
-        m_window->navigateTo({QStringLiteral("codeTemplates"), {}, {}});
-        QCOMPARE(marked(), QStringLiteral("Code templates"));
+    clickRow(u"Code templates"_s);
+    QCOMPARE(marked(), u"Code templates"_s);
+    for (const QString &kind : {u"steps"_s, u"messages"_s, u"channel"_s}) {
+        m_window->navigateTo({u"codeTemplates"_s, {}, {}});
+        QCOMPARE(marked(), u"Code templates"_s);
         m_window->navigateTo({kind, m_first, {}});
-        QCOMPARE(marked(), QStringLiteral("First"));
+        QCOMPARE(marked(), u"First"_s);
         QVERIFY(page()->isAncestorOf(QApplication::focusWidget()));
     }
-    m_window->navigateTo({QStringLiteral("settings"), {}, {}});
-    QCOMPARE(marked(), QStringLiteral("Settings"));
-    m_window->navigateTo({QStringLiteral("dashboard"), {}, {}});
-    QVERIFY(marked() != QStringLiteral("Settings"));
-    m_window->navigateTo({QStringLiteral("keys"), {}, {}}); // it has no row
-    QCOMPARE(marked(), QStringLiteral("0 rows"));
+    m_window->navigateTo({u"settings"_s, {}, {}});
+    QCOMPARE(marked(), u"Settings"_s);
+    m_window->navigateTo({u"dashboard"_s, {}, {}});
+    QVERIFY(marked() != u"Settings"_s);
+    m_window->navigateTo({u"keys"_s, {}, {}}); // it has no row
+    QCOMPARE(marked(), u"0 rows"_s);
 }
 
 void tst_FrameFocus::keysGoFromTheTypeToItsFields()
 {
     const auto press = [](Qt::Key key) { QTest::keyClick(QApplication::focusWidget(), key); };
-    const auto focused = [] { return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QString(); };
-    for (const QString &part : {QStringLiteral("source"), QStringLiteral("destinations")}) {
-        m_window->navigateTo({QStringLiteral("channel"), m_first, {part}});
+    const auto focused = [] {
+        return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QString();
+    };
+    for (const QString &part : {u"source"_s, u"destinations"_s}) {
+        m_window->navigateTo({u"channel"_s, m_first, {part}});
         QComboBox *type = nullptr;
-        for (QComboBox *box : page()->findChildren<QComboBox *>(QStringLiteral("connectorType"))) {
+        for (QComboBox *box : page()->findChildren<QComboBox *>(u"connectorType"_s)) {
             if (box->isVisible())
                 type = box;
         }
         QVERIFY(type);
         type->setFocus();
-        QTest::keyClicks(type, QStringLiteral("File"));
+        QTest::keyClicks(type, u"File"_s);
         // The form is made anew behind the edit.
-        QTRY_VERIFY(page()->findChild<QWidget *>(QStringLiteral("field.properties/host")));
+        QTRY_VERIFY(page()->findChild<QWidget *>(u"field.properties/host"_s));
         QCOMPARE(QApplication::focusWidget(), type);
         press(Qt::Key_Tab);
-        QVERIFY2(focused().startsWith(QStringLiteral("field.")), qPrintable(focused()));
+        QVERIFY2(focused().startsWith(u"field."_s), qPrintable(focused()));
         const QString first = focused();
         // Backwards it is the same way, and the usual fields come before what is folded away.
         press(Qt::Key_Backtab);
         QCOMPARE(QApplication::focusWidget(), type);
         QStringList way;
-        for (int steps = 0; steps < 40 && !focused().startsWith(QStringLiteral("more.")); ++steps) {
+        for (int steps = 0; steps < 40 && !focused().startsWith(u"more."_s); ++steps) {
             press(Qt::Key_Tab);
             way << focused();
         }
@@ -242,12 +253,13 @@ void tst_FrameFocus::keysGoFromTheTypeToItsFields()
 
 void tst_FrameFocus::aPageIsEnteredAtItsFirstField()
 {
-    m_window->navigateTo({QStringLiteral("channel"), m_first, {}});
+    m_window->navigateTo({u"channel"_s, m_first, {}});
     QVERIFY(QApplication::focusWidget()->inherits("millrace::ui::DestinationTable"));
-    m_window->navigateTo({QStringLiteral("channel"), m_first, {QStringLiteral("source")}});
-    QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("connectorType"));
-    m_window->navigateTo({QStringLiteral("channel"), m_first, {QStringLiteral("summary")}});
-    QVERIFY2(QApplication::focusWidget()->objectName().startsWith(QStringLiteral("field.")), qPrintable(QApplication::focusWidget()->objectName()));
+    m_window->navigateTo({u"channel"_s, m_first, {u"source"_s}});
+    QCOMPARE(QApplication::focusWidget()->objectName(), u"connectorType"_s);
+    m_window->navigateTo({u"channel"_s, m_first, {u"summary"_s}});
+    QVERIFY2(QApplication::focusWidget()->objectName().startsWith(u"field."_s),
+             qPrintable(QApplication::focusWidget()->objectName()));
 }
 
 MILLRACE_GUI_TEST(tst_FrameFocus)
@@ -262,26 +274,28 @@ void tst_FrameFocus::aChannelIsRenamedByItsKey_data()
 void tst_FrameFocus::aChannelIsRenamedByItsKey()
 {
     QFETCH(QString, view);
-    m_window->navigateTo({QStringLiteral("dashboard"), {}, {}});
+    m_window->navigateTo({u"dashboard"_s, {}, {}});
     auto *rows = m_window->findChild<QTreeView *>(view);
     QVERIFY(rows);
     const auto second = [rows] {
-        return rows->model()->match(rows->model()->index(0, 0), Qt::DisplayRole, QStringLiteral("Second"), 1, Qt::MatchExactly | Qt::MatchRecursive);
+        return rows->model()->match(rows->model()->index(0, 0), Qt::DisplayRole, u"Second"_s, 1,
+                                    Qt::MatchExactly | Qt::MatchRecursive);
     };
     QTRY_COMPARE(second().size(), 1);
     const auto click = [rows](const QModelIndex &index, Qt::KeyboardModifiers keys = {}) {
         QTest::mouseClick(rows->viewport(), Qt::LeftButton, keys, rows->visualRect(index).center());
     };
-    click(second().front().siblingAtRow(second().front().row() - 1)); // "First": selected too, but not the current one
+    click(second().front().siblingAtRow(second().front().row()
+                                        - 1)); // "First": selected too, but not the current one
     click(second().front(), Qt::ControlModifier);
     QTest::keyClick(rows, Qt::Key_F2);
     auto *name = qobject_cast<QLineEdit *>(QApplication::focusWidget());
     QVERIFY(name);
-    QCOMPARE(name->selectedText(), QStringLiteral("Second"));
-    QTest::keyClicks(name, QStringLiteral("Laboratory"));
+    QCOMPARE(name->selectedText(), u"Second"_s);
+    QTest::keyClicks(name, u"Laboratory"_s);
     QTest::keyClick(name, Qt::Key_S, Qt::ControlModifier);
-    QTRY_COMPARE(m_workspace->engine().channelConfig(m_second)->name, QStringLiteral("Laboratory"));
-    QCOMPARE(m_workspace->engine().channelConfig(m_first)->name, QStringLiteral("First"));
+    QTRY_COMPARE(m_workspace->engine().channelConfig(m_second)->name, u"Laboratory"_s);
+    QCOMPARE(m_workspace->engine().channelConfig(m_first)->name, u"First"_s);
 }
 
 } // namespace tst_frame_focus

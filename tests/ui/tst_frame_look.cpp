@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the window looks: scales, languages, themes, and that no text is cut or untranslated. Where MILLRACE_SCREENSHOTS names a
-// folder the screens are kept there for a person to look at.
-#include "tests/support/test_main.h"
+// How the window looks: scales, languages, themes, and that no text is cut or untranslated. Where
+// MILLRACE_SCREENSHOTS names a folder the screens are kept there for a person to look at.
+#include "engine/base/literals.h"
 #include "tests/support/pseudo_translator.h"
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/shell/main_window.h"
-#include "ui/shell/bottom_panel.h"
+#include "ui/commands/channel_template.h"
 #include "ui/core/command_registry.h"
+#include "ui/shell/bottom_panel.h"
 #include "ui/shell/locator.h"
+#include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_panes.h"
 #include "ui/shell/stall_watchdog.h"
 #include "ui/shell/state_panel.h"
-#include "ui/commands/channel_template.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/language.h"
 
@@ -20,10 +21,10 @@
 #include <QAbstractItemModelTester>
 #include <QHeaderView>
 #include <QLabel>
+#include <QLineEdit>
 #include <QListView>
 #include <QMenu>
 #include <QMenuBar>
-#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QSignalSpy>
@@ -71,7 +72,10 @@ private:
     void openPanel(const QString &id);
     QStringList flaws() const;
     void shoot(const QString &name) const;
-    QTableView *table(const char *name) const { return m_window->findChild<QTableView *>(QLatin1String(name)); }
+    QTableView *table(const char *name) const
+    {
+        return m_window->findChild<QTableView *>(QLatin1String(name));
+    }
 
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<MainWindow> m_window;
@@ -91,28 +95,31 @@ void tst_FrameLook::cleanup()
 void tst_FrameLook::open()
 {
     m_window = std::make_unique<MainWindow>(m_workspace->engine());
-    const int scale = QSettings().value(QStringLiteral("scale"), 100).toInt();
+    const int scale = QSettings().value(u"scale"_s, 100).toInt();
     m_window->resize(1440 * qMax(100, scale) / 100, 900 * qMax(100, scale) / 100);
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
 }
 
-// A channel whose destination can't write, so that what it gets stays in its queue; its deploy script fills the maps.
+// A channel whose destination can't write, so that what it gets stays in its queue; its deploy
+// script fills the maps.
 ChannelId tst_FrameLook::addQueue()
 {
-    QByteArray xml = fillTemplate(channelTemplates()[2], {QStringLiteral("Waiting"), 0, QStringLiteral("/proc/nowhere")});
+    QByteArray xml = fillTemplate(channelTemplates()[2], {u"Waiting"_s, 0, u"/proc/nowhere"_s});
     const auto put = [&xml](const QByteArray &before, const QByteArray &after) {
         Q_ASSERT(xml.contains(before));
         xml.replace(before, after);
     };
     put("<queueEnabled>false</queueEnabled>", "<queueEnabled>true</queueEnabled>");
     put("<deployScript>return;</deployScript>",
-        "<deployScript>globalMap.put('patients', ['Ann', {id: 7}]); globalChannelMap.put('ward', '&lt;ward&gt;&lt;bed&gt;3&lt;/bed&gt;&lt;/ward&gt;'); return;</deployScript>");
+        "<deployScript>globalMap.put('patients', ['Ann', {id: 7}]); globalChannelMap.put('ward', "
+        "'&lt;ward&gt;&lt;bed&gt;3&lt;/bed&gt;&lt;/ward&gt;'); return;</deployScript>");
     const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(xml));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] {
-        QVERIFY(await(m_workspace->engine().saveConfigurationMap({{QStringLiteral("host"), QStringLiteral("lab.test"), {}}})).ok());
+        QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"host"_s, u"lab.test"_s, {}}}))
+                    .ok());
         QVERIFY(await(m_workspace->engine().deploy(id)).ok());
         for (int message = 0; message < 3; ++message)
             QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
@@ -122,7 +129,7 @@ ChannelId tst_FrameLook::addQueue()
 
 void tst_FrameLook::openPanel(const QString &id)
 {
-    m_window->registry()->run(QStringLiteral("view.panel.") + id);
+    m_window->registry()->run(u"view.panel."_s + id);
 }
 
 void tst_FrameLook::shoot(const QString &name) const
@@ -131,31 +138,33 @@ void tst_FrameLook::shoot(const QString &name) const
     if (folder.isEmpty())
         return;
     QTest::qWait(30); // layouts settle
-    m_window->grab().save(QStringLiteral("%1/%2.png").arg(folder, name));
+    m_window->grab().save(u"%1/%2.png"_s.arg(folder, name));
 }
 
 void tst_FrameLook::anotherScaleAsksForANewWindow()
 {
     open();
-    m_window->navigateTo({QStringLiteral("keys"), {}, {}});
+    m_window->navigateTo({u"keys"_s, {}, {}});
     QSignalSpy asked(m_window.get(), &MainWindow::rebuildRequested);
-    m_window->registry()->run(QStringLiteral("view.scale.150"));
+    m_window->registry()->run(u"view.scale.150"_s);
     QCOMPARE(asked.size(), 1);
-    m_window->registry()->run(QStringLiteral("view.scale.150")); // as it is already
+    m_window->registry()->run(u"view.scale.150"_s); // as it is already
     QCOMPARE(asked.size(), 1);
     m_window.reset();
     open();
-    QCOMPARE(m_window->pages()->current()->place().page, QStringLiteral("keys")); // where one was
-    QVERIFY(m_window->registry()->find(QStringLiteral("view.scale.150"))->isChecked());
+    QCOMPARE(m_window->pages()->current()->place().page, u"keys"_s); // where one was
+    QVERIFY(m_window->registry()->find(u"view.scale.150"_s)->isChecked());
 }
 
 // Widths that were chosen at 100 % were half of what the texts needed at 200 %.
 void tst_FrameLook::columnsFollowTheScale()
 {
     open();
-    m_window->navigateTo({QStringLiteral("dashboard"), {}, {}});
-    openPanel(QStringLiteral("log"));
-    const auto dashboard = [this] { return m_window->findChild<QTreeView *>(QStringLiteral("dashboardTree"))->header(); };
+    m_window->navigateTo({u"dashboard"_s, {}, {}});
+    openPanel(u"log"_s);
+    const auto dashboard = [this] {
+        return m_window->findChild<QTreeView *>(u"dashboardTree"_s)->header();
+    };
     const auto log = [this] { return table("logTable")->horizontalHeader(); };
     const int endpoint = 180, time = log()->sectionSize(0);
     dashboard()->resizeSection(2, endpoint);
@@ -163,20 +172,23 @@ void tst_FrameLook::columnsFollowTheScale()
     // Of a channel whose messages were never looked at before.
     const ChannelId id = addQueue();
     const auto messages = [this, &id] {
-        m_window->navigateTo({QStringLiteral("messages"), id, {}});
-        return m_window->findChild<QTreeView *>(QStringLiteral("messageTable"))->header();
+        m_window->navigateTo({u"messages"_s, id, {}});
+        return m_window->findChild<QTreeView *>(u"messageTable"_s)->header();
     };
     const int received = 170;
     messages()->resizeSection(1, received);
-    m_window->registry()->run(QStringLiteral("view.scale.200"));
+    m_window->registry()->run(u"view.scale.200"_s);
     m_window.reset();
     open();
     const auto isTwice = [](int width, int before) { return std::abs(width - 2 * before) <= 4; };
-    QVERIFY2(isTwice(dashboard()->sectionSize(2), endpoint), qPrintable(QString::number(dashboard()->sectionSize(2))));
+    QVERIFY2(isTwice(dashboard()->sectionSize(2), endpoint),
+             qPrintable(QString::number(dashboard()->sectionSize(2))));
     QVERIFY(dashboard()->isSectionHidden(8));
-    QVERIFY2(isTwice(log()->sectionSize(0), time), qPrintable(QString::number(log()->sectionSize(0))));
-    QVERIFY2(isTwice(messages()->sectionSize(1), received), qPrintable(QString::number(messages()->sectionSize(1))));
-    m_window->registry()->run(QStringLiteral("view.scale.100"));
+    QVERIFY2(isTwice(log()->sectionSize(0), time),
+             qPrintable(QString::number(log()->sectionSize(0))));
+    QVERIFY2(isTwice(messages()->sectionSize(1), received),
+             qPrintable(QString::number(messages()->sectionSize(1))));
+    m_window->registry()->run(u"view.scale.100"_s);
     m_window.reset();
     open();
     QVERIFY(std::abs(dashboard()->sectionSize(2) - endpoint) <= 2);
@@ -186,8 +198,8 @@ void tst_FrameLook::columnsFollowTheScale()
 void tst_FrameLook::tabsAreThereAfterARestart()
 {
     open();
-    const auto tabs = [this] { return m_window->findChild<QTabBar *>(QStringLiteral("pageTabs")); };
-    m_window->navigateTo({QStringLiteral("keys"), {}, {}});
+    const auto tabs = [this] { return m_window->findChild<QTabBar *>(u"pageTabs"_s); };
+    m_window->navigateTo({u"keys"_s, {}, {}});
     QCOMPARE(tabs()->count(), 2);
     QCOMPARE(tabs()->currentIndex(), 1);
     const QSize size = tabs()->size();
@@ -197,7 +209,7 @@ void tst_FrameLook::tabsAreThereAfterARestart()
     QCOMPARE(tabs()->count(), 2);
     QCOMPARE(tabs()->currentIndex(), 1);
     QTRY_COMPARE(tabs()->size(), size);
-    shoot(QStringLiteral("restarted"));
+    shoot(u"restarted"_s);
     // The way back to the other page.
     QTest::mouseClick(tabs(), Qt::LeftButton, {}, tabs()->tabRect(0).center());
     QVERIFY(m_window->pages()->current()->place().page != QLatin1String("keys"));
@@ -206,13 +218,13 @@ void tst_FrameLook::tabsAreThereAfterARestart()
 void tst_FrameLook::scaleIsTheFonts()
 {
     open();
-    const int height = m_window->findChild<QToolBar *>(QStringLiteral("mainToolBar"))->height();
+    const int height = m_window->findChild<QToolBar *>(u"mainToolBar"_s)->height();
     const double points = m_window->font().pointSizeF();
     m_window.reset();
-    QSettings().setValue(QStringLiteral("scale"), 200);
+    QSettings().setValue(u"scale"_s, 200);
     open();
     QCOMPARE(m_window->font().pointSizeF(), points * 2);
-    QCOMPARE(m_window->findChild<QToolBar *>(QStringLiteral("mainToolBar"))->height(), height * 2);
+    QCOMPARE(m_window->findChild<QToolBar *>(u"mainToolBar"_s)->height(), height * 2);
 }
 
 void tst_FrameLook::locatorIsReachedAtEveryScale_data()
@@ -232,13 +244,13 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     QFETCH(QString, theme);
     QFETCH(int, scale);
     QFETCH(bool, isInToolBar);
-    QSettings().setValue(QStringLiteral("theme"), theme);
-    QSettings().setValue(QStringLiteral("scale"), scale);
+    QSettings().setValue(u"theme"_s, theme);
+    QSettings().setValue(u"scale"_s, scale);
     open();
     m_window->resize(1600, 1000);
-    auto *inToolBar = m_window->findChild<Locator *>(QStringLiteral("locator"));
+    auto *inToolBar = m_window->findChild<Locator *>(u"locator"_s);
     QTRY_COMPARE(inToolBar->isVisible(), isInToolBar);
-    auto *filter = m_window->findChild<QLineEdit *>(QStringLiteral("workspaceFilter"));
+    auto *filter = m_window->findChild<QLineEdit *>(u"workspaceFilter"_s);
     filter->setFocus();
     QVERIFY(inToolBar->textMargins().right() > 0); // its hint was cut by the key
     const auto focused = [] { return qobject_cast<Locator *>(QApplication::focusWidget()); };
@@ -249,15 +261,18 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     QTest::keyClick(filter, Qt::Key_K, Qt::ControlModifier);
     QVERIFY(focused());
     QCOMPARE(focused() == inToolBar, isInToolBar);
-    QCOMPARE(type(QStringLiteral("da")), QStringLiteral("da"));
-    QVERIFY(m_window->rect().contains(QRect(focused()->mapTo(m_window.get(), QPoint()), focused()->size())));
+    QCOMPARE(type(u"da"_s), u"da"_s);
+    QVERIFY(m_window->rect().contains(
+        QRect(focused()->mapTo(m_window.get(), QPoint()), focused()->size())));
     QVERIFY(focused()->list()->isVisible());
-    shoot(QStringLiteral("locator-%1-%2").arg(theme).arg(scale));
+    shoot(u"locator-%1-%2"_s.arg(theme).arg(scale));
     QPointer<Locator> used = focused();
     // It stays where it belongs when the window changes, its list with it.
     m_window->resize(1200, 1000);
-    QTRY_VERIFY(m_window->rect().contains(QRect(used->mapTo(m_window.get(), QPoint()), used->size())));
-    QTRY_VERIFY(m_window->rect().contains(QRect(used->list()->mapTo(m_window.get(), QPoint()), used->list()->size())));
+    QTRY_VERIFY(
+        m_window->rect().contains(QRect(used->mapTo(m_window.get(), QPoint()), used->size())));
+    QTRY_VERIFY(m_window->rect().contains(
+        QRect(used->list()->mapTo(m_window.get(), QPoint()), used->list()->size())));
     m_window->resize(1600, 1000);
     QTest::keyClick(used, Qt::Key_Escape);
     QCOMPARE(QApplication::focusWidget(), filter);
@@ -266,9 +281,9 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     QVERIFY(!used->list()->isVisible());
     // A command by its name, and it does what it says.
     QTest::keyClick(filter, Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(type(QStringLiteral("keys")), QStringLiteral("> keys"));
+    QCOMPARE(type(u"keys"_s), u"> keys"_s);
     QTest::keyClick(focused(), Qt::Key_Return);
-    QCOMPARE(m_window->pages()->current()->place().page, QStringLiteral("keys"));
+    QCOMPARE(m_window->pages()->current()->place().page, u"keys"_s);
     QCOMPARE(used->isVisible(), isInToolBar);
     // Whoever clicks elsewhere has done with it.
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
@@ -288,8 +303,8 @@ void tst_FrameLook::menusHoldTheirTexts()
 {
     QFETCH(QString, theme);
     QFETCH(int, scale);
-    QSettings().setValue(QStringLiteral("theme"), theme);
-    QSettings().setValue(QStringLiteral("scale"), scale);
+    QSettings().setValue(u"theme"_s, theme);
+    QSettings().setValue(u"scale"_s, scale);
     open();
     int shown = 0;
     for (QMenu *menu : m_window->menuBar()->findChildren<QMenu *>()) {
@@ -297,19 +312,25 @@ void tst_FrameLook::menusHoldTheirTexts()
             continue;
         menu->popup(m_window->mapToGlobal(QPoint(0, 0)));
         if (const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS"); !folder.isEmpty())
-            menu->grab().save(QStringLiteral("%1/menu%2-%3-%4.png").arg(folder).arg(shown).arg(theme).arg(scale));
+            menu->grab().save(
+                u"%1/menu%2-%3-%4.png"_s.arg(folder).arg(shown).arg(theme).arg(scale));
         ++shown;
         const QFontMetrics metrics(menu->font());
         int keys = 0;
         for (const QAction *action : menu->actions())
-            keys = std::max(keys, metrics.horizontalAdvance(action->shortcut().toString(QKeySequence::NativeText)));
+            keys = std::max(
+                keys,
+                metrics.horizontalAdvance(action->shortcut().toString(QKeySequence::NativeText)));
         for (QAction *action : menu->actions()) {
             const QRect row = menu->actionGeometry(action);
-            const int text = metrics.size(Qt::TextShowMnemonic | Qt::TextSingleLine, action->text()).width();
+            const int text =
+                metrics.size(Qt::TextShowMnemonic | Qt::TextSingleLine, action->text()).width();
             // The column of marks is 0.79 of a row's height, and some air on both sides.
             const int needed = text + keys + int(row.height() * 0.79) + scaled(16, menu);
             QVERIFY2(action->isSeparator() || row.width() >= needed,
-                     qPrintable(QStringLiteral("%1 “%2”: %3 of %4").arg(menu->title(), action->text()).arg(row.width()).arg(needed)));
+                     qPrintable(u"%1 “%2”: %3 of %4"_s.arg(menu->title(), action->text())
+                                    .arg(row.width())
+                                    .arg(needed)));
         }
         menu->hide();
     }
@@ -319,18 +340,20 @@ void tst_FrameLook::menusHoldTheirTexts()
 void tst_FrameLook::englishHasItsPlurals()
 {
     open();
-    QCOMPARE(Language::available().front(), QStringLiteral("en"));
-    QCOMPARE(QCoreApplication::translate("millrace::ui::FindBar", "%n matches", nullptr, 1), QStringLiteral("1 match"));
-    QCOMPARE(QCoreApplication::translate("millrace::ui::FindBar", "%n matches", nullptr, 2), QStringLiteral("2 matches"));
+    QCOMPARE(Language::available().front(), u"en"_s);
+    QCOMPARE(QCoreApplication::translate("millrace::ui::FindBar", "%n matches", nullptr, 1),
+             u"1 match"_s);
+    QCOMPARE(QCoreApplication::translate("millrace::ui::FindBar", "%n matches", nullptr, 2),
+             u"2 matches"_s);
 }
 
 void tst_FrameLook::motionCanBeReduced()
 {
     open();
-    m_window->registry()->run(QStringLiteral("view.reduceMotion"));
+    m_window->registry()->run(u"view.reduceMotion"_s);
     QCOMPARE(QApplication::style()->styleHint(QStyle::SH_Widget_Animation_Duration), 0);
-    QVERIFY(QSettings().value(QStringLiteral("reduceMotion")).toBool());
-    m_window->registry()->run(QStringLiteral("view.reduceMotion"));
+    QVERIFY(QSettings().value(u"reduceMotion"_s).toBool());
+    m_window->registry()->run(u"view.reduceMotion"_s);
     QVERIFY(QApplication::style()->styleHint(QStyle::SH_Widget_Animation_Duration) > 0);
 }
 
@@ -338,47 +361,54 @@ void tst_FrameLook::queuesMapsAndThreads()
 {
     open();
     const ChannelId id = addQueue();
-    openPanel(QStringLiteral("queues"));
+    openPanel(u"queues"_s);
     QTableView *queues = table("queuesTable");
     QAbstractItemModelTester tester(queues->model());
     QTRY_COMPARE_WITH_TIMEOUT(queues->model()->rowCount(), 1, 30000);
-    const auto cell = [](QTableView *view, int row, int column) { return view->model()->index(row, column).data().toString(); };
-    QTRY_COMPARE_WITH_TIMEOUT(cell(queues, 0, 2), QStringLiteral("3"), 30000);
-    QCOMPARE(cell(queues, 0, 0), QStringLiteral("Waiting"));
-    QCOMPARE(cell(queues, 0, 4), QStringLiteral("1"));
-    QTest::mouseClick(queues->viewport(), Qt::LeftButton, {}, queues->visualRect(queues->model()->index(0, 2)).center());
+    const auto cell = [](QTableView *view, int row, int column) {
+        return view->model()->index(row, column).data().toString();
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(cell(queues, 0, 2), u"3"_s, 30000);
+    QCOMPARE(cell(queues, 0, 0), u"Waiting"_s);
+    QCOMPARE(cell(queues, 0, 4), u"1"_s);
+    QTest::mouseClick(queues->viewport(), Qt::LeftButton, {},
+                      queues->visualRect(queues->model()->index(0, 2)).center());
     const NavigationTarget place = m_window->pages()->current()->place();
     QCOMPARE(place.subject, id);
-    QCOMPARE(place.subpath.value(1), QStringLiteral("status:Q connector:\"File\""));
+    QCOMPARE(place.subpath.value(1), u"status:Q connector:\"File\""_s);
 
-    openPanel(QStringLiteral("maps"));
+    openPanel(u"maps"_s);
     QTableView *maps = table("mapsTable");
     QTRY_COMPARE(maps->model()->rowCount(), 3);
-    QCOMPARE(cell(maps, 0, 1), QStringLiteral("patients"));
-    QCOMPARE(cell(maps, 1, 0), QStringLiteral("Waiting · Global channel map"));
-    QCOMPARE(cell(maps, 2, 3), QStringLiteral("lab.test"));
+    QCOMPARE(cell(maps, 0, 1), u"patients"_s);
+    QCOMPARE(cell(maps, 1, 0), u"Waiting · Global channel map"_s);
+    QCOMPARE(cell(maps, 2, 3), u"lab.test"_s);
     maps->setCurrentIndex(maps->model()->index(1, 0));
-    auto *value = m_window->findChild<QPlainTextEdit *>(QStringLiteral("mapsValue"));
-    QVERIFY2(value->toPlainText().contains(QStringLiteral("\n  <bed>3</bed>")), qPrintable(value->toPlainText()));
+    auto *value = m_window->findChild<QPlainTextEdit *>(u"mapsValue"_s);
+    QVERIFY2(value->toPlainText().contains(u"\n  <bed>3</bed>"_s),
+             qPrintable(value->toPlainText()));
     // What is selected follows its value.
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{QStringLiteral("host"), QStringLiteral("lab2.test"), {}}})).ok());
+    QVERIFY(
+        await(m_workspace->engine().saveConfigurationMap({{u"host"_s, u"lab2.test"_s, {}}})).ok());
     maps->setCurrentIndex(maps->model()->index(2, 0));
-    QTRY_COMPARE(value->toPlainText(), QStringLiteral("lab2.test"));
-    QCOMPARE(cell(maps, 2, 3), QStringLiteral("lab2.test"));
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{QStringLiteral("host"), QStringLiteral("lab.test"), {}}})).ok());
-    QTRY_COMPARE(value->toPlainText(), QStringLiteral("lab.test"));
-    auto *filter = m_window->findChild<QLineEdit *>(QStringLiteral("mapsFilter"));
-    QTest::keyClicks(filter, QStringLiteral("lab.test"));
+    QTRY_COMPARE(value->toPlainText(), u"lab2.test"_s);
+    QCOMPARE(cell(maps, 2, 3), u"lab2.test"_s);
+    QVERIFY(
+        await(m_workspace->engine().saveConfigurationMap({{u"host"_s, u"lab.test"_s, {}}})).ok());
+    QTRY_COMPARE(value->toPlainText(), u"lab.test"_s);
+    auto *filter = m_window->findChild<QLineEdit *>(u"mapsFilter"_s);
+    QTest::keyClicks(filter, u"lab.test"_s);
     QCOMPARE(maps->model()->rowCount(), 1);
 
-    openPanel(QStringLiteral("threads"));
+    openPanel(u"threads"_s);
     QTableView *threads = table("threadsTable");
     bool hasWriter = false;
     bool hasQueue = false;
     QTRY_VERIFY(threads->model()->rowCount() > 2);
     for (int row = 0; row < threads->model()->rowCount(); ++row) {
-        hasWriter |= cell(threads, row, 0) == QStringLiteral("Store Writer");
-        hasQueue |= cell(threads, row, 1) == QStringLiteral("Waiting") && cell(threads, row, 0).startsWith(QStringLiteral("Destination Queue Thread 1"));
+        hasWriter |= cell(threads, row, 0) == u"Store Writer"_s;
+        hasQueue |= cell(threads, row, 1) == u"Waiting"_s
+            && cell(threads, row, 0).startsWith(u"Destination Queue Thread 1"_s);
     }
     QVERIFY(hasWriter);
     QVERIFY(hasQueue);
@@ -386,12 +416,12 @@ void tst_FrameLook::queuesMapsAndThreads()
 
 void tst_FrameLook::stateRowsStayWhereTheyAre()
 {
-    StateModel model({QStringLiteral("Key"), QStringLiteral("Value")}, {}, -1);
+    StateModel model({u"Key"_s, u"Value"_s}, {}, -1);
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     const auto set = [&model](const QString &keys) {
         std::vector<StateRow> rows;
         for (const QChar key : keys)
-            rows.push_back({key, {key, QStringLiteral("v")}});
+            rows.push_back({key, {key, u"v"_s}});
         model.setRows(std::move(rows));
         QString shown;
         for (int row = 0; row < model.rowCount(); ++row)
@@ -401,16 +431,16 @@ void tst_FrameLook::stateRowsStayWhereTheyAre()
     QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
     QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
     QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
-    QCOMPARE(set(QStringLiteral("bdf")), QStringLiteral("bdf"));
+    QCOMPARE(set(u"bdf"_s), u"bdf"_s);
     QCOMPARE(inserted.count(), 1); // neighbours come together
     const QPersistentModelIndex d = model.index(1, 0);
-    QCOMPARE(set(QStringLiteral("abcdefg")), QStringLiteral("abcdefg"));
+    QCOMPARE(set(u"abcdefg"_s), u"abcdefg"_s);
     QCOMPARE(d.row(), 3);
-    QCOMPARE(set(QStringLiteral("abcdefg")), QStringLiteral("abcdefg"));
+    QCOMPARE(set(u"abcdefg"_s), u"abcdefg"_s);
     QCOMPARE(changed.count(), 0);
-    QCOMPARE(set(QStringLiteral("gxdb")), QStringLiteral("gxdb"));
+    QCOMPARE(set(u"gxdb"_s), u"gxdb"_s);
     QCOMPARE(d.row(), 2); // moved, not made anew
-    QCOMPARE(set(QStringLiteral("d")), QStringLiteral("d"));
+    QCOMPARE(set(u"d"_s), u"d"_s);
     QCOMPARE(d.row(), 0);
     removed.clear();
     QCOMPARE(set({}), QString());
@@ -432,52 +462,63 @@ void tst_FrameLook::stallsAreCounted()
 QStringList tst_FrameLook::flaws() const
 {
     QStringList flaws;
-    static const QRegularExpression word(QStringLiteral("\\p{L}{3}"));
+    static const QRegularExpression word(u"\\p{L}{3}"_s);
     const auto look = [&flaws](const QString &where, const QString &text) {
         // Names of channels, keys and what the user typed are data.
-        static const QStringList data{QStringLiteral("Waiting"), QStringLiteral("D1 File"), QStringLiteral("Ctrl"), QStringLiteral("Alt"), QStringLiteral("Millrace"), QStringLiteral("/")};
-        const bool isData = std::any_of(data.begin(), data.end(), [&text](const QString &name) { return text.contains(name); });
+        static const QStringList data{u"Waiting"_s, u"D1 File"_s,  u"Ctrl"_s,
+                                      u"Alt"_s,     u"Millrace"_s, u"/"_s};
+        const bool isData = std::any_of(
+            data.begin(), data.end(), [&text](const QString &name) { return text.contains(name); });
         if (text.contains(word) && !text.contains(QChar(0x27E6)) && !isData)
-            flaws << QStringLiteral("untranslated: %1 “%2”").arg(where, text);
+            flaws << u"untranslated: %1 “%2”"_s.arg(where, text);
     };
     const auto cut = [&flaws](const QWidget *widget, const QString &text, int needed) {
         if (needed > widget->width() + 1)
-            flaws << QStringLiteral("cut: %1 “%2” (%3 of %4)").arg(widget->objectName(), text).arg(widget->width()).arg(needed);
+            flaws << u"cut: %1 “%2” (%3 of %4)"_s.arg(widget->objectName(), text)
+                         .arg(widget->width())
+                         .arg(needed);
     };
     for (QWidget *widget : m_window->findChildren<QWidget *>()) {
         if (!widget->isVisible())
             continue;
         if (const auto *label = qobject_cast<QLabel *>(widget); label && label->pixmap().isNull()) {
             look(label->objectName(), label->text());
-            if (!label->wordWrap() && label->sizePolicy().horizontalPolicy() != QSizePolicy::Ignored)
+            if (!label->wordWrap()
+                && label->sizePolicy().horizontalPolicy() != QSizePolicy::Ignored)
                 cut(label, label->text(), label->sizeHint().width());
-        } else if (const auto *button = qobject_cast<QAbstractButton *>(widget); button && !button->text().isEmpty()) {
+        } else if (const auto *button = qobject_cast<QAbstractButton *>(widget);
+                   button && !button->text().isEmpty()) {
             look(button->objectName(), button->text());
             cut(button, button->text(), button->minimumSizeHint().width());
         } else if (const auto *tabs = qobject_cast<QTabBar *>(widget)) {
             for (int tab = 0; tab < tabs->count(); ++tab)
                 look(tabs->objectName(), tabs->tabText(tab));
-        } else if (const auto *header = qobject_cast<QHeaderView *>(widget); header && header->orientation() == Qt::Horizontal) {
+        } else if (const auto *header = qobject_cast<QHeaderView *>(widget);
+                   header && header->orientation() == Qt::Horizontal) {
             for (int section = 0; header->model() && section < header->count(); ++section)
-                look(header->parentWidget()->objectName(), header->model()->headerData(section, Qt::Horizontal).toString());
+                look(header->parentWidget()->objectName(),
+                     header->model()->headerData(section, Qt::Horizontal).toString());
         }
         look(widget->objectName(), widget->toolTip());
     }
     for (const QAction *action : m_window->registry()->all()) {
-        const bool isName = action->objectName().startsWith(QStringLiteral("view.language.")); // called by its own name
+        const bool isName = action->objectName().startsWith(
+            u"view.language."_s); // called by its own name
         if (!isName)
             look(action->objectName(), action->text());
         look(action->objectName(), m_window->registry()->descriptionOf(action));
     }
     for (const QAction *menu : m_window->menuBar()->actions())
-        look(QStringLiteral("menu"), menu->text());
+        look(u"menu"_s, menu->text());
     return flaws;
 }
 
 void tst_FrameLook::pseudoLocale_data()
 {
     QTest::addColumn<QString>("screen");
-    for (const char *screen : {"start", "dashboard", "messages", "keys", "globalScripts", "codeTemplates", "configurationMap", "settings", "queues", "maps", "log"})
+    for (const char *screen :
+         {"start", "dashboard", "messages", "keys", "globalScripts", "codeTemplates",
+          "configurationMap", "settings", "queues", "maps", "log"})
         QTest::newRow(screen) << QString::fromLatin1(screen);
 }
 
@@ -495,15 +536,19 @@ void tst_FrameLook::pseudoLocale()
     const ChannelId id = screen == QLatin1String("start") ? ChannelId() : addQueue();
     if (screen == QLatin1String("messages")) {
         m_window->navigateTo({screen, id, {}});
-        QTRY_VERIFY(m_window->pages()->current()->place().subpath.contains(QStringLiteral("message")));
-    } else if (m_window->registry()->find(QStringLiteral("view.panel.") + screen)) {
+        QTRY_VERIFY(m_window->pages()->current()->place().subpath.contains(u"message"_s));
+    } else if (m_window->registry()->find(u"view.panel."_s + screen)) {
         openPanel(screen);
     } else {
-        m_window->navigateTo({screen, {}, screen == QLatin1String("keys") ? QStringList{QStringLiteral("file.save")} : QStringList()});
+        m_window->navigateTo(
+            {screen,
+             {},
+             screen == QLatin1String("keys") ? QStringList{u"file.save"_s} : QStringList()});
     }
     QCoreApplication::processEvents();
-    const bool isClean = QTest::qWaitFor([this] { return flaws().isEmpty(); }, 30000); // layouts follow layouts
-    shoot(QStringLiteral("pseudo-") + screen);
+    const bool isClean = QTest::qWaitFor([this] { return flaws().isEmpty(); },
+                                         30000); // layouts follow layouts
+    shoot(u"pseudo-"_s + screen);
     const QStringList found = flaws();
     m_window.reset();
     QCoreApplication::removeTranslator(&pseudo);
@@ -520,37 +565,38 @@ void tst_FrameLook::screens_data()
     }
 }
 
-// Each screen of the frame can be drawn in each theme at each scale, and the window does not want to be wider than it is.
+// Each screen of the frame can be drawn in each theme at each scale, and the window does not want
+// to be wider than it is.
 void tst_FrameLook::screens()
 {
     QFETCH(QString, theme);
     QFETCH(int, scale);
-    QSettings().setValue(QStringLiteral("theme"), theme);
-    QSettings().setValue(QStringLiteral("scale"), scale);
+    QSettings().setValue(u"theme"_s, theme);
+    QSettings().setValue(u"scale"_s, scale);
     open();
-    const QString suffix = QStringLiteral("-%1-%2").arg(theme).arg(scale);
-    shoot(QStringLiteral("start") + suffix);
+    const QString suffix = u"-%1-%2"_s.arg(theme).arg(scale);
+    shoot(u"start"_s + suffix);
     const ChannelId id = addQueue();
-    m_window->navigateTo({QStringLiteral("dashboard"), {}, {id}});
-    m_window->navigateTo({QStringLiteral("messages"), id, {}});
+    m_window->navigateTo({u"dashboard"_s, {}, {id}});
+    m_window->navigateTo({u"messages"_s, id, {}});
     m_window->pages()->panes()->moveToOtherSide(m_window->pages()->current());
-    m_window->navigateTo({QStringLiteral("dashboard"), {}, {id}});
-    openPanel(QStringLiteral("queues"));
+    m_window->navigateTo({u"dashboard"_s, {}, {id}});
+    openPanel(u"queues"_s);
     QTRY_COMPARE_WITH_TIMEOUT(table("queuesTable")->model()->rowCount(), 1, 30000);
-    shoot(QStringLiteral("split-queues") + suffix);
+    shoot(u"split-queues"_s + suffix);
     m_window->pages()->panes()->join();
-    openPanel(QStringLiteral("maps"));
+    openPanel(u"maps"_s);
     QTRY_COMPARE(table("mapsTable")->model()->rowCount(), 3);
     table("mapsTable")->setCurrentIndex(table("mapsTable")->model()->index(1, 0));
-    auto *locator = m_window->findChild<Locator *>(QStringLiteral("locator"));
+    auto *locator = m_window->findChild<Locator *>(u"locator"_s);
     locator->open();
-    locator->setText(QStringLiteral("wa"));
+    locator->setText(u"wa"_s);
     QVERIFY(locator->list()->model()->rowCount() > 2);
-    shoot(QStringLiteral("locator-maps") + suffix);
-    openPanel(QStringLiteral("threads"));
-    m_window->navigateTo({QStringLiteral("keys"), {}, {QStringLiteral("file.save")}});
+    shoot(u"locator-maps"_s + suffix);
+    openPanel(u"threads"_s);
+    m_window->navigateTo({u"keys"_s, {}, {u"file.save"_s}});
     QTRY_VERIFY(table("threadsTable")->model()->rowCount() > 2);
-    shoot(QStringLiteral("keys-threads") + suffix);
+    shoot(u"keys-threads"_s + suffix);
     QCOMPARE(m_window->size(), QSize(1440, 900) * scale / 100); // no page has made it grow
 }
 

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The open pages: places, tabs, back and forward, and that nothing unsaved is lost without a question.
+// The open pages: places, tabs, back and forward, and that nothing unsaved is lost without a
+// question.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/document/channel_documents.h"
-#include "ui/problems/problem_list.h"
-#include "ui/core/activity.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
+#include "ui/core/activity.h"
 #include "ui/core/command_registry.h"
+#include "ui/document/channel_documents.h"
+#include "ui/problems/problem_list.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_pane.h"
 #include "ui/shell/page_panes.h"
@@ -37,7 +39,8 @@ class NotePage : public Page
     Q_OBJECT
 
 public:
-    NotePage(const NavigationTarget &place, QUndoStack *stack, QWidget *parent) : Page(parent), m_place(place), m_stack(stack)
+    NotePage(const NavigationTarget &place, QUndoStack *stack, QWidget *parent)
+        : Page(parent), m_place(place), m_stack(stack)
     {
         connect(stack, &QUndoStack::cleanChanged, this, &Page::titleChanged);
     }
@@ -49,7 +52,7 @@ public:
         Q_EMIT moved();
     }
     QString title() const override { return m_place.subject; }
-    QString iconName() const override { return QStringLiteral("file"); }
+    QString iconName() const override { return u"file"_s; }
     bool isModified() const override { return !m_stack->isClean(); }
     void save() override
     {
@@ -65,7 +68,7 @@ public:
         if (takesFocus)
             setFocus();
     }
-    void edit() { m_stack->push(new QUndoCommand(QStringLiteral("Type"))); }
+    void edit() { m_stack->push(new QUndoCommand(u"Type"_s)); }
 
     bool canSave = true;
     bool takesFocus = false; // when it is shown
@@ -79,7 +82,7 @@ private:
 
 NavigationTarget note(const QString &subject, const QStringList &subpath = {})
 {
-    return {QStringLiteral("note"), subject, subpath};
+    return {u"note"_s, subject, subpath};
 }
 
 } // namespace
@@ -109,7 +112,10 @@ private Q_SLOTS:
     void tabMenu();
 
 private:
-    NotePage *open(const QString &subject, const QStringList &subpath = {}) { return qobject_cast<NotePage *>(m_area->open(note(subject, subpath))); }
+    NotePage *open(const QString &subject, const QStringList &subpath = {})
+    {
+        return qobject_cast<NotePage *>(m_area->open(note(subject, subpath)));
+    }
     PagePane *pane() const { return m_area->findChild<PagePane *>(); }
     void answer(const QString &text) const;
 
@@ -133,15 +139,21 @@ void tst_FramePages::init()
     auto *maker = new ChannelMaker(m_workspace->engine(), *channels, window);
     auto *registry = new CommandRegistry(window);
     auto *problems = new ProblemList(m_workspace->engine(), *documents, window);
-    const PageType notes{QStringLiteral("note"), [this](const NavigationTarget &place, const PageContext &, QWidget *parent) -> Page * {
-                             if (place.subject == QLatin1String("gone"))
-                                 return nullptr;
-                             std::unique_ptr<QUndoStack> &stack = m_stacks[place.subject.section(QLatin1Char('/'), 0, 0)];
-                             if (!stack)
-                                 stack = std::make_unique<QUndoStack>();
-                             return new NotePage(place, stack.get(), parent);
-                         }};
-    m_area = new PageArea({notes}, {m_workspace->engine(), *theme, *channels, *activity, *commands, *documents, *maker, *registry, *problems}, window);
+    const PageType notes{
+        u"note"_s,
+        [this](const NavigationTarget &place, const PageContext &, QWidget *parent) -> Page * {
+            if (place.subject == QLatin1String("gone"))
+                return nullptr;
+            std::unique_ptr<QUndoStack> &stack =
+                m_stacks[place.subject.section(QLatin1Char('/'), 0, 0)];
+            if (!stack)
+                stack = std::make_unique<QUndoStack>();
+            return new NotePage(place, stack.get(), parent);
+        }};
+    m_area = new PageArea({notes},
+                          {m_workspace->engine(), *theme, *channels, *activity, *commands,
+                           *documents, *maker, *registry, *problems},
+                          window);
     window->resize(900, 600);
     m_area->resize(window->size());
     window->show();
@@ -167,36 +179,36 @@ void tst_FramePages::answer(const QString &text) const
             return;
         }
     }
-    QFAIL(qPrintable(QStringLiteral("no ") + text));
+    QFAIL(qPrintable(u"no "_s + text));
 }
 
 void tst_FramePages::placesAreFoundOrMade()
 {
-    NotePage *first = open(QStringLiteral("a"));
+    NotePage *first = open(u"a"_s);
     QVERIFY(first);
-    QCOMPARE(open(QStringLiteral("b"))->title(), QStringLiteral("b"));
-    QCOMPARE(open(QStringLiteral("a"), {QStringLiteral("line 7")}), first);
-    QCOMPARE(first->place().subpath, QStringList{QStringLiteral("line 7")});
+    QCOMPARE(open(u"b"_s)->title(), u"b"_s);
+    QCOMPARE(open(u"a"_s, {u"line 7"_s}), first);
+    QCOMPARE(first->place().subpath, QStringList{u"line 7"_s});
     QCOMPARE(m_area->current(), first);
     QCOMPARE(m_area->pages().size(), 2);
-    QVERIFY(!m_area->open(note(QStringLiteral("gone"))));
-    QVERIFY(!m_area->open({QStringLiteral("no such kind"), {}, {}}));
+    QVERIFY(!m_area->open(note(u"gone"_s)));
+    QVERIFY(!m_area->open({u"no such kind"_s, {}, {}}));
     QCOMPARE(m_area->current(), first);
     m_area->stepTab(1);
-    QCOMPARE(m_area->current()->title(), QStringLiteral("b"));
+    QCOMPARE(m_area->current()->title(), u"b"_s);
     m_area->stepTab(1);
     QCOMPARE(m_area->current(), first);
 }
 
 void tst_FramePages::aTabShowsWhatIsNotSaved()
 {
-    NotePage *page = open(QStringLiteral("a"));
+    NotePage *page = open(u"a"_s);
     QTabBar *tabs = pane()->tabs();
-    QCOMPARE(tabs->accessibleTabName(0), QStringLiteral("a"));
+    QCOMPARE(tabs->accessibleTabName(0), u"a"_s);
     page->edit();
-    QCOMPARE(tabs->accessibleTabName(0), QStringLiteral("a (not saved)"));
+    QCOMPARE(tabs->accessibleTabName(0), u"a (not saved)"_s);
     page->save();
-    QCOMPARE(tabs->accessibleTabName(0), QStringLiteral("a"));
+    QCOMPARE(tabs->accessibleTabName(0), u"a"_s);
 }
 
 void tst_FramePages::closingAsks_data()
@@ -205,9 +217,9 @@ void tst_FramePages::closingAsks_data()
     QTest::addColumn<int>("left"); // of the three pages
     QTest::addColumn<int>("saves");
     QTest::addColumn<int>("discards");
-    QTest::newRow("save") << QStringLiteral("Save") << 0 << 1 << 0;
-    QTest::newRow("discard") << QStringLiteral("Discard") << 0 << 0 << 1;
-    QTest::newRow("cancel") << QStringLiteral("Cancel") << 2 << 0 << 0; // the first had nothing to save
+    QTest::newRow("save") << u"Save"_s << 0 << 1 << 0;
+    QTest::newRow("discard") << u"Discard"_s << 0 << 0 << 1;
+    QTest::newRow("cancel") << u"Cancel"_s << 2 << 0 << 0; // the first had nothing to save
 }
 
 void tst_FramePages::closingAsks()
@@ -216,12 +228,13 @@ void tst_FramePages::closingAsks()
     QFETCH(int, left);
     QFETCH(int, saves);
     QFETCH(int, discards);
-    open(QStringLiteral("a"));
-    open(QStringLiteral("b"))->edit();
-    open(QStringLiteral("c"));
+    open(u"a"_s);
+    open(u"b"_s)->edit();
+    open(u"c"_s);
     m_area->close(m_area->pages());
-    QCOMPARE(m_area->current()->title(), QStringLiteral("b"));
-    QVERIFY2(pane()->question()->text().contains(QStringLiteral("b has unsaved changes")), qPrintable(pane()->question()->text()));
+    QCOMPARE(m_area->current()->title(), u"b"_s);
+    QVERIFY2(pane()->question()->text().contains(u"b has unsaved changes"_s),
+             qPrintable(pane()->question()->text()));
     answer(text);
     QCOMPARE(int(m_area->pages().size()), left);
     QCOMPARE(NotePage::saves, saves);
@@ -231,11 +244,11 @@ void tst_FramePages::closingAsks()
 
 void tst_FramePages::failedSaveKeepsThePage()
 {
-    NotePage *page = open(QStringLiteral("a"));
+    NotePage *page = open(u"a"_s);
     page->edit();
     page->canSave = false;
     m_area->close({page});
-    answer(QStringLiteral("Save"));
+    answer(u"Save"_s);
     QCOMPARE(m_area->pages().size(), 1);
     // Who then edits on and saves does not mean to close it any more.
     page->edit();
@@ -246,8 +259,8 @@ void tst_FramePages::failedSaveKeepsThePage()
 
 void tst_FramePages::twoPagesOfOneDocument()
 {
-    NotePage *first = open(QStringLiteral("a"));
-    NotePage *second = open(QStringLiteral("a/filter"));
+    NotePage *first = open(u"a"_s);
+    NotePage *second = open(u"a/filter"_s);
     first->edit();
     QVERIFY(second->isModified());
     QCOMPARE(m_area->modifiedPages().size(), 1);
@@ -259,49 +272,49 @@ void tst_FramePages::twoPagesOfOneDocument()
 
 void tst_FramePages::backAndForward()
 {
-    NotePage *first = open(QStringLiteral("a"), {QStringLiteral("1")});
-    open(QStringLiteral("b"));
-    open(QStringLiteral("a"), {QStringLiteral("2")});
+    NotePage *first = open(u"a"_s, {u"1"_s});
+    open(u"b"_s);
+    open(u"a"_s, {u"2"_s});
     NavigationHistory &history = m_area->history();
     QVERIFY(!history.canGoForward());
     m_area->goBack();
-    QCOMPARE(m_area->current()->title(), QStringLiteral("b"));
+    QCOMPARE(m_area->current()->title(), u"b"_s);
     m_area->goBack();
-    QCOMPARE(first->place().subpath.value(0), QStringLiteral("1"));
+    QCOMPARE(first->place().subpath.value(0), u"1"_s);
     QVERIFY(!history.canGoBack());
     m_area->goForward();
     m_area->goForward();
-    QCOMPARE(first->place().subpath.value(0), QStringLiteral("2"));
+    QCOMPARE(first->place().subpath.value(0), u"2"_s);
     // A closed page is opened again.
     m_area->goBack();
     m_area->close({m_area->current()});
     m_area->goBack();
     m_area->goBack();
-    open(QStringLiteral("c"));
+    open(u"c"_s);
     QVERIFY(!history.canGoForward());
-    QCOMPARE(history.recent().first(), note(QStringLiteral("c")));
+    QCOMPARE(history.recent().first(), note(u"c"_s));
 }
 
 void tst_FramePages::goneSubjectsAreForgotten()
 {
-    open(QStringLiteral("a"));
-    NotePage *doomed = open(QStringLiteral("b"));
+    open(u"a"_s);
+    NotePage *doomed = open(u"b"_s);
     doomed->edit();
     QSignalSpy emptied(m_area, &PageArea::emptied);
     Q_EMIT doomed->subjectRemoved();
     QCOMPARE(m_area->pages().size(), 1); // without a question: there is nothing left to save to
-    QVERIFY(!m_area->history().recent().contains(note(QStringLiteral("b"))));
+    QVERIFY(!m_area->history().recent().contains(note(u"b"_s)));
     m_area->close(m_area->pages());
     QCOMPARE(emptied.size(), 1);
 }
 
 void tst_FramePages::undoFollowsThePage()
 {
-    NotePage *first = open(QStringLiteral("a"));
+    NotePage *first = open(u"a"_s);
     first->edit();
-    open(QStringLiteral("b"));
+    open(u"b"_s);
     QVERIFY(!m_area->undoGroup()->canUndo());
-    open(QStringLiteral("a"));
+    open(u"a"_s);
     QVERIFY(m_area->undoGroup()->canUndo());
     m_area->undoGroup()->undo();
     QVERIFY(!first->isModified());
@@ -309,24 +322,25 @@ void tst_FramePages::undoFollowsThePage()
 
 void tst_FramePages::middleClickCloses()
 {
-    open(QStringLiteral("a"));
-    open(QStringLiteral("b"));
+    open(u"a"_s);
+    open(u"b"_s);
     QTabBar *tabs = pane()->tabs();
     QTest::mouseClick(tabs, Qt::MiddleButton, {}, tabs->tabRect(0).center());
     QCOMPARE(m_area->pages().size(), 1);
-    QCOMPARE(m_area->current()->title(), QStringLiteral("b"));
+    QCOMPARE(m_area->current()->title(), u"b"_s);
     QTest::mouseClick(tabs->tabButton(0, QTabBar::RightSide), Qt::LeftButton);
     QVERIFY(m_area->pages().isEmpty());
 }
 
-// Found by tst_monkey: it was asked for while the page that was closed still counted as the one in front.
+// Found by tst_monkey: it was asked for while the page that was closed still counted as the one in
+// front.
 void tst_FramePages::theNextPageMayTakeTheFocus()
 {
-    NotePage *first = open(QStringLiteral("a"));
+    NotePage *first = open(u"a"_s);
     first->setFocusPolicy(Qt::StrongFocus);
     first->takesFocus = true;
-    NotePage *second = open(QStringLiteral("b"));
-    NotePage *aside = open(QStringLiteral("c"));
+    NotePage *second = open(u"b"_s);
+    NotePage *aside = open(u"c"_s);
     m_area->panes()->moveToOtherSide(aside);
     m_area->panes()->bringToFront(second);
     m_area->panes()->bringToFront(aside);
@@ -339,21 +353,22 @@ void tst_FramePages::theNextPageMayTakeTheFocus()
 void tst_FramePages::splitsAndJoins()
 {
     PagePanes *panes = m_area->panes();
-    NotePage *first = open(QStringLiteral("a"));
+    NotePage *first = open(u"a"_s);
     QVERIFY(!panes->canMoveToOtherSide(first)); // alone it would leave an empty side
     panes->moveToOtherSide(first);
     QVERIFY(!panes->isSplit());
-    NotePage *second = open(QStringLiteral("b"));
+    NotePage *second = open(u"b"_s);
     panes->moveToOtherSide(second);
     QVERIFY(panes->isSplit());
     QVERIFY(first->isVisible() && second->isVisible());
     QCOMPARE(m_area->current(), second);
-    QTest::mouseClick(panes->paneOf(first)->tabs(), Qt::LeftButton, {}, panes->paneOf(first)->tabs()->tabRect(0).center());
+    QTest::mouseClick(panes->paneOf(first)->tabs(), Qt::LeftButton, {},
+                      panes->paneOf(first)->tabs()->tabRect(0).center());
     QCOMPARE(m_area->current(), first);
     // What is opened from here stands here; what is open already is shown where it is.
-    NotePage *third = open(QStringLiteral("c"));
+    NotePage *third = open(u"c"_s);
     QCOMPARE(panes->paneOf(third), panes->paneOf(first));
-    QCOMPARE(open(QStringLiteral("b")), second);
+    QCOMPARE(open(u"b"_s), second);
     QCOMPARE(panes->paneOf(second)->pages().size(), 1);
     m_area->close({second});
     QVERIFY(!panes->isSplit());
@@ -368,16 +383,16 @@ void tst_FramePages::splitsAndJoins()
 void tst_FramePages::windowsOfTheirOwn()
 {
     PagePanes *panes = m_area->panes();
-    NotePage *first = open(QStringLiteral("a"));
-    NotePage *second = open(QStringLiteral("b"));
+    NotePage *first = open(u"a"_s);
+    NotePage *second = open(u"b"_s);
     panes->moveToWindow(second);
     QVERIFY(panes->isInWindow(second));
     QVERIFY(second->window() != m_window.get() && second->isVisible());
-    QVERIFY(second->window()->windowTitle().startsWith(QStringLiteral("b")));
+    QVERIFY(second->window()->windowTitle().startsWith(u"b"_s));
     QCOMPARE(m_area->current(), second);
-    QCOMPARE(open(QStringLiteral("b"), {QStringLiteral("9")}), second);
+    QCOMPARE(open(u"b"_s, {u"9"_s}), second);
     // What is opened next belongs to the main window.
-    QVERIFY(!panes->isInWindow(open(QStringLiteral("c"))));
+    QVERIFY(!panes->isInWindow(open(u"c"_s)));
     panes->moveBack(second);
     QVERIFY(!panes->isInWindow(second));
     QCOMPARE(second->window(), m_window.get());
@@ -392,8 +407,8 @@ void tst_FramePages::windowsOfTheirOwn()
 
 void tst_FramePages::aTabIsDraggedOut()
 {
-    open(QStringLiteral("a"));
-    NotePage *page = open(QStringLiteral("b"));
+    open(u"a"_s);
+    NotePage *page = open(u"b"_s);
     const auto drag = [this, page](const QPoint &to) {
         QTabBar *tabs = m_area->panes()->paneOf(page)->tabs();
         int tab = 0;
@@ -422,13 +437,13 @@ void tst_FramePages::aTabIsDraggedOut()
 
 void tst_FramePages::sessionComesBack()
 {
-    open(QStringLiteral("a"), {QStringLiteral("line 7")});
-    NotePage *second = open(QStringLiteral("b"));
-    open(QStringLiteral("c"));
-    m_area->panes()->moveToOtherSide(open(QStringLiteral("d")));
-    m_area->panes()->moveToWindow(open(QStringLiteral("e")));
+    open(u"a"_s, {u"line 7"_s});
+    NotePage *second = open(u"b"_s);
+    open(u"c"_s);
+    m_area->panes()->moveToOtherSide(open(u"d"_s));
+    m_area->panes()->moveToWindow(open(u"e"_s));
     QVERIFY(second);
-    open(QStringLiteral("b"));
+    open(u"b"_s);
     const QByteArray session = m_area->session();
     delete m_area;
     m_window.reset();
@@ -439,11 +454,11 @@ void tst_FramePages::sessionComesBack()
     QStringList titles;
     for (const Page *page : m_area->pages())
         titles << page->title();
-    QCOMPARE(titles.join(QString()), QStringLiteral("abcde"));
-    QCOMPARE(m_area->current()->title(), QStringLiteral("b"));
-    QCOMPARE(m_area->find(note(QStringLiteral("a")))->place().subpath, QStringList{QStringLiteral("line 7")});
+    QCOMPARE(titles.join(QString()), u"abcde"_s);
+    QCOMPARE(m_area->current()->title(), u"b"_s);
+    QCOMPARE(m_area->find(note(u"a"_s))->place().subpath, QStringList{u"line 7"_s});
     QVERIFY(m_area->panes()->isSplit());
-    QVERIFY(m_area->panes()->isInWindow(m_area->find(note(QStringLiteral("e")))));
+    QVERIFY(m_area->panes()->isInWindow(m_area->find(note(u"e"_s))));
     QVERIFY(!m_area->history().canGoBack());
     QVERIFY(!m_area->restoreSession("[{\"places\":[\"note/gone\"]}]"));
     QVERIFY(!m_area->restoreSession("no JSON"));
@@ -451,9 +466,9 @@ void tst_FramePages::sessionComesBack()
 
 void tst_FramePages::tabMenu()
 {
-    open(QStringLiteral("a"));
-    open(QStringLiteral("b"));
-    open(QStringLiteral("c"));
+    open(u"a"_s);
+    open(u"b"_s);
+    open(u"c"_s);
     const auto choose = [this](int tab, const QString &text) {
         QTimer::singleShot(0, this, [text] {
             auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
@@ -467,13 +482,13 @@ void tst_FramePages::tabMenu()
         QTabBar *tabs = pane()->tabs();
         Q_EMIT tabs->customContextMenuRequested(tabs->tabRect(tab).center());
     };
-    choose(1, QStringLiteral("Close tabs to the right"));
+    choose(1, u"Close tabs to the right"_s);
     QCOMPARE(m_area->pages().size(), 2);
-    choose(1, QStringLiteral("Close others"));
+    choose(1, u"Close others"_s);
     QCOMPARE(m_area->pages().size(), 1);
-    QCOMPARE(m_area->current()->title(), QStringLiteral("b"));
-    open(QStringLiteral("c"));
-    choose(1, QStringLiteral("Split to the right"));
+    QCOMPARE(m_area->current()->title(), u"b"_s);
+    open(u"c"_s);
+    choose(1, u"Split to the right"_s);
     QVERIFY(m_area->panes()->isSplit());
 }
 

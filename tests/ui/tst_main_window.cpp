@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/commands/channel_template.h"
+#include "ui/core/channel_list.h"
+#include "ui/core/command_registry.h"
 #include "ui/document/channel_documents.h"
-#include "ui/shell/main_window.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/shell/bottom_panel.h"
-#include "ui/core/channel_list.h"
-#include "ui/core/command_registry.h"
 #include "ui/shell/importer.h"
+#include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/send_dialog.h"
 #include "ui/shell/tail_panel.h"
-#include "ui/commands/channel_template.h"
 #include "ui/start/start_page.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
@@ -27,9 +28,9 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QMenuBar>
 #include <QMimeData>
-#include <QMenu>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QScrollBar>
@@ -89,7 +90,10 @@ private Q_SLOTS:
 
 private:
     template<typename T>
-    T *find(const char *name) const { return m_window->findChild<T *>(QLatin1String(name)); }
+    T *find(const char *name) const
+    {
+        return m_window->findChild<T *>(QLatin1String(name));
+    }
     MessageBar *notice() const { return find<MessageBar>("notice"); }
     void clickLink(QWidget *bar, const QString &text) const;
     void click(QWidget *widget) const { QTest::mouseClick(widget, Qt::LeftButton); }
@@ -127,7 +131,7 @@ void tst_MainWindow::clickLink(QWidget *bar, const QString &text) const
             return;
         }
     }
-    QFAIL(qPrintable(QStringLiteral("no link ") + text));
+    QFAIL(qPrintable(u"no link "_s + text));
 }
 
 QAction *tst_MainWindow::action(const QString &text) const
@@ -153,18 +157,25 @@ const ChannelSnapshot *tst_MainWindow::channel(const QString &name)
 ChannelId tst_MainWindow::deployed(const QString &name)
 {
     const int port = freePort();
-    const Result<ImportOutcome> outcome
-        = await(m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {name, port, {}})));
+    const Result<ImportOutcome> outcome = await(
+        m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {name, port, {}})));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] {
         QVERIFY(await(m_workspace->engine().deploy(id)).ok());
-        QTRY_VERIFY(find<QTreeView>("workspaceTree")->model()->match(find<QTreeView>("workspaceTree")->model()->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchExactly).size() == 1);
+        QTRY_VERIFY(find<QTreeView>("workspaceTree")
+                        ->model()
+                        ->match(find<QTreeView>("workspaceTree")->model()->index(0, 0),
+                                Qt::DisplayRole, name, 1, Qt::MatchExactly)
+                        .size()
+                    == 1);
     }();
     auto *tree = find<QTreeView>("workspaceTree");
-    for (const QModelIndex &index : tree->model()->match(tree->model()->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchExactly | Qt::MatchRecursive))
+    for (const QModelIndex &index :
+         tree->model()->match(tree->model()->index(0, 0), Qt::DisplayRole, name, 1,
+                              Qt::MatchExactly | Qt::MatchRecursive))
         QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, tree->visualRect(index).center());
     // The window hears of it a moment later.
-    [&] { QTRY_VERIFY(m_window->registry()->find(QStringLiteral("channel.sendMessage"))->isEnabled()); }();
+    [&] { QTRY_VERIFY(m_window->registry()->find(u"channel.sendMessage"_s)->isEnabled()); }();
     return id;
 }
 
@@ -185,14 +196,15 @@ void tst_MainWindow::exampleWithOneClick()
     PageArea *pages = m_window->pages();
     QCOMPARE(pages->current(), find<StartPage>("startPage"));
     click(find<QAbstractButton>("startExample"));
-    QTRY_VERIFY_WITH_TIMEOUT(notice()->isVisible() && notice()->text().contains(QStringLiteral("is running")), 30000);
-    const ChannelSnapshot *example = channel(QStringLiteral("ADT example"));
+    QTRY_VERIFY_WITH_TIMEOUT(notice()->isVisible() && notice()->text().contains(u"is running"_s),
+                             30000);
+    const ChannelSnapshot *example = channel(u"ADT example"_s);
     QVERIFY(example);
     QCOMPARE(example->state, ChannelState::Started);
     QCOMPARE(example->statistics.current.received, 5);
     QCOMPARE(example->statistics.current.error, 0);
 
-    clickLink(notice(), QStringLiteral("View messages"));
+    clickLink(notice(), u"View messages"_s);
     auto *page = qobject_cast<MessagesPage *>(pages->current());
     QVERIFY(page);
     MessageBrowser *browser = page->browser();
@@ -205,7 +217,7 @@ void tst_MainWindow::exampleWithOneClick()
     QVERIFY(source.raw && source.raw->data.startsWith("MSH|"));
     QVERIFY(source.transformed && source.transformed->data.contains("<HL7Message>"));
     QVERIFY(source.encoded && source.encoded->data.contains("SAMPLESON")); // "Sampleson" came in
-    QCOMPARE(source.metaData.count(QStringLiteral("MRN")), size_t(1));
+    QCOMPARE(source.metaData.count(u"MRN"_s), size_t(1));
     const ConnectorMessage &lab = message->connectorMessages[1];
     QCOMPARE(lab.status, MessageStatus::Sent);
     QVERIFY(lab.raw && lab.transformed && lab.encoded && lab.sent);
@@ -213,10 +225,10 @@ void tst_MainWindow::exampleWithOneClick()
 
     // A second time it is shown as it is, not made anew.
     QCOMPARE(example->id, exampleChannelId());
-    action(QStringLiteral("Start page"))->trigger();
+    action(u"Start page"_s)->trigger();
     click(find<QAbstractButton>("startExample"));
-    QVERIFY(pages->current()->findChild<QTreeView *>(QStringLiteral("dashboardTree")));
-    QCOMPARE(channel(QStringLiteral("ADT example"))->statistics.current.received, 5);
+    QVERIFY(pages->current()->findChild<QTreeView *>(u"dashboardTree"_s));
+    QCOMPARE(channel(u"ADT example"_s)->statistics.current.received, 5);
 }
 
 void tst_MainWindow::templateByKeyboard()
@@ -227,63 +239,70 @@ void tst_MainWindow::templateByKeyboard()
     QCOMPARE(QApplication::focusWidget(), find<QWidget>("template1"));
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
     QCOMPARE(QApplication::focusWidget(), find<QWidget>("templateName"));
-    QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("Ward <3> & more"));
+    QTest::keyClicks(QApplication::focusWidget(), u"Ward <3> & more"_s);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
-    QTRY_VERIFY_WITH_TIMEOUT(channel(QStringLiteral("Ward <3> & more")) && channel(QStringLiteral("Ward <3> & more"))->state == ChannelState::Started, 30000);
-    QTRY_VERIFY(notice()->text().contains(QStringLiteral("It listens on 127.0.0.1:")));
+    QTRY_VERIFY_WITH_TIMEOUT(channel(u"Ward <3> & more"_s)
+                                 && channel(u"Ward <3> & more"_s)->state == ChannelState::Started,
+                             30000);
+    QTRY_VERIFY(notice()->text().contains(u"It listens on 127.0.0.1:"_s));
 }
 
 // The form closed, and what was typed was lost.
 void tst_MainWindow::aTakenNameIsToldAtItsField()
 {
-    deployed(QStringLiteral("Ward"));
-    m_window->navigateTo({QStringLiteral("start"), {}, {QStringLiteral("template"), QStringLiteral("3")}});
+    deployed(u"Ward"_s);
+    m_window->navigateTo({u"start"_s, {}, {u"template"_s, u"3"_s}});
     auto *create = find<QAbstractButton>("templateCreate");
-    QCOMPARE(create->text(), QStringLiteral("Create")); // a blank one is not deployed
+    QCOMPARE(create->text(), u"Create"_s); // a blank one is not deployed
     auto *name = find<QLineEdit>("templateName");
     name->selectAll();
-    QTest::keyClicks(name, QStringLiteral("Ward"));
+    QTest::keyClicks(name, u"Ward"_s);
     QTest::keyClick(name, Qt::Key_Return);
-    QVERIFY(name->isVisible() && name->text() == QStringLiteral("Ward"));
+    QVERIFY(name->isVisible() && name->text() == u"Ward"_s);
     QVERIFY(find<QWidget>("templateNameProblem")->isVisible());
-    QTest::keyClicks(name, QStringLiteral(" 2"));
+    QTest::keyClicks(name, u" 2"_s);
     QVERIFY(!find<QWidget>("templateNameProblem")->isVisible());
     click(create);
-    QTRY_VERIFY(channel(QStringLiteral("Ward 2")));
-    QTRY_VERIFY(m_window->pages()->current()->place().page == QStringLiteral("channel"));
+    QTRY_VERIFY(channel(u"Ward 2"_s));
+    QTRY_VERIFY(m_window->pages()->current()->place().page == u"channel"_s);
 }
 
 void tst_MainWindow::badFilesNameThePlace()
 {
-    const QString broken = m_workspace->file(QStringLiteral("broken.xml"), "<channel>\n  <id>1</id>\n  <name>x</nam>\n</channel>");
+    const QString broken = m_workspace->file(
+        u"broken.xml"_s, "<channel>\n  <id>1</id>\n  <name>x</nam>\n</channel>");
     m_window->openFiles({broken});
     QTRY_VERIFY(notice()->isVisible());
     const QString text = notice()->text();
     QCOMPARE(notice()->kind(), MessageBar::Kind::Error);
-    QVERIFY2(text.contains(QStringLiteral("broken.xml")) && text.contains(QStringLiteral("line 3")), qPrintable(text));
-    QVERIFY(text.contains(QStringLiteral("column")));
+    QVERIFY2(text.contains(u"broken.xml"_s) && text.contains(u"line 3"_s), qPrintable(text));
+    QVERIFY(text.contains(u"column"_s));
     QVERIFY(m_workspace->engine().channels().empty());
 
-    m_window->openFiles({QStringLiteral("/nowhere/at/all.xml")});
-    QVERIFY(notice()->text().contains(QStringLiteral("all.xml")));
+    m_window->openFiles({u"/nowhere/at/all.xml"_s});
+    QVERIFY(notice()->text().contains(u"all.xml"_s));
 }
 
 void tst_MainWindow::droppedFilesAreTold()
 {
     QCOMPARE(fileKind("MSH|^~\\&|A"), FileKind::Message);
     QCOMPARE(fileKind("<ClinicalDocument/>"), FileKind::Message);
-    QCOMPARE(fileKind("\xEF\xBB\xBF<?xml version=\"1.0\"?>\n<!-- c --><channelGroup version=\"4.5.2\"/>"), FileKind::ChannelFile);
+    QCOMPARE(
+        fileKind(
+            "\xEF\xBB\xBF<?xml version=\"1.0\"?>\n<!-- c --><channelGroup version=\"4.5.2\"/>"),
+        FileKind::ChannelFile);
     QCOMPARE(fileKind({}), FileKind::Message);
 
     QMimeData data;
-    data.setUrls({QUrl::fromLocalFile(m_workspace->file(QStringLiteral("no-ending"), exampleChannel(freePort()))),
-                  QUrl::fromLocalFile(m_workspace->file(QStringLiteral("a.hl7"), "MSH|^~\\&|A\r"))});
+    data.setUrls(
+        {QUrl::fromLocalFile(m_workspace->file(u"no-ending"_s, exampleChannel(freePort()))),
+         QUrl::fromLocalFile(m_workspace->file(u"a.hl7"_s, "MSH|^~\\&|A\r"))});
     QDragEnterEvent enter(QPoint(100, 100), Qt::CopyAction, &data, Qt::LeftButton, {});
     QApplication::sendEvent(m_window.get(), &enter);
     QVERIFY(enter.isAccepted());
     QDropEvent drop(QPointF(100, 100), Qt::CopyAction, &data, Qt::LeftButton, {});
     QApplication::sendEvent(m_window.get(), &drop);
-    QTRY_VERIFY(channel(QStringLiteral("ADT example")));
+    QTRY_VERIFY(channel(u"ADT example"_s));
     const auto *dialog = find<SendDialog>("sendDialog");
     QVERIFY(dialog && dialog->isVisible());
     QCOMPARE(dialog->content(), QByteArray("MSH|^~\\&|A\r"));
@@ -291,31 +310,36 @@ void tst_MainWindow::droppedFilesAreTold()
 
 void tst_MainWindow::importOffersDeploy()
 {
-    m_window->openFiles({m_workspace->file(QStringLiteral("adt.xml"), exampleChannel(freePort()))});
+    m_window->openFiles({m_workspace->file(u"adt.xml"_s, exampleChannel(freePort()))});
     QTRY_VERIFY(notice()->isVisible());
-    QVERIFY(notice()->text().contains(QStringLiteral("Imported ADT example")));
-    clickLink(notice(), QStringLiteral("Deploy now"));
-    QTRY_VERIFY_WITH_TIMEOUT(channel(QStringLiteral("ADT example"))->state == ChannelState::Started, 30000);
+    QVERIFY(notice()->text().contains(u"Imported ADT example"_s));
+    clickLink(notice(), u"Deploy now"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(channel(u"ADT example"_s)->state == ChannelState::Started, 30000);
 }
 
 // An edited channel was lost to an older file of it, with only a green "Imported".
 void tst_MainWindow::importingWhatIsThereAsksFirst()
 {
     Engine &engine = m_workspace->engine();
-    const QString file = m_workspace->file(QStringLiteral("adt.xml"), exampleChannel(freePort()));
+    const QString file = m_workspace->file(u"adt.xml"_s, exampleChannel(freePort()));
     m_window->openFiles({file});
-    QTRY_VERIFY(notice()->text().contains(QStringLiteral("Imported ADT example")));
+    QTRY_VERIFY(notice()->text().contains(u"Imported ADT example"_s));
     const ChannelId id = exampleChannelId();
-    const auto description = [&] { return engine.channelConfig(id)->document.value("description"); };
+    const auto description = [&] {
+        return engine.channelConfig(id)->document.value("description");
+    };
     PropertyTree document = engine.channelConfig(id)->document;
     document.set("description", "Mine");
     QVERIFY(await(engine.saveChannel(*Engine::readChannel(document))).ok());
 
-    const auto isAsked = [this] { return notice()->isVisible() && notice()->text().contains(QStringLiteral("ADT example already exists in this workspace.")); };
+    const auto isAsked = [this] {
+        return notice()->isVisible()
+            && notice()->text().contains(u"ADT example already exists in this workspace."_s);
+    };
     m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
-    QVERIFY(!notice()->text().contains(QStringLiteral("unsaved")));
-    clickLink(notice(), QStringLiteral("Cancel"));
+    QVERIFY(!notice()->text().contains(u"unsaved"_s));
+    clickLink(notice(), u"Cancel"_s);
     QVERIFY(!notice()->isVisible());
     QCOMPARE(description(), QByteArray("Mine"));
     QCOMPARE(engine.channels().size(), size_t(1));
@@ -323,40 +347,44 @@ void tst_MainWindow::importingWhatIsThereAsksFirst()
     // Its cross means no as well: what comes later asks nothing about it.
     m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
-    click(notice()->findChild<QWidget *>(QStringLiteral("messageBarClose")));
-    m_window->openFiles({m_workspace->file(QStringLiteral("other.xml"), fillTemplate(channelTemplates()[1], {QStringLiteral("Other"), freePort(), {}}))});
-    QTRY_VERIFY(channel(QStringLiteral("Other")));
+    click(notice()->findChild<QWidget *>(u"messageBarClose"_s));
+    m_window->openFiles({m_workspace->file(
+        u"other.xml"_s, fillTemplate(channelTemplates()[1], {u"Other"_s, freePort(), {}}))});
+    QTRY_VERIFY(channel(u"Other"_s));
     QVERIFY(!isAsked());
     QCOMPARE(description(), QByteArray("Mine"));
 
-    // Another notice took the question's place: who closes that one is told what becomes of the import.
+    // Another notice took the question's place: who closes that one is told what becomes of the
+    // import.
     m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
-    m_window->navigateTo({QStringLiteral("channel"), QStringLiteral("nowhere"), {}});
+    m_window->navigateTo({u"channel"_s, u"nowhere"_s, {}});
     QVERIFY(!isAsked());
-    click(notice()->findChild<QWidget *>(QStringLiteral("messageBarClose")));
+    click(notice()->findChild<QWidget *>(u"messageBarClose"_s));
     QVERIFY(notice()->isVisible());
-    QCOMPARE(notice()->text(), QStringLiteral("Nothing was imported. ADT example already exists in this workspace."));
-    click(notice()->findChild<QWidget *>(QStringLiteral("messageBarClose")));
+    QCOMPARE(notice()->text(),
+             u"Nothing was imported. ADT example already exists in this workspace."_s);
+    click(notice()->findChild<QWidget *>(u"messageBarClose"_s));
     QVERIFY(!notice()->isVisible());
     QCOMPARE(description(), QByteArray("Mine"));
 
     m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
-    clickLink(notice(), QStringLiteral("Import as copy"));
-    QTRY_VERIFY(channel(QStringLiteral("ADT example copy")));
-    QVERIFY(channel(QStringLiteral("ADT example copy"))->id != id);
+    clickLink(notice(), u"Import as copy"_s);
+    QTRY_VERIFY(channel(u"ADT example copy"_s));
+    QVERIFY(channel(u"ADT example copy"_s)->id != id);
     QCOMPARE(description(), QByteArray("Mine"));
 
-    type({QStringLiteral("channel"), id, {QStringLiteral("summary"), QStringLiteral("name")}}, "field.name", QStringLiteral("Half done"));
+    type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Half done"_s);
     const Page *page = m_window->pages()->current();
     m_window->openFiles({file});
     QTRY_VERIFY(isAsked());
-    QVERIFY2(notice()->text().contains(QStringLiteral("discards unsaved edits of Half done")), qPrintable(notice()->text()));
-    clickLink(notice(), QStringLiteral("Replace"));
+    QVERIFY2(notice()->text().contains(u"discards unsaved edits of Half done"_s),
+             qPrintable(notice()->text()));
+    clickLink(notice(), u"Replace"_s);
     QTRY_VERIFY(description() != "Mine");
     QTRY_VERIFY(!page->isModified());
-    QCOMPARE(page->title(), QStringLiteral("ADT example"));
+    QCOMPARE(page->title(), u"ADT example"_s);
 }
 
 void tst_MainWindow::copiesLeaveWhatIsSharedAlone()
@@ -365,151 +393,158 @@ void tst_MainWindow::copiesLeaveWhatIsSharedAlone()
     QVERIFY(await(engine.importXml(exampleChannel(freePort()))).ok());
     const ChannelId id = exampleChannelId();
     CodeTemplate shared;
-    shared.id = QStringLiteral("c1");
-    shared.name = QStringLiteral("route");
-    shared.code = "function route(message) {\n    router.routeMessageByChannelId('" + id.toUtf8() + "', message);\n}\n";
-    QVERIFY(await(engine.saveCodeTemplateLibraries({{QStringLiteral("l1"), QStringLiteral("Routes"), {}, 1, false, {id}, {}, {shared}}})).ok());
-    QVERIFY(await(engine.saveConfigurationMap({{QStringLiteral("target"), id, {}}})).ok());
+    shared.id = u"c1"_s;
+    shared.name = u"route"_s;
+    shared.code = "function route(message) {\n    router.routeMessageByChannelId('" + id.toUtf8()
+        + "', message);\n}\n";
+    QVERIFY(await(engine.saveCodeTemplateLibraries(
+                      {{u"l1"_s, u"Routes"_s, {}, 1, false, {id}, {}, {shared}}}))
+                .ok());
+    QVERIFY(await(engine.saveConfigurationMap({{u"target"_s, id, {}}})).ok());
     const auto backup = await(engine.exportWorkspace());
     QVERIFY(backup.ok());
-    m_window->openFiles({m_workspace->file(QStringLiteral("backup.xml"), *backup)});
-    QTRY_VERIFY(notice()->isVisible() && notice()->text().contains(QStringLiteral("already exists in this workspace")));
-    clickLink(notice(), QStringLiteral("Import as copy"));
-    QTRY_VERIFY(channel(QStringLiteral("ADT example copy")));
+    m_window->openFiles({m_workspace->file(u"backup.xml"_s, *backup)});
+    QTRY_VERIFY(notice()->isVisible()
+                && notice()->text().contains(u"already exists in this workspace"_s));
+    clickLink(notice(), u"Import as copy"_s);
+    QTRY_VERIFY(channel(u"ADT example copy"_s));
     const std::vector<CodeTemplateLibrary> libraries = engine.codeTemplateLibraries();
     QCOMPARE(libraries.size(), size_t(1));
     QCOMPARE(libraries.front().templates.front().code, shared.code);
-    QVERIFY(libraries.front().isEnabledFor(channel(QStringLiteral("ADT example copy"))->id));
+    QVERIFY(libraries.front().isEnabledFor(channel(u"ADT example copy"_s)->id));
     QCOMPARE(engine.configurationMap().front().value, id);
 }
 
 // It deployed what was saved, without a word about what was edited.
 void tst_MainWindow::deployingSavesFirst()
 {
-    const ChannelId id = deployed(QStringLiteral("Edited"));
+    const ChannelId id = deployed(u"Edited"_s);
     const int port = freePort();
-    const int revision = channel(QStringLiteral("Edited"))->revision;
-    type({QStringLiteral("channel"), id, {QStringLiteral("source"), QStringLiteral("listenerConnectorProperties/port")}},
+    const int revision = channel(u"Edited"_s)->revision;
+    type({u"channel"_s, id, {u"source"_s, u"listenerConnectorProperties/port"_s}},
          "field.properties/listenerConnectorProperties/port", QString::number(port));
     QTest::keyClick(m_window.get(), Qt::Key_F9);
-    QTRY_COMPARE_WITH_TIMEOUT(channel(QStringLiteral("Edited"))->deployedRevision, revision + 1, 30000);
-    QTRY_VERIFY(notice()->isVisible() && notice()->text().trimmed() == QStringLiteral("Edited is deployed."));
+    QTRY_COMPARE_WITH_TIMEOUT(channel(u"Edited"_s)->deployedRevision, revision + 1, 30000);
+    QTRY_VERIFY(notice()->isVisible() && notice()->text().trimmed() == u"Edited is deployed."_s);
     QVERIFY(!m_window->pages()->current()->isModified());
-    QVERIFY(channel(QStringLiteral("Edited"))->connectors.front().endpoint.endsWith(QString::number(port)));
+    QVERIFY(channel(u"Edited"_s)->connectors.front().endpoint.endsWith(QString::number(port)));
 }
 
 void tst_MainWindow::whatCantBeSavedIsNotDeployed()
 {
-    deployed(QStringLiteral("Taken"));
-    const ChannelId id = deployed(QStringLiteral("Mine"));
-    const int revision = channel(QStringLiteral("Mine"))->deployedRevision;
-    type({QStringLiteral("channel"), id, {QStringLiteral("summary"), QStringLiteral("name")}}, "field.name", QStringLiteral("Taken"));
+    deployed(u"Taken"_s);
+    const ChannelId id = deployed(u"Mine"_s);
+    const int revision = channel(u"Mine"_s)->deployedRevision;
+    type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Taken"_s);
     QTest::keyClick(m_window.get(), Qt::Key_F9);
-    QTRY_VERIFY(notice()->isVisible() && notice()->text().contains(QStringLiteral("was not deployed because it could not be saved.")));
-    QCOMPARE(channel(QStringLiteral("Mine"))->deployedRevision, revision);
+    QTRY_VERIFY(notice()->isVisible()
+                && notice()->text().contains(u"was not deployed because it could not be saved."_s));
+    QCOMPARE(channel(u"Mine"_s)->deployedRevision, revision);
     QVERIFY(m_window->pages()->current()->isModified());
 }
 
 void tst_MainWindow::lifecycleFromTheToolBar()
 {
-    deployed(QStringLiteral("Toolbar"));
+    deployed(u"Toolbar"_s);
     auto *bar = find<QToolBar>("mainToolBar");
     auto button = [&](const QString &text) -> QToolButton * {
         for (QToolButton *candidate : bar->findChildren<QToolButton *>()) {
-            if (candidate->defaultAction() && candidate->defaultAction()->text().remove(QLatin1Char('&')) == text)
+            if (candidate->defaultAction()
+                && candidate->defaultAction()->text().remove(QLatin1Char('&')) == text)
                 return candidate;
         }
         return nullptr;
     };
-    QTRY_VERIFY(button(QStringLiteral("Stop"))->isEnabled());
-    click(button(QStringLiteral("Stop")));
-    QTRY_VERIFY(channel(QStringLiteral("Toolbar"))->state == ChannelState::Stopped);
-    QTRY_VERIFY(button(QStringLiteral("Start"))->isEnabled());
-    click(button(QStringLiteral("Start")));
-    QTRY_VERIFY(channel(QStringLiteral("Toolbar"))->state == ChannelState::Started);
+    QTRY_VERIFY(button(u"Stop"_s)->isEnabled());
+    click(button(u"Stop"_s));
+    QTRY_VERIFY(channel(u"Toolbar"_s)->state == ChannelState::Stopped);
+    QTRY_VERIFY(button(u"Start"_s)->isEnabled());
+    click(button(u"Start"_s));
+    QTRY_VERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
     QTest::keyClick(m_window.get(), Qt::Key_F9, Qt::ShiftModifier);
-    QTRY_VERIFY(channel(QStringLiteral("Toolbar"))->state == ChannelState::Undeployed);
+    QTRY_VERIFY(channel(u"Toolbar"_s)->state == ChannelState::Undeployed);
     QTest::keyClick(m_window.get(), Qt::Key_F9);
-    QTRY_VERIFY(channel(QStringLiteral("Toolbar"))->state == ChannelState::Started);
+    QTRY_VERIFY(channel(u"Toolbar"_s)->state == ChannelState::Started);
 }
 
 void tst_MainWindow::removeSaysWhatIsLost()
 {
-    const ChannelId id = deployed(QStringLiteral("Doomed"));
+    const ChannelId id = deployed(u"Doomed"_s);
     QVERIFY(await(m_workspace->engine().send(id, someMessage())).ok());
-    QTest::keyClick(m_window.get(), Qt::Key_M, Qt::ControlModifier); // its messages are open meanwhile
+    QTest::keyClick(m_window.get(), Qt::Key_M,
+                    Qt::ControlModifier); // its messages are open meanwhile
     QTRY_VERIFY(m_window->findChild<MessageBrowser *>());
-    QTRY_COMPARE(channel(QStringLiteral("Doomed"))->statistics.lifetime.received, 1);
+    QTRY_COMPARE(channel(u"Doomed"_s)->statistics.lifetime.received, 1);
     QTest::qWait(0);
-    action(QStringLiteral("Remove channel…"))->trigger();
-    QTRY_VERIFY(notice()->text().contains(QStringLiteral("Remove Doomed?")));
-    clickLink(notice(), QStringLiteral("Keep channel"));
+    action(u"Remove channel…"_s)->trigger();
+    QTRY_VERIFY(notice()->text().contains(u"Remove Doomed?"_s));
+    clickLink(notice(), u"Keep channel"_s);
     QVERIFY(!notice()->isVisible());
-    QVERIFY(channel(QStringLiteral("Doomed")));
-    action(QStringLiteral("Remove channel…"))->trigger();
-    clickLink(notice(), QStringLiteral("Remove channel and messages"));
-    QTRY_VERIFY_WITH_TIMEOUT(!channel(QStringLiteral("Doomed")), 30000);
+    QVERIFY(channel(u"Doomed"_s));
+    action(u"Remove channel…"_s)->trigger();
+    clickLink(notice(), u"Remove channel and messages"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(!channel(u"Doomed"_s), 30000);
     QTRY_VERIFY(!m_window->findChild<MessageBrowser *>());
 }
 
 void tst_MainWindow::sendsTheFilesBytes()
 {
-    const ChannelId id = deployed(QStringLiteral("Bytes"));
+    const ChannelId id = deployed(u"Bytes"_s);
     QTest::keyClick(m_window.get(), Qt::Key_M, Qt::ControlModifier | Qt::ShiftModifier);
     auto *dialog = find<SendDialog>("sendDialog");
     QVERIFY(dialog);
     const QByteArray bytes = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|77|P|2.5\nPID|1\r\n";
-    dialog->setContent(bytes, QStringLiteral("odd.hl7"));
+    dialog->setContent(bytes, u"odd.hl7"_s);
     QCOMPARE(dialog->content(), bytes); // no line end is touched
     click(find<QWidget>("sendButton"));
     auto *outcome = find<MessageBar>("sendOutcome");
     QTRY_VERIFY_WITH_TIMEOUT(outcome->isVisible(), 30000);
-    QVERIFY2(outcome->text().startsWith(QStringLiteral("Message 1:")), qPrintable(outcome->text()));
+    QVERIFY2(outcome->text().startsWith(u"Message 1:"_s), qPrintable(outcome->text()));
     const Result<Message> message = await(m_workspace->engine().loadMessage(id, 1));
     QVERIFY(message.ok());
     QCOMPARE(message->connectorMessages.front().raw->data, bytes);
-    clickLink(outcome, QStringLiteral("Show message"));
+    clickLink(outcome, u"Show message"_s);
     auto *browser = m_window->findChild<MessageBrowser *>();
     QVERIFY(browser);
     QTRY_COMPARE(browser->shownMessage(), 1);
     // What is not text is sent all the same, and can't be edited by mistake.
-    dialog->setContent(QByteArray("\xFF\x00\x01", 3), QStringLiteral("picture"));
+    dialog->setContent(QByteArray("\xFF\x00\x01", 3), u"picture"_s);
     QCOMPARE(dialog->content(), QByteArray("\xFF\x00\x01", 3));
     QVERIFY(find<QPlainTextEdit>("sendText")->isReadOnly());
 }
 
 void tst_MainWindow::sendingToAnotherChannelStartsAnew()
 {
-    deployed(QStringLiteral("First"));
+    deployed(u"First"_s);
     QTest::keyClick(m_window.get(), Qt::Key_M, Qt::ControlModifier | Qt::ShiftModifier);
     auto *dialog = find<SendDialog>("sendDialog");
-    dialog->setContent("MSH|^~\\&|A|B|C|D|20260101||ADT^A01|77|P|2.5\r", QStringLiteral("a.hl7"));
+    dialog->setContent("MSH|^~\\&|A|B|C|D|20260101||ADT^A01|77|P|2.5\r", u"a.hl7"_s);
     click(find<QWidget>("sendButton"));
     QTRY_VERIFY_WITH_TIMEOUT(find<MessageBar>("sendOutcome")->isVisible(), 30000);
     find<QWidget>("sendOpen")->setFocus();
     dialog->close();
-    const ChannelId second = deployed(QStringLiteral("Second"));
-    m_window->registry()->run(QStringLiteral("channel.sendMessage"));
+    const ChannelId second = deployed(u"Second"_s);
+    m_window->registry()->run(u"channel.sendMessage"_s);
     QVERIFY(dialog->isVisible());
     QCOMPARE(find<QComboBox>("sendChannel")->currentData().toString(), second);
     QVERIFY(!find<MessageBar>("sendOutcome")->isVisible());
     auto *editor = find<QPlainTextEdit>("sendText");
     QCOMPARE(dialog->focusWidget(), editor);
-    QTest::keyClicks(editor, QStringLiteral("x"));
+    QTest::keyClicks(editor, u"x"_s);
     QCOMPARE(dialog->content(), QByteArray("x"));
 }
 
 void tst_MainWindow::sendsTextWithCarriageReturns()
 {
-    deployed(QStringLiteral("Text"));
+    deployed(u"Text"_s);
     QTest::keyClick(m_window.get(), Qt::Key_M, Qt::ControlModifier | Qt::ShiftModifier);
     auto *dialog = find<SendDialog>("sendDialog");
     QApplication::setActiveWindow(dialog); // offscreen there is no window manager to do it
     auto *editor = find<QPlainTextEdit>("sendText");
     editor->setFocus();
-    QTest::keyClicks(editor, QStringLiteral("MSH|1"));
+    QTest::keyClicks(editor, u"MSH|1"_s);
     QTest::keyClick(editor, Qt::Key_Return);
-    QTest::keyClicks(editor, QStringLiteral("PID|2"));
+    QTest::keyClicks(editor, u"PID|2"_s);
     QCOMPARE(dialog->content(), QByteArray("MSH|1\rPID|2"));
     find<QCheckBox>("sendCarriageReturns")->setChecked(false);
     QCOMPARE(dialog->content(), QByteArray("MSH|1\nPID|2"));
@@ -522,11 +557,21 @@ void tst_MainWindow::editedContentKeepsItsLineEnds_data()
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QByteArray>("edited"); // one letter in the second line
     QTest::addColumn<bool>("isCr");
-    QTest::newRow("CR") << QByteArray("MSH|1\rPID|2\rPV1|3\r") << QByteArray("MSH|1\rxPID|2\rPV1|3\r") << true;
+    QTest::newRow("CR") << QByteArray("MSH|1\rPID|2\rPV1|3\r")
+                        << QByteArray("MSH|1\rxPID|2\rPV1|3\r") << true;
     QTest::newRow("LF") << QByteArray("a\nb\nc\n") << QByteArray("a\nxb\nc\n") << false;
-    QTest::newRow("CRLF") << QByteArray("a\r\nb\r\nc\r\n") << QByteArray("a\r\nxb\r\nc\r\n") << false;
+    QTest::newRow("CRLF") << QByteArray("a\r\nb\r\nc\r\n") << QByteArray("a\r\nxb\r\nc\r\n")
+                          << false;
     QTest::newRow("mixed") << QByteArray("a\rb\r\n\nc\r") << QByteArray("a\rxb\r\n\nc\r") << false;
-    QTest::newRow("other spaces") << QByteArray("\xEF\xBB\xBF" "a\nb\xC2\xA0" "c\xE2\x80\xA8" "d") << QByteArray("\xEF\xBB\xBF" "a\nxb\xC2\xA0" "c\xE2\x80\xA8" "d") << false;
+    QTest::newRow("other spaces") << QByteArray("\xEF\xBB\xBF"
+                                                "a\nb\xC2\xA0"
+                                                "c\xE2\x80\xA8"
+                                                "d")
+                                  << QByteArray("\xEF\xBB\xBF"
+                                                "a\nxb\xC2\xA0"
+                                                "c\xE2\x80\xA8"
+                                                "d")
+                                  << false;
 }
 
 void tst_MainWindow::editedContentKeepsItsLineEnds()
@@ -536,15 +581,15 @@ void tst_MainWindow::editedContentKeepsItsLineEnds()
     QFETCH(bool, isCr);
     ChannelList channels(m_workspace->engine());
     SendDialog dialog(m_workspace->engine(), channels);
-    dialog.setContent(content, QStringLiteral("stored"));
+    dialog.setContent(content, u"stored"_s);
     QCOMPARE(dialog.content(), content);
-    auto *editor = dialog.findChild<QPlainTextEdit *>(QStringLiteral("sendText"));
+    auto *editor = dialog.findChild<QPlainTextEdit *>(u"sendText"_s);
     editor->moveCursor(QTextCursor::Start);
     QTest::keyClick(editor, Qt::Key_Down);
     QTest::keyClick(editor, Qt::Key_Home);
-    QTest::keyClicks(editor, QStringLiteral("x"));
+    QTest::keyClicks(editor, u"x"_s);
     QCOMPARE(dialog.content(), edited);
-    auto *carriageReturns = dialog.findChild<QCheckBox *>(QStringLiteral("sendCarriageReturns"));
+    auto *carriageReturns = dialog.findChild<QCheckBox *>(u"sendCarriageReturns"_s);
     QCOMPARE(carriageReturns->isChecked(), isCr);
     // A line more or less leaves the others as they are.
     QTest::keyClick(editor, Qt::Key_Home);
@@ -555,10 +600,12 @@ void tst_MainWindow::editedContentKeepsItsLineEnds()
     QVERIFY(!dialog.content().contains('\n'));
 }
 
-// The engine tells of changes a few times a second: the window may be asked for a channel before it was told of it.
+// The engine tells of changes a few times a second: the window may be asked for a channel before it
+// was told of it.
 void tst_MainWindow::aChannelMadeThisMomentCanBeOpened()
 {
-    QFuture<Result<ImportOutcome>> imported = m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {QStringLiteral("Fresh"), freePort(), {}}));
+    QFuture<Result<ImportOutcome>> imported = m_workspace->engine().importXml(
+        fillTemplate(channelTemplates()[1], {u"Fresh"_s, freePort(), {}}));
     imported.waitForFinished(); // without the loop: nothing can be told meanwhile
     QVERIFY(imported.result().ok());
     m_window->navigateTo(messagesPlace(imported.result()->channels.front()));
@@ -569,10 +616,10 @@ void tst_MainWindow::aChannelMadeThisMomentCanBeOpened()
 // From the browser through the dialog into the engine.
 void tst_MainWindow::resendsWithTheSourceMap()
 {
-    const ChannelId id = deployed(QStringLiteral("Again"));
+    const ChannelId id = deployed(u"Again"_s);
     RawMessage original;
     original.content = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|77|P|2.5\nPID|1\n";
-    original.sourceMap.insert(QStringLiteral("originalFilename"), QStringLiteral("adt77.hl7"));
+    original.sourceMap.insert(u"originalFilename"_s, u"adt77.hl7"_s);
     QVERIFY(await(m_workspace->engine().send(id, original)).ok());
     m_window->navigateTo(messagePlace(id, 1));
     auto *browser = m_window->findChild<MessageBrowser *>();
@@ -581,42 +628,43 @@ void tst_MainWindow::resendsWithTheSourceMap()
     browser->messageActions()->action(MessageActions::Command::Resend)->trigger();
     auto *dialog = find<SendDialog>("sendDialog");
     QVERIFY(dialog);
-    QVERIFY(find<QLabel>("sendWhat")->text().contains(QStringLiteral("source map")));
+    QVERIFY(find<QLabel>("sendWhat")->text().contains(u"source map"_s));
     auto *editor = find<QPlainTextEdit>("sendText");
     editor->moveCursor(QTextCursor::End);
-    QTest::keyClicks(editor, QStringLiteral("PV1|1"));
+    QTest::keyClicks(editor, u"PV1|1"_s);
     click(find<QWidget>("sendButton"));
     QTRY_VERIFY_WITH_TIMEOUT(find<MessageBar>("sendOutcome")->isVisible(), 30000);
     const Result<Message> sent = await(m_workspace->engine().loadMessage(id, 2));
     QVERIFY(sent.ok());
     const ConnectorMessage &source = sent->connectorMessages.front();
     QCOMPARE(source.raw->data, original.content + "PV1|1");
-    QCOMPARE(source.sourceMap.value(QStringLiteral("originalFilename")).toText(), QStringLiteral("adt77.hl7"));
+    QCOMPARE(source.sourceMap.value(u"originalFilename"_s).toText(), u"adt77.hl7"_s);
     // Another message has nothing of it.
     editor->selectAll();
     QTest::keyClick(editor, Qt::Key_Delete);
-    QTest::keyClicks(editor, QStringLiteral("MSH|2"));
-    QVERIFY(!find<QLabel>("sendWhat")->text().contains(QStringLiteral("source map")));
+    QTest::keyClicks(editor, u"MSH|2"_s);
+    QVERIFY(!find<QLabel>("sendWhat")->text().contains(u"source map"_s));
     // Nor has one that is pasted over it.
-    dialog->setContent("MSH|3\r", QStringLiteral("stored"), original.sourceMap);
-    QVERIFY(find<QLabel>("sendWhat")->text().contains(QStringLiteral("source map")));
-    QApplication::clipboard()->setText(QStringLiteral("MSH|4"));
+    dialog->setContent("MSH|3\r", u"stored"_s, original.sourceMap);
+    QVERIFY(find<QLabel>("sendWhat")->text().contains(u"source map"_s));
+    QApplication::clipboard()->setText(u"MSH|4"_s);
     QTest::keyClick(editor, Qt::Key_A, Qt::ControlModifier);
     QTest::keyClick(editor, Qt::Key_V, Qt::ControlModifier);
     QCOMPARE(dialog->content(), QByteArray("MSH|4"));
-    QVERIFY(!find<QLabel>("sendWhat")->text().contains(QStringLiteral("source map")));
+    QVERIFY(!find<QLabel>("sendWhat")->text().contains(u"source map"_s));
 }
 
 void tst_MainWindow::failuresStayInTheWindow()
 {
-    const ChannelId id = deployed(QStringLiteral("First"));
+    const ChannelId id = deployed(u"First"_s);
     Q_UNUSED(id)
-    const QString endpoint = channel(QStringLiteral("First"))->connectors.front().endpoint;
+    const QString endpoint = channel(u"First"_s)->connectors.front().endpoint;
     const int port = endpoint.mid(endpoint.lastIndexOf(QLatin1Char(':')) + 1).toInt();
-    m_window->openFiles({m_workspace->file(QStringLiteral("second.xml"), fillTemplate(channelTemplates()[1], {QStringLiteral("Second"), port, {}}))});
-    QTRY_VERIFY(notice()->text().contains(QStringLiteral("Imported Second")));
-    clickLink(notice(), QStringLiteral("Deploy now"));
-    QTRY_VERIFY_WITH_TIMEOUT(notice()->text().contains(QStringLiteral("Second could not be deployed")), 30000);
+    m_window->openFiles({m_workspace->file(
+        u"second.xml"_s, fillTemplate(channelTemplates()[1], {u"Second"_s, port, {}}))});
+    QTRY_VERIFY(notice()->text().contains(u"Imported Second"_s));
+    clickLink(notice(), u"Deploy now"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(notice()->text().contains(u"Second could not be deployed"_s), 30000);
     QVERIFY2(notice()->text().contains(QString::number(port)), qPrintable(notice()->text()));
     QVERIFY(!QApplication::activeModalWidget());
 }
@@ -626,8 +674,10 @@ void tst_MainWindow::errorsLeadToTheirMessages()
     auto *errors = find<QToolButton>("statusErrors");
     QVERIFY(!errors->isEnabled());
     const auto addFailing = [&](const QString &name) {
-        QString xml = QString::fromUtf8(fillTemplate(channelTemplates()[1], {name, freePort(), {}}));
-        xml.replace(QRegularExpression(QStringLiteral("<preprocessingScript>[^<]*<")), QStringLiteral("<preprocessingScript>throw 'no';<"));
+        QString xml = QString::fromUtf8(
+            fillTemplate(channelTemplates()[1], {name, freePort(), {}}));
+        xml.replace(QRegularExpression(u"<preprocessingScript>[^<]*<"_s),
+                    u"<preprocessingScript>throw 'no';<"_s);
         const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(xml.toUtf8()));
         const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
         [&] {
@@ -636,17 +686,18 @@ void tst_MainWindow::errorsLeadToTheirMessages()
         }();
         return id;
     };
-    const ChannelId id = addFailing(QStringLiteral("Fails"));
-    QTRY_COMPARE(errors->text(), QStringLiteral("1 error"));
+    const ChannelId id = addFailing(u"Fails"_s);
+    QTRY_COMPARE(errors->text(), u"1 error"_s);
     click(errors);
     auto *page = qobject_cast<MessagesPage *>(m_window->pages()->current());
     QVERIFY(page);
     QCOMPARE(page->place().subject, id);
-    QVERIFY2(page->browser()->filterText().startsWith(QStringLiteral("status:")), qPrintable(page->browser()->filterText()));
+    QVERIFY2(page->browser()->filterText().startsWith(u"status:"_s),
+             qPrintable(page->browser()->filterText()));
 
     // Of several channels one is chosen.
-    const ChannelId other = addFailing(QStringLiteral("Fails too"));
-    QTRY_COMPARE(errors->text(), QStringLiteral("2 errors"));
+    const ChannelId other = addFailing(u"Fails too"_s);
+    QTRY_COMPARE(errors->text(), u"2 errors"_s);
     click(errors);
     auto *menu = find<QMenu>("statusErrorChannels");
     QVERIFY(menu->isVisible());
@@ -662,7 +713,7 @@ void tst_MainWindow::logIsShown()
     QVERIFY(bottom->isFolded());
     QTest::keyClick(m_window.get(), Qt::Key_2, Qt::AltModifier);
     QVERIFY(!bottom->isFolded());
-    Log::warning("test", QStringLiteral("A warning for the panel."), {{"channel", QStringLiteral("c1")}});
+    Log::warning("test", u"A warning for the panel."_s, {{"channel", u"c1"_s}});
     auto *table = find<QTableView>("logTable");
     auto contains = [&](const QString &text) {
         for (int row = 0; row < table->model()->rowCount(); ++row) {
@@ -671,11 +722,11 @@ void tst_MainWindow::logIsShown()
         }
         return false;
     };
-    QTRY_VERIFY(contains(QStringLiteral("A warning for the panel.")));
-    QTest::keyClicks(find<QLineEdit>("logFilter"), QStringLiteral("nothing like it"));
+    QTRY_VERIFY(contains(u"A warning for the panel."_s));
+    QTest::keyClicks(find<QLineEdit>("logFilter"), u"nothing like it"_s);
     QCOMPARE(table->model()->rowCount(), 0);
     QTest::keyClick(find<QLineEdit>("logFilter"), Qt::Key_Escape);
-    QVERIFY(contains(QStringLiteral("A warning for the panel.")));
+    QVERIFY(contains(u"A warning for the panel."_s));
     QTest::keyClick(m_window.get(), Qt::Key_2, Qt::AltModifier);
     QVERIFY(bottom->isFolded());
 }
@@ -683,7 +734,7 @@ void tst_MainWindow::logIsShown()
 void tst_MainWindow::logFollowsFromItsOpening()
 {
     for (int i = 0; i < 200; ++i)
-        Log::info("test", QStringLiteral("Line %1 before the panel was seen.").arg(i));
+        Log::info("test", u"Line %1 before the panel was seen."_s.arg(i));
     auto *table = find<QTableView>("logTable");
     QTRY_VERIFY(table->model()->rowCount() >= 200);
     QTest::keyClick(m_window.get(), Qt::Key_2, Qt::AltModifier);
@@ -694,13 +745,14 @@ void tst_MainWindow::logFollowsFromItsOpening()
 
 void tst_MainWindow::panesByKey()
 {
-    deployed(QStringLiteral("Panes"));
+    deployed(u"Panes"_s);
     QTest::keyClick(m_window.get(), Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
     QCOMPARE(QApplication::focusWidget(), find<QWidget>("dashboardTree"));
     QTest::keyClick(m_window.get(), Qt::Key_F6);
     QVERIFY(find<QWidget>("bottom")->isAncestorOf(QApplication::focusWidget()));
     QTest::keyClick(m_window.get(), Qt::Key_F6);
-    QVERIFY(find<QWidget>("workspaceTree")->parentWidget()->isAncestorOf(QApplication::focusWidget()));
+    QVERIFY(
+        find<QWidget>("workspaceTree")->parentWidget()->isAncestorOf(QApplication::focusWidget()));
     QTest::keyClick(m_window.get(), Qt::Key_F6, Qt::ShiftModifier);
     QVERIFY(find<QWidget>("bottom")->isAncestorOf(QApplication::focusWidget()));
 }
@@ -708,7 +760,7 @@ void tst_MainWindow::panesByKey()
 void tst_MainWindow::layoutIsRemembered()
 {
     QTest::keyClick(m_window.get(), Qt::Key_2, Qt::AltModifier);
-    action(QStringLiteral("Workspace"))->trigger();
+    action(u"Workspace"_s)->trigger();
     QVERIFY(!find<QWidget>("workspaceTree")->isVisible());
     m_window->close();
     m_window = std::make_unique<MainWindow>(m_workspace->engine());
@@ -720,23 +772,28 @@ void tst_MainWindow::layoutIsRemembered()
 
 void tst_MainWindow::everythingHasAName()
 {
-    deployed(QStringLiteral("Named"));
+    deployed(u"Named"_s);
     QTest::keyClick(m_window.get(), Qt::Key_M, Qt::ControlModifier | Qt::ShiftModifier);
     QTest::keyClick(m_window.get(), Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
     QTest::keyClick(m_window.get(), Qt::Key_1, Qt::AltModifier);
     QStringList nameless;
     for (const QWidget *widget : m_window->findChildren<QWidget *>()) {
-        const bool isInteractive = qobject_cast<const QAbstractButton *>(widget) || qobject_cast<const QLineEdit *>(widget)
-            || qobject_cast<const QAbstractItemView *>(widget) || qobject_cast<const QComboBox *>(widget)
+        const bool isInteractive = qobject_cast<const QAbstractButton *>(widget)
+            || qobject_cast<const QLineEdit *>(widget)
+            || qobject_cast<const QAbstractItemView *>(widget)
+            || qobject_cast<const QComboBox *>(widget)
             || qobject_cast<const QPlainTextEdit *>(widget);
-        if (!isInteractive || widget->focusPolicy() == Qt::NoFocus || widget->objectName().startsWith(QStringLiteral("qt_")))
+        if (!isInteractive || widget->focusPolicy() == Qt::NoFocus
+            || widget->objectName().startsWith(u"qt_"_s))
             continue;
-        const QAccessibleInterface *face = QAccessible::queryAccessibleInterface(const_cast<QWidget *>(widget));
+        const QAccessibleInterface *face = QAccessible::queryAccessibleInterface(
+            const_cast<QWidget *>(widget));
         if (!face || face->text(QAccessible::Name).isEmpty())
-            nameless << QStringLiteral("%1 %2 in %3").arg(QLatin1String(widget->metaObject()->className()), widget->objectName(),
-                                                          widget->parentWidget()->objectName());
+            nameless << u"%1 %2 in %3"_s.arg(QLatin1String(widget->metaObject()->className()),
+                                             widget->objectName(),
+                                             widget->parentWidget()->objectName());
     }
-    QVERIFY2(nameless.isEmpty(), qPrintable(nameless.join(QStringLiteral("; "))));
+    QVERIFY2(nameless.isEmpty(), qPrintable(nameless.join(u"; "_s)));
 }
 
 void tst_MainWindow::lastTabLeavesAPage()
@@ -750,71 +807,81 @@ void tst_MainWindow::lastTabLeavesAPage()
 
 void tst_MainWindow::quittingAsksForWhatIsUnsaved()
 {
-    const ChannelId id = deployed(QStringLiteral("Unsaved"));
-    const int revision = channel(QStringLiteral("Unsaved"))->revision;
-    type({QStringLiteral("channel"), id, {QStringLiteral("summary"), QStringLiteral("name")}}, "field.name", QStringLiteral("Unsaved too"));
+    const ChannelId id = deployed(u"Unsaved"_s);
+    const int revision = channel(u"Unsaved"_s)->revision;
+    type({u"channel"_s, id, {u"summary"_s, u"name"_s}}, "field.name", u"Unsaved too"_s);
     Page *page = m_window->pages()->current();
     m_window->close();
     QVERIFY(m_window->isVisible());
-    QVERIFY2(notice()->text().contains(QStringLiteral("Not saved: Unsaved too")), qPrintable(notice()->text()));
-    clickLink(notice(), QStringLiteral("Cancel"));
+    QVERIFY2(notice()->text().contains(u"Not saved: Unsaved too"_s), qPrintable(notice()->text()));
+    clickLink(notice(), u"Cancel"_s);
     QVERIFY(m_window->isVisible() && page->isModified());
     m_window->close();
-    clickLink(notice(), QStringLiteral("Save all and quit"));
+    clickLink(notice(), u"Save all and quit"_s);
     QTRY_VERIFY(!m_window->isVisible());
-    QVERIFY(channel(QStringLiteral("Unsaved too"))->revision > revision);
+    QVERIFY(channel(u"Unsaved too"_s)->revision > revision);
 }
 
 void tst_MainWindow::failedSaveDoesNotQuitLater()
 {
-    m_window->navigateTo({QStringLiteral("settings"), {}, {}});
+    m_window->navigateTo({u"settings"_s, {}, {}});
     Page *page = m_window->pages()->current();
-    auto *schedule = page->findChild<QLineEdit *>(QStringLiteral("prunerSchedule"));
+    auto *schedule = page->findChild<QLineEdit *>(u"prunerSchedule"_s);
     QTRY_VERIFY(!schedule->text().isEmpty());
-    QTest::mouseClick(page->findChild<QCheckBox *>(QStringLiteral("prunerEnabled")), Qt::LeftButton, {}, {8, 8});
+    QTest::mouseClick(page->findChild<QCheckBox *>(u"prunerEnabled"_s), Qt::LeftButton, {}, {8, 8});
     schedule->selectAll();
-    QTest::keyClicks(schedule, QStringLiteral("every day"));
+    QTest::keyClicks(schedule, u"every day"_s);
     m_window->close();
-    clickLink(notice(), QStringLiteral("Save all and quit"));
-    QTRY_VERIFY(page->findChild<QWidget *>(QStringLiteral("prunerProblem"))->isVisible());
+    clickLink(notice(), u"Save all and quit"_s);
+    QTRY_VERIFY(page->findChild<QWidget *>(u"prunerProblem"_s)->isVisible());
     QVERIFY(m_window->isVisible() && page->isModified());
     schedule->selectAll();
-    QTest::keyClicks(schedule, QStringLiteral("0 0 3 * * ?"));
+    QTest::keyClicks(schedule, u"0 0 3 * * ?"_s);
     QTest::keyClick(m_window.get(), Qt::Key_S, Qt::ControlModifier);
     QTRY_VERIFY(!page->isModified());
     QVERIFY(m_window->isVisible());
 }
 
-// "Discard and open the workspace", where that can't be opened: the edits are still there, asked for and kept for a crash.
+// "Discard and open the workspace", where that can't be opened: the edits are still there, asked
+// for and kept for a crash.
 void tst_MainWindow::discardedEditsOutliveAFailedOpening()
 {
-    const ChannelId id = deployed(QStringLiteral("Stays"));
+    const ChannelId id = deployed(u"Stays"_s);
     {
         ChannelDocuments crashed(m_workspace->engine());
         const auto document = crashed.open(id);
-        QVERIFY(document->edit(QStringLiteral("Describe"), [](PropertyTree &tree) { tree.set("description", "Half a sentence"); }).ok());
+        QVERIFY(document
+                    ->edit(u"Describe"_s,
+                           [](PropertyTree &tree) { tree.set("description", "Half a sentence"); })
+                    .ok());
         crashed.writeRecoveryCopies();
     }
     m_window = std::make_unique<MainWindow>(m_workspace->engine());
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-    clickLink(find<MessageBar>("recovery"), QStringLiteral("Recover"));
-    const auto copies = [this] { return ChannelDocuments(m_workspace->engine()).recoveries().size(); };
+    clickLink(find<MessageBar>("recovery"), u"Recover"_s);
+    const auto copies = [this] {
+        return ChannelDocuments(m_workspace->engine()).recoveries().size();
+    };
     QCOMPARE(m_window->pages()->modifiedPages().size(), 1);
-    QSignalSpy asked(m_window.get(), &MainWindow::rebuildRequested); // as another workspace does, without a dialog of files
-    m_window->registry()->run(QStringLiteral("view.scale.150"));
-    clickLink(notice(), QStringLiteral("Discard and go on"));
+    QSignalSpy asked(
+        m_window.get(),
+        &MainWindow::rebuildRequested); // as another workspace does, without a dialog of files
+    m_window->registry()->run(u"view.scale.150"_s);
+    clickLink(notice(), u"Discard and go on"_s);
     QCOMPARE(asked.size(), 1);
     QCoreApplication::processEvents();
     QCOMPARE(copies(), 1U);
     m_window->close();
     QVERIFY(m_window->isVisible());
-    QVERIFY2(notice()->text().contains(QStringLiteral("Not saved: Stays")), qPrintable(notice()->text()));
+    QVERIFY2(notice()->text().contains(u"Not saved: Stays"_s), qPrintable(notice()->text()));
     // Where the window goes, they go with it.
-    connect(m_window.get(), &MainWindow::rebuildRequested, this, [this] { m_window.reset(); }, Qt::QueuedConnection);
-    m_window->registry()->run(QStringLiteral("view.scale.200"));
-    clickLink(notice(), QStringLiteral("Discard and go on"));
+    connect(
+        m_window.get(), &MainWindow::rebuildRequested, this, [this] { m_window.reset(); },
+        Qt::QueuedConnection);
+    m_window->registry()->run(u"view.scale.200"_s);
+    clickLink(notice(), u"Discard and go on"_s);
     QTRY_VERIFY(!m_window);
     QCOMPARE(copies(), 0U);
 }
@@ -822,9 +889,9 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
 // Its commands go one by one, at a time when the tabs have gone.
 void tst_MainWindow::stepsBehindAnotherPageGoWithTheWindow()
 {
-    m_window->navigateTo({QStringLiteral("steps"), deployed(QStringLiteral("Behind")), {}});
+    m_window->navigateTo({u"steps"_s, deployed(u"Behind"_s), {}});
     const QPointer<Page> steps = m_window->pages()->current();
-    QCOMPARE(steps->place().page, QStringLiteral("steps"));
+    QCOMPARE(steps->place().page, u"steps"_s);
     QTest::keyClick(m_window.get(), Qt::Key_D, Qt::ControlModifier | Qt::AltModifier);
     QVERIFY(m_window->pages()->current() != steps);
     m_window.reset();
@@ -834,18 +901,21 @@ void tst_MainWindow::stepsBehindAnotherPageGoWithTheWindow()
 void tst_MainWindow::unsavedEditsAreOffered_data()
 {
     QTest::addColumn<QString>("answer");
-    QTest::newRow("recover") << QStringLiteral("Recover");
-    QTest::newRow("discard") << QStringLiteral("Discard");
+    QTest::newRow("recover") << u"Recover"_s;
+    QTest::newRow("discard") << u"Discard"_s;
 }
 
 void tst_MainWindow::unsavedEditsAreOffered()
 {
     QFETCH(QString, answer);
-    const ChannelId id = deployed(QStringLiteral("Kept"));
+    const ChannelId id = deployed(u"Kept"_s);
     {
         ChannelDocuments crashed(m_workspace->engine());
         const auto document = crashed.open(id);
-        QVERIFY(document->edit(QStringLiteral("Describe"), [](PropertyTree &tree) { tree.set("description", "Half a sentence"); }).ok());
+        QVERIFY(document
+                    ->edit(u"Describe"_s,
+                           [](PropertyTree &tree) { tree.set("description", "Half a sentence"); })
+                    .ok());
         crashed.writeRecoveryCopies();
     }
     m_window = std::make_unique<MainWindow>(m_workspace->engine());
@@ -853,7 +923,7 @@ void tst_MainWindow::unsavedEditsAreOffered()
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     auto *bar = find<MessageBar>("recovery");
-    QVERIFY2(bar->text().startsWith(QStringLiteral("Unsaved edits of Kept from ")), qPrintable(bar->text()));
+    QVERIFY2(bar->text().startsWith(u"Unsaved edits of Kept from "_s), qPrintable(bar->text()));
     clickLink(bar, answer);
     QVERIFY(!bar->isVisible());
     const Page *page = m_window->pages()->current();
@@ -863,7 +933,7 @@ void tst_MainWindow::unsavedEditsAreOffered()
     if (isRecovered) {
         // Closed without saving they are not offered again.
         QTest::keyClick(m_window.get(), Qt::Key_W, Qt::ControlModifier);
-        clickLink(m_window->pages()->findChild<MessageBar *>(QStringLiteral("pageQuestion")), QStringLiteral("Discard"));
+        clickLink(m_window->pages()->findChild<MessageBar *>(u"pageQuestion"_s), u"Discard"_s);
     }
     QVERIFY(ChannelDocuments(m_workspace->engine()).recoveries().empty());
 }

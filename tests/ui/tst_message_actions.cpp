@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What one does with messages in the browser, by clicks and keys on a real engine: reprocess, edit and resend, export, import,
-// delete; saved searches; filters from menus.
-#include "tests/support/test_main.h"
+// What one does with messages in the browser, by clicks and keys on a real engine: reprocess, edit
+// and resend, export, import, delete; saved searches; filters from menus.
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
+#include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
-#include "ui/messages/viewer/attachments_page.h"
-#include "ui/messages/viewer/content_pane.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
-#include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/filter/saved_searches.h"
+#include "ui/messages/viewer/attachments_page.h"
+#include "ui/messages/viewer/content_pane.h"
+#include "ui/messages/viewer/message_details.h"
+#include "ui/messages/viewer/message_panes.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 
@@ -38,8 +39,8 @@ namespace tst_message_actions {
 
 using namespace millrace;
 using namespace millrace::ui;
-using test::adt;
-using test::adtChannel;
+using ui::test::adt;
+using ui::test::adtChannel;
 
 namespace {
 
@@ -98,7 +99,11 @@ private:
     void open();
     void type(const QString &text);
     void select(const std::vector<int> &rows);
-    template<typename T> T *find(const char *name) const { return m_browser->findChild<T *>(QLatin1String(name)); }
+    template<typename T>
+    T *find(const char *name) const
+    {
+        return m_browser->findChild<T *>(QLatin1String(name));
+    }
     void click(const char *name);
     void clickLink(const QString &text);
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers);
@@ -116,16 +121,16 @@ private:
 
 void tst_MessageActions::initTestCase()
 {
-    QCoreApplication::setOrganizationName(QStringLiteral("millrace-test"));
-    QCoreApplication::setApplicationName(QStringLiteral("tst_message_actions"));
-    test::useTheme();
+    QCoreApplication::setOrganizationName(u"millrace-test"_s);
+    QCoreApplication::setApplicationName(u"tst_message_actions"_s);
+    ui::test::useTheme();
 }
 
 void tst_MessageActions::init()
 {
     QSettings().clear();
     m_folder = std::make_unique<QTemporaryDir>();
-    auto engine = Engine::open({.dataDir = m_folder->filePath(QStringLiteral("data"))});
+    auto engine = Engine::open({.dataDir = m_folder->filePath(u"data"_s)});
     QVERIFY2(engine, engine ? "" : qPrintable(engine.error().message));
     m_engine = std::move(*engine);
     const auto imported = m_engine->importXml(adtChannel(m_folder->path())).result();
@@ -175,7 +180,8 @@ void tst_MessageActions::select(const std::vector<int> &rows)
     table->setFocus();
     for (size_t i = 0; i < rows.size(); ++i) {
         const QRect cell = table->visualRect(model()->index(rows[i], 0));
-        QTest::mouseClick(table->viewport(), Qt::LeftButton, i == 0 ? Qt::NoModifier : Qt::ControlModifier,
+        QTest::mouseClick(table->viewport(), Qt::LeftButton,
+                          i == 0 ? Qt::NoModifier : Qt::ControlModifier,
                           QPoint(cell.right() - 5, cell.center().y()));
     }
     QCOMPARE(table->selectedMessages().size(), rows.size());
@@ -203,7 +209,8 @@ void tst_MessageActions::clickLink(const QString &text)
 
 void tst_MessageActions::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
 {
-    QTest::keyClick(QApplication::focusWidget() ? QApplication::focusWidget() : m_browser.get(), key, modifiers);
+    QTest::keyClick(QApplication::focusWidget() ? QApplication::focusWidget() : m_browser.get(),
+                    key, modifiers);
 }
 
 void tst_MessageActions::reprocessesAsNewMessages()
@@ -214,24 +221,25 @@ void tst_MessageActions::reprocessesAsNewMessages()
     select({0, 1});
     press(Qt::Key_R, Qt::ControlModifier);
     QTRY_VERIFY(m_browser->messageActions()->panel()->isVisible());
-    QCOMPARE(find<QRadioButton>("which0")->text(), QStringLiteral("The 2 selected messages"));
+    QCOMPARE(find<QRadioButton>("which0")->text(), u"The 2 selected messages"_s);
     QVERIFY(find<QRadioButton>("which0")->isChecked());
-    QCOMPARE(startText(), QStringLiteral("Reprocess 2 messages"));
-    test::keepScreen(*m_browser, QStringLiteral("messages-reprocess"));
-    QVERIFY2(meaning().contains(QStringLiteral("originals are not changed")), qPrintable(meaning()));
+    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
+    ui::test::keepScreen(*m_browser, u"messages-reprocess"_s);
+    QVERIFY2(meaning().contains(u"originals are not changed"_s), qPrintable(meaning()));
     click("destination2");
-    QVERIFY2(!meaning().contains(QStringLiteral("to nothing")), qPrintable(meaning()));
+    QVERIFY2(!meaning().contains(u"to nothing"_s), qPrintable(meaning()));
     find<QPushButton>("jobStart")->setFocus();
     press(Qt::Key_Space, {});
     QVERIFY(m_browser->messageActions()->panel()->isHidden());
-    QTRY_COMPARE(barText().trimmed(), QStringLiteral("2 messages reprocessed."));
+    QTRY_COMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
     QTRY_COMPARE(model()->rowCount(), 5);
     const Message again = *m_engine->loadMessage(m_channel, 5).result();
     QVERIFY(again.originalId.has_value());
-    QCOMPARE(again.connectorMessages.size(), 2u); // the source and the one destination that was left ticked
-    test::keepScreen(*m_browser, QStringLiteral("messages-reprocessed"));
-    clickLink(QStringLiteral("Show new messages"));
-    QCOMPARE(m_browser->filterText(), QStringLiteral("original:2..3 id:4.."));
+    QCOMPARE(again.connectorMessages.size(),
+             2u); // the source and the one destination that was left ticked
+    ui::test::keepScreen(*m_browser, u"messages-reprocessed"_s);
+    clickLink(u"Show new messages"_s);
+    QCOMPARE(m_browser->filterText(), u"original:2..3 id:4.."_s);
     QTRY_COMPARE(model()->rowCount(), 2);
 }
 
@@ -249,7 +257,7 @@ void tst_MessageActions::newOnesAreThoseOfThisRun()
     press(Qt::Key_R, Qt::ControlModifier);
     QTRY_VERIFY(m_browser->messageActions()->panel()->isVisible());
     click("jobStart");
-    clickLink(QStringLiteral("Show new messages"));
+    clickLink(u"Show new messages"_s);
     QTRY_COMPARE(model()->rowCount(), 2);
     QCOMPARE(model()->idAt(0), MessageId(8));
     QCOMPARE(model()->idAt(1), MessageId(7));
@@ -262,13 +270,13 @@ void tst_MessageActions::reprocessesInPlace()
     QTRY_COMPARE(model()->rowCount(), 2);
     select({0});
     click("reprocess");
-    QCOMPARE(find<QRadioButton>("which0")->text(), QStringLiteral("Message 2"));
+    QCOMPARE(find<QRadioButton>("which0")->text(), u"Message 2"_s);
     click("how1");
-    QVERIFY(meaning().contains(QStringLiteral("permanently replaced")));
+    QVERIFY(meaning().contains(u"permanently replaced"_s));
     click("which1");
-    QCOMPARE(startText(), QStringLiteral("Reprocess all messages"));
+    QCOMPARE(startText(), u"Reprocess all messages"_s);
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), QStringLiteral("2 messages reprocessed."));
+    QTRY_COMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
     QTest::qWait(0);
     QCOMPARE(model()->rowCount(), 2);
     QCOMPARE(m_engine->loadMessage(m_channel, 3).result().error().code, ErrorCode::NotFound);
@@ -278,8 +286,10 @@ void tst_MessageActions::reprocessesInPlace()
     Timestamp end = 0;
     for (const ConnectorMessage &message : again->connectorMessages)
         end = std::max({end, message.sendDate, message.responseDate});
-    const QString took = QStringLiteral("%1\u202fms").arg(end - again->connectorMessages.front().receivedDate);
-    QTRY_COMPARE(model()->index(0, model()->columnOf(MessageTableModel::Column::Time)).data().toString(), took);
+    const QString took = u"%1\u202fms"_s.arg(end - again->connectorMessages.front().receivedDate);
+    QTRY_COMPARE(
+        model()->index(0, model()->columnOf(MessageTableModel::Column::Time)).data().toString(),
+        took);
 }
 
 void tst_MessageActions::reprocessNeedsTheChannel()
@@ -290,16 +300,16 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     QTRY_COMPARE(model()->rowCount(), 1);
     select({0});
     press(Qt::Key_R, Qt::ControlModifier);
-    QVERIFY2(meaning().contains(QStringLiteral("deploy it first")), qPrintable(meaning()));
+    QVERIFY2(meaning().contains(u"deploy it first"_s), qPrintable(meaning()));
     click("jobStart");
     QTRY_COMPARE(m_browser->messageActions()->bar()->kind(), MessageBar::Kind::Error);
-    test::keepScreen(*m_browser, QStringLiteral("messages-failed"));
-    clickLink(QStringLiteral("Deploy the channel"));
-    QTRY_VERIFY(barText().startsWith(QStringLiteral("The channel is deployed.")));
-    clickLink(QStringLiteral("Reprocess…"));
-    QVERIFY(!meaning().contains(QStringLiteral("deploy it first")));
+    ui::test::keepScreen(*m_browser, u"messages-failed"_s);
+    clickLink(u"Deploy the channel"_s);
+    QTRY_VERIFY(barText().startsWith(u"The channel is deployed."_s));
+    clickLink(u"Reprocess…"_s);
+    QVERIFY(!meaning().contains(u"deploy it first"_s));
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), QStringLiteral("1 message reprocessed."));
+    QTRY_COMPARE(barText().trimmed(), u"1 message reprocessed."_s);
 }
 
 void tst_MessageActions::escapeAndDisabledDestinations()
@@ -312,7 +322,7 @@ void tst_MessageActions::escapeAndDisabledDestinations()
     click("destination1");
     click("destination2");
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
-    QVERIFY(meaning().contains(QStringLiteral("Select at least one")));
+    QVERIFY(meaning().contains(u"Select at least one"_s));
     find<QRadioButton>("how0")->setFocus();
     press(Qt::Key_Escape, {});
     QVERIFY(m_browser->messageActions()->panel()->isHidden());
@@ -332,9 +342,10 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     press(Qt::Key_R, Qt::ControlModifier);
     click("which1"); // all of them
     click("jobStart");
-    QTRY_VERIFY2(barText().contains(QRegularExpression(QStringLiteral("Reprocessing… \\d+ %"))), qPrintable(barText()));
-    clickLink(QStringLiteral("Cancel"));
-    QTRY_VERIFY2(barText().startsWith(QStringLiteral("Canceled.")), qPrintable(barText()));
+    QTRY_VERIFY2(barText().contains(QRegularExpression(u"Reprocessing… \\d+ %"_s)),
+                 qPrintable(barText()));
+    clickLink(u"Cancel"_s);
+    QTRY_VERIFY2(barText().startsWith(u"Canceled."_s), qPrintable(barText()));
     const size_t stored = m_engine->messageIds(m_channel, 0, 1000).result()->size();
     QVERIFY2(stored > 20 && stored < 40, qPrintable(QString::number(stored)));
 }
@@ -347,33 +358,33 @@ void tst_MessageActions::exportsAndImportsWholeMessages()
     select({0});
     press(Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
     click("which1");
-    const QString path = m_folder->filePath(QStringLiteral("all.messages"));
+    const QString path = m_folder->filePath(u"all.messages"_s);
     find<QLineEdit>("jobPath")->clear();
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
     QTest::keyClicks(find<QLineEdit>("jobPath"), m_folder->path());
-    QVERIFY2(meaning().contains(QStringLiteral("a file is needed")), qPrintable(meaning()));
+    QVERIFY2(meaning().contains(u"a file is needed"_s), qPrintable(meaning()));
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
     find<QLineEdit>("jobPath")->clear();
     QTest::keyClicks(find<QLineEdit>("jobPath"), path);
     QTest::keyClick(find<QLineEdit>("jobPath"), Qt::Key_Return);
-    QTRY_VERIFY2(barText().startsWith(QStringLiteral("3 messages exported to")), qPrintable(barText()));
+    QTRY_VERIFY2(barText().startsWith(u"3 messages exported to"_s), qPrintable(barText()));
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll().count('\n'), 3);
 
     press(Qt::Key_Delete, Qt::ControlModifier);
     click("which1");
-    QVERIFY2(meaning().contains(QStringLiteral("stopped and restarted")), qPrintable(meaning()));
+    QVERIFY2(meaning().contains(u"stopped and restarted"_s), qPrintable(meaning()));
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), QStringLiteral("All messages of the channel were deleted."));
+    QTRY_COMPARE(barText().trimmed(), u"All messages of the channel were deleted."_s);
     QTRY_COMPARE(model()->rowCount(), 0);
 
     m_browser->messageActions()->action(MessageActions::Command::Import)->trigger();
     QTest::keyClicks(find<QLineEdit>("jobPath"), path);
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), QStringLiteral("3 messages imported."));
+    QTRY_COMPARE(barText().trimmed(), u"3 messages imported."_s);
     QTRY_COMPARE(model()->rowCount(), 3);
-    type(QStringLiteral("import:2"));
+    type(u"import:2"_s);
     QTRY_COMPARE(model()->rowCount(), 1);
 }
 
@@ -387,25 +398,26 @@ void tst_MessageActions::exportsOneContentByteForByte()
     // A row that is not needed leaves no gap before the path.
     const auto gap = [this](const char *above, const char *below) {
         const QWidget *first = find<QWidget>(above);
-        return find<QWidget>(below)->mapTo(m_browser.get(), QPoint()).y() - first->mapTo(m_browser.get(), QPoint(0, first->height())).y();
+        return find<QWidget>(below)->mapTo(m_browser.get(), QPoint()).y()
+            - first->mapTo(m_browser.get(), QPoint(0, first->height())).y();
     };
     QTRY_VERIFY(gap("which0", "how0") > 0);
     QVERIFY(gap("how0", "jobPath") < 2 * gap("which0", "how0"));
     click("how1");
-    const QString folder = m_folder->filePath(QStringLiteral("raws"));
-    QFile taken(m_folder->filePath(QStringLiteral("taken")));
+    const QString folder = m_folder->filePath(u"raws"_s);
+    QFile taken(m_folder->filePath(u"taken"_s));
     QVERIFY(taken.open(QIODevice::WriteOnly));
     find<QLineEdit>("jobPath")->setText(taken.fileName());
-    QVERIFY2(meaning().contains(QStringLiteral("a folder is needed")), qPrintable(meaning()));
+    QVERIFY2(meaning().contains(u"a folder is needed"_s), qPrintable(meaning()));
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
     find<QLineEdit>("jobPath")->setText(folder);
     QVERIFY(find<QLineEdit>("jobFileName")->isVisible());
-    test::keepScreen(*m_browser, QStringLiteral("messages-export"));
-    find<QLineEdit>("jobFileName")->setText(QStringLiteral("m${messageId}.hl7"));
+    ui::test::keepScreen(*m_browser, u"messages-export"_s);
+    find<QLineEdit>("jobFileName")->setText(u"m${messageId}.hl7"_s);
     click("jobStart");
-    QTRY_VERIFY2(barText().startsWith(QStringLiteral("2 messages exported")), qPrintable(barText()));
+    QTRY_VERIFY2(barText().startsWith(u"2 messages exported"_s), qPrintable(barText()));
     for (const int number : {1, 2}) {
-        QFile file(folder + QStringLiteral("/m%1.hl7").arg(number));
+        QFile file(folder + u"/m%1.hl7"_s.arg(number));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll(), adt(number));
     }
@@ -420,10 +432,10 @@ void tst_MessageActions::deletesWhatIsSelected()
     press(Qt::Key_Delete, Qt::ControlModifier);
     QVERIFY(m_browser->messageActions()->panel()->isVisible());
     QVERIFY(!find<QPushButton>("jobStart")->hasFocus()); // Enter alone deletes nothing
-    QCOMPARE(startText(), QStringLiteral("Delete 2 messages"));
-    test::keepScreen(*m_browser, QStringLiteral("messages-delete"));
+    QCOMPARE(startText(), u"Delete 2 messages"_s);
+    ui::test::keepScreen(*m_browser, u"messages-delete"_s);
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), QStringLiteral("2 messages deleted."));
+    QTRY_COMPARE(barText().trimmed(), u"2 messages deleted."_s);
     QTRY_COMPARE(model()->rowCount(), 2);
     QCOMPARE(model()->idAt(0), MessageId(4));
     QCOMPARE(model()->idAt(1), MessageId(1));
@@ -434,15 +446,16 @@ void tst_MessageActions::deletesAllThatMatch()
     send(1, 5);
     open();
     QTRY_COMPARE(model()->rowCount(), 5);
-    type(QStringLiteral("raw:FAM3"));
+    type(u"raw:FAM3"_s);
     QTRY_COMPARE(model()->rowCount(), 1);
     QTRY_VERIFY(!model()->isLoading());
     m_browser->table()->setFocus();
     press(Qt::Key_Delete, Qt::ControlModifier);
     click("which1");
-    QVERIFY2(find<QRadioButton>("which1")->text().contains(QStringLiteral("raw:FAM3 (1)")), qPrintable(find<QRadioButton>("which1")->text()));
+    QVERIFY2(find<QRadioButton>("which1")->text().contains(u"raw:FAM3 (1)"_s),
+             qPrintable(find<QRadioButton>("which1")->text()));
     click("jobStart");
-    QTRY_COMPARE(barText().trimmed(), QStringLiteral("1 message deleted."));
+    QTRY_COMPARE(barText().trimmed(), u"1 message deleted."_s);
     QTest::keyClick(find<QLineEdit>("filterLine"), Qt::Key_Escape);
     QTRY_COMPARE(model()->rowCount(), 4);
     QVERIFY(!model()->indexOf(3).isValid());
@@ -478,24 +491,26 @@ void tst_MessageActions::filtersByCells()
     open();
     QTRY_COMPARE(model()->rowCount(), 4);
     auto *line = find<QLineEdit>("filterLine");
-    QTest::keyClicks(line, QStringLiteral("status:X after:today raw~\"OBX\\|5\""));
-    test::keepScreen(*m_browser, QStringLiteral("messages-wrong-filter"));
+    QTest::keyClicks(line, u"status:X after:today raw~\"OBX\\|5\""_s);
+    ui::test::keepScreen(*m_browser, u"messages-wrong-filter"_s);
     line->clear();
     line->setFocus();
     QTest::keyClick(line, Qt::Key_Down);
     QTRY_VERIFY(QApplication::activePopupWidget());
-    test::keepScreen(*QApplication::activePopupWidget(), QStringLiteral("messages-completion"));
+    ui::test::keepScreen(*QApplication::activePopupWidget(), u"messages-completion"_s);
     QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
     QTRY_COMPARE(model()->rowCount(), 4);
     QString offered;
-    inNextMenu(named(QStringLiteral("From 3 on")), &offered);
+    inNextMenu(named(u"From 3 on"_s), &offered);
     openTableMenu(MessageTableModel::Column::Id, 1);
-    QCOMPARE(m_browser->filterText(), QStringLiteral("id:3.."));
+    QCOMPARE(m_browser->filterText(), u"id:3.."_s);
     QTRY_COMPARE(model()->rowCount(), 2);
-    QVERIFY2(offered.contains(QStringLiteral("Reprocess")) && offered.contains(QStringLiteral("Up to 3")), qPrintable(offered));
-    inNextMenu(named(QStringLiteral("Only on that day")));
+    QVERIFY2(offered.contains(u"Reprocess"_s) && offered.contains(u"Up to 3"_s),
+             qPrintable(offered));
+    inNextMenu(named(u"Only on that day"_s));
     openTableMenu(MessageTableModel::Column::Received, 0);
-    QVERIFY2(m_browser->filterText().startsWith(QStringLiteral("id:3.. on:20")), qPrintable(m_browser->filterText()));
+    QVERIFY2(m_browser->filterText().startsWith(u"id:3.. on:20"_s),
+             qPrintable(m_browser->filterText()));
     QTRY_COMPARE(model()->rowCount(), 2);
     // A connector's row: its status there, and the opposite.
     m_browser->table()->expand(model()->index(0, 0));
@@ -503,11 +518,11 @@ void tst_MessageActions::filtersByCells()
     const QModelIndex connector = model()->index(1, 0, model()->index(0, 0));
     QVERIFY(connector.isValid());
     table->setCurrentIndex(connector);
-    inNextMenu(named(QStringLiteral("Exclude Sent")));
+    inNextMenu(named(u"Exclude Sent"_s));
     const QPoint at = table->visualRect(connector).center();
     QContextMenuEvent event(QContextMenuEvent::Keyboard, at, table->viewport()->mapToGlobal(at));
     QApplication::sendEvent(table->viewport(), &event);
-    QVERIFY2(m_browser->filterText().endsWith(QStringLiteral("-status:S")), qPrintable(m_browser->filterText()));
+    QVERIFY2(m_browser->filterText().endsWith(u"-status:S"_s), qPrintable(m_browser->filterText()));
     QTRY_COMPARE(model()->rowCount(), 0);
 }
 
@@ -517,12 +532,14 @@ void tst_MessageActions::filtersByFields()
     open();
     QTRY_COMPARE(m_browser->shownMessage(), MessageId(3));
     ContentPane *pane = m_browser->panes()->pane(1);
-    QTRY_VERIFY(pane->text()->toPlainText().contains(QStringLiteral("FAM3")));
-    const int at = int(pane->text()->toPlainText().indexOf(QStringLiteral("FAM3")));
+    QTRY_VERIFY(pane->text()->toPlainText().contains(u"FAM3"_s));
+    const int at = int(pane->text()->toPlainText().indexOf(u"FAM3"_s));
     pane->text()->showRange(at + 1, at + 1);
-    inNextMenu([](const QAction *action) { return action->objectName() == QLatin1String("filterByValue"); });
+    inNextMenu([](const QAction *action) {
+        return action->objectName() == QLatin1String("filterByValue");
+    });
     Q_EMIT pane->text()->customContextMenuRequested({1, 1});
-    QCOMPARE(m_browser->filterText(), QStringLiteral("raw:FAM3"));
+    QCOMPARE(m_browser->filterText(), u"raw:FAM3"_s);
     QTRY_COMPARE(model()->rowCount(), 1);
 }
 
@@ -534,20 +551,22 @@ void tst_MessageActions::savesSearches()
     auto *menu = find<QMenu>("savedMenu");
     Q_EMIT menu->aboutToShow();
     QVERIFY(!find<QAction>("saveThisSearch")->isEnabled()); // nothing to save
-    type(QStringLiteral("raw:FAM2"));
+    type(u"raw:FAM2"_s);
     QTRY_COMPARE(model()->rowCount(), 1);
     Q_EMIT menu->aboutToShow();
-    QApplication::setActiveWindow(m_browser.get()); // offscreen, the hidden list of choices stays the active one
+    QApplication::setActiveWindow(
+        m_browser.get()); // offscreen, the hidden list of choices stays the active one
     find<QAction>("saveThisSearch")->trigger();
     auto *name = find<QLineEdit>("searchName");
     QVERIFY(name->isVisible());
     QTRY_VERIFY(name->hasFocus());
-    QCOMPARE(name->text(), QStringLiteral("raw:FAM2"));
-    QTest::keyClicks(name, QStringLiteral("The second"));
-    test::keepScreen(*m_browser, QStringLiteral("messages-save-search"));
+    QCOMPARE(name->text(), u"raw:FAM2"_s);
+    QTest::keyClicks(name, u"The second"_s);
+    ui::test::keepScreen(*m_browser, u"messages-save-search"_s);
     QTest::keyClick(name, Qt::Key_Return);
     QVERIFY(!name->isVisible());
-    QCOMPARE(savedSearches(m_channel), (std::vector<SavedSearch>{{QStringLiteral("The second"), QStringLiteral("raw:FAM2")}}));
+    QCOMPARE(savedSearches(m_channel),
+             (std::vector<SavedSearch>{{u"The second"_s, u"raw:FAM2"_s}}));
     QTest::keyClick(find<QLineEdit>("filterLine"), Qt::Key_Escape);
     QTRY_COMPARE(model()->rowCount(), 3);
     Q_EMIT menu->aboutToShow();
@@ -555,7 +574,7 @@ void tst_MessageActions::savesSearches()
         if (action->text() == QLatin1String("The second"))
             action->trigger();
     }
-    QCOMPARE(m_browser->filterText(), QStringLiteral("raw:FAM2"));
+    QCOMPARE(m_browser->filterText(), u"raw:FAM2"_s);
     QTRY_COMPARE(model()->rowCount(), 1);
 }
 
@@ -563,9 +582,10 @@ void tst_MessageActions::nothingToDoWithoutMessages()
 {
     open();
     QTRY_VERIFY(!model()->isLoading());
-    test::keepScreen(*m_browser, QStringLiteral("messages-empty"));
+    ui::test::keepScreen(*m_browser, u"messages-empty"_s);
     using Command = MessageActions::Command;
-    for (const Command command : {Command::Reprocess, Command::Resend, Command::Export, Command::Delete})
+    for (const Command command :
+         {Command::Reprocess, Command::Resend, Command::Export, Command::Delete})
         QVERIFY(!m_browser->messageActions()->action(command)->isEnabled());
     QVERIFY(m_browser->messageActions()->action(Command::Import)->isEnabled());
     QVERIFY(!find<QPushButton>("reprocess")->isEnabled());

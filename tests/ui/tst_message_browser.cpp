@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Message Browser on a real engine: a channel runs, messages are sent through it, and they are read with clicks
-// and keys.
-#include "tests/support/test_main.h"
+// The Message Browser on a real engine: a channel runs, messages are sent through it, and they are
+// read with clicks and keys.
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
+#include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/messages/viewer/content_pane.h"
+#include "ui/core/channel_list.h"
 #include "ui/messages/browser/message_browser.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/core/channel_list.h"
+#include "ui/messages/viewer/content_pane.h"
+#include "ui/messages/viewer/message_panes.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 
@@ -32,9 +33,9 @@ namespace tst_message_browser {
 
 using namespace millrace;
 using namespace millrace::ui;
-using test::adt;
-using test::adtChannel;
-using test::await;
+using ui::test::adt;
+using ui::test::adtChannel;
+using ui::test::await;
 
 class tst_MessageBrowser : public QObject
 {
@@ -62,7 +63,7 @@ private Q_SLOTS:
 
 private:
     void send(int first, int last);
-    QLineEdit *line() const { return m_browser->findChild<QLineEdit *>(QStringLiteral("filterLine")); }
+    QLineEdit *line() const { return m_browser->findChild<QLineEdit *>(u"filterLine"_s); }
     MessageTableModel *model() const { return m_browser->table()->messages(); }
     void type(const QString &text);
     void open();
@@ -75,15 +76,15 @@ private:
 
 void tst_MessageBrowser::initTestCase()
 {
-    QCoreApplication::setOrganizationName(QStringLiteral("millrace-test"));
-    QCoreApplication::setApplicationName(QStringLiteral("tst_message_browser"));
+    QCoreApplication::setOrganizationName(u"millrace-test"_s);
+    QCoreApplication::setApplicationName(u"tst_message_browser"_s);
 }
 
 void tst_MessageBrowser::init()
 {
     QSettings().clear();
     m_folder = std::make_unique<QTemporaryDir>();
-    auto engine = Engine::open({.dataDir = m_folder->filePath(QStringLiteral("data"))});
+    auto engine = Engine::open({.dataDir = m_folder->filePath(u"data"_s)});
     QVERIFY2(engine, engine ? "" : qPrintable(engine.error().message));
     m_engine = std::move(*engine);
     const auto imported = m_engine->importXml(adtChannel(m_folder->path())).result();
@@ -129,10 +130,10 @@ void tst_MessageBrowser::type(const QString &text)
 void tst_MessageBrowser::emptyChannelSaysSo()
 {
     open();
-    auto *text = m_browser->findChild<QLabel *>(QStringLiteral("emptyText"));
+    auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
     QTRY_VERIFY(text->isVisible());
-    QVERIFY(text->text().startsWith(QStringLiteral("No messages yet")));
-    QVERIFY(!m_browser->findChild<QAbstractButton *>(QStringLiteral("emptyAction"))->isVisible());
+    QVERIFY(text->text().startsWith(u"No messages yet"_s));
+    QVERIFY(!m_browser->findChild<QAbstractButton *>(u"emptyAction"_s)->isVisible());
 }
 
 void tst_MessageBrowser::newMessagesAppearAndCanBeRead()
@@ -143,23 +144,26 @@ void tst_MessageBrowser::newMessagesAppearAndCanBeRead()
     QTRY_VERIFY(m_browser->table()->isVisible());
     const QModelIndex row = model()->indexOf(model()->idAt(4));
     m_browser->table()->scrollTo(row);
-    QTest::mouseClick(m_browser->table()->viewport(), Qt::LeftButton, {}, m_browser->table()->visualRect(row).center());
+    QTest::mouseClick(m_browser->table()->viewport(), Qt::LeftButton, {},
+                      m_browser->table()->visualRect(row).center());
     const MessageId id = model()->idAt(4);
     QTRY_COMPARE(m_browser->shownMessage(), id);
-    const QString family = QStringLiteral("FAM%1").arg(30 - 4);
-    const auto shown = [&](int pane) { return m_browser->panes()->pane(pane)->text()->toPlainText(); };
+    const QString family = u"FAM%1"_s.arg(30 - 4);
+    const auto shown = [&](int pane) {
+        return m_browser->panes()->pane(pane)->text()->toPlainText();
+    };
     QTRY_VERIFY(shown(1).contains(family));
     QVERIFY(shown(2).contains(
-        QStringLiteral("<PID.5.1>%1_X</PID.5.1>").arg(family))); // the channel's transformer appends _X
-    QVERIFY(shown(3).contains(QStringLiteral("|%1_X^GIVEN").arg(family)));
-    QVERIFY(shown(4).contains(QStringLiteral("|%1_X^GIVEN").arg(family))); // Sent to the file
+        u"<PID.5.1>%1_X</PID.5.1>"_s.arg(family))); // the channel's transformer appends _X
+    QVERIFY(shown(3).contains(u"|%1_X^GIVEN"_s.arg(family)));
+    QVERIFY(shown(4).contains(u"|%1_X^GIVEN"_s.arg(family))); // Sent to the file
     QCOMPARE(m_browser->panes()->pane(4)->stage(), (StageKey{1, ContentType::Sent}));
     QCOMPARE(m_browser->panes()->pane(5)->notice(),
-             QStringLiteral("The response is empty.")); // a file answers nothing
+             u"The response is empty."_s); // a file answers nothing
     // The next row by key.
     m_browser->table()->setFocus();
     QTest::keyClick(m_browser->table(), Qt::Key_Down);
-    QTRY_VERIFY(shown(1).contains(QStringLiteral("FAM25")));
+    QTRY_VERIFY(shown(1).contains(u"FAM25"_s));
     // More come while one reads: the row stays.
     const MessageId reading = m_browser->shownMessage();
     send(31, 33);
@@ -173,13 +177,13 @@ void tst_MessageBrowser::liveOff()
     send(1, 2);
     open();
     QTRY_COMPARE(model()->rowCount(), 2);
-    QTest::mouseClick(m_browser->findChild<QToolButton *>(QStringLiteral("liveButton")), Qt::LeftButton);
+    QTest::mouseClick(m_browser->findChild<QToolButton *>(u"liveButton"_s), Qt::LeftButton);
     send(3, 5);
     QTRY_COMPARE(model()->waitingCount(), 3);
     QCOMPARE(model()->rowCount(), 2);
     LinkButton *show = nullptr;
     for (LinkButton *link : m_browser->findChildren<LinkButton *>()) {
-        if (link->isVisible() && link->text() == QStringLiteral("Show"))
+        if (link->isVisible() && link->text() == u"Show"_s)
             show = link;
     }
     QVERIFY(show);
@@ -193,19 +197,20 @@ void tst_MessageBrowser::filters()
     send(1, 12);
     open();
     QTRY_COMPARE(model()->rowCount(), 12);
-    type(QStringLiteral("FAM7"));
+    type(u"FAM7"_s);
     QTRY_COMPARE(model()->rowCount(), 1);
     QVERIFY(!model()->isLoading());
-    type(QStringLiteral("status:E"));
-    auto *text = m_browser->findChild<QLabel *>(QStringLiteral("emptyText"));
+    type(u"status:E"_s);
+    auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
     QTRY_VERIFY(text->isVisible());
-    QVERIFY2(text->text().contains(QStringLiteral("status:E")), qPrintable(text->text()));
-    QCOMPARE(m_browser->shownMessage(), MessageId(0)); // nothing stands in the panes that is not in the table
-    QTest::mouseClick(m_browser->findChild<QAbstractButton *>(QStringLiteral("emptyAction")), Qt::LeftButton);
+    QVERIFY2(text->text().contains(u"status:E"_s), qPrintable(text->text()));
+    QCOMPARE(m_browser->shownMessage(),
+             MessageId(0)); // nothing stands in the panes that is not in the table
+    QTest::mouseClick(m_browser->findChild<QAbstractButton *>(u"emptyAction"_s), Qt::LeftButton);
     QTRY_COMPARE(model()->rowCount(), 12);
     QTRY_COMPARE(m_browser->shownMessage(), MessageId(12));
     QVERIFY(line()->text().isEmpty());
-    type(QStringLiteral("id:3..5"));
+    type(u"id:3..5"_s);
     QTRY_COMPARE(model()->rowCount(), 3);
     QTest::keyClick(line(), Qt::Key_Escape);
     QTRY_COMPARE(model()->rowCount(), 12);
@@ -216,23 +221,23 @@ void tst_MessageBrowser::whatASearchFindsIsMarked()
     send(1, 12);
     open();
     QTRY_COMPARE(model()->rowCount(), 12);
-    auto *label = m_browser->findChild<QLabel *>(QStringLiteral("hits"));
-    m_browser->setFilterText(QStringLiteral("raw~\"^pid.*fam7\""));
+    auto *label = m_browser->findChild<QLabel *>(u"hits"_s);
+    m_browser->setFilterText(u"raw~\"^pid.*fam7\""_s);
     QTRY_COMPARE(model()->rowCount(), 1);
-    QTRY_COMPARE(label->text(), QStringLiteral("1 hit"));
+    QTRY_COMPARE(label->text(), u"1 hit"_s);
     const ContentText *text = m_browser->panes()->pane(1)->text();
     QTRY_COMPARE(text->hits().size(), 1u);
     m_browser->table()->setFocus();
     QTest::keyClick(m_browser->table(), Qt::Key_F3);
-    QCOMPARE(text->textCursor().selectedText(), QStringLiteral("PID|1||1007||FAM7"));
-    QCOMPARE(label->text(), QStringLiteral("Hit 1 of 1"));
+    QCOMPARE(text->textCursor().selectedText(), u"PID|1||1007||FAM7"_s);
+    QCOMPARE(label->text(), u"Hit 1 of 1"_s);
     QVERIFY(m_browser->table()->hasFocus()); // one goes on through the rows
-    type(QStringLiteral("given"));
+    type(u"given"_s);
     QTRY_COMPARE(model()->rowCount(), 12);
-    QTRY_VERIFY(label->text().endsWith(QStringLiteral("hits")));
+    QTRY_VERIFY(label->text().endsWith(u"hits"_s));
     QTest::keyClick(line(), Qt::Key_F3, Qt::ShiftModifier);
-    QVERIFY2(label->text().startsWith(QStringLiteral("Hit ")), qPrintable(label->text()));
-    type(QStringLiteral("status:S"));
+    QVERIFY2(label->text().startsWith(u"Hit "_s), qPrintable(label->text()));
+    type(u"status:S"_s);
     QTRY_VERIFY(!label->isVisible());
 }
 
@@ -241,13 +246,13 @@ void tst_MessageBrowser::wrongFilterExplainsItself()
     send(1, 1);
     open();
     QTRY_COMPARE(model()->rowCount(), 1);
-    type(QStringLiteral("status:X"));
-    auto *problem = m_browser->findChild<QLabel *>(QStringLiteral("filterProblem"));
+    type(u"status:X"_s);
+    auto *problem = m_browser->findChild<QLabel *>(u"filterProblem"_s);
     QVERIFY(problem->isVisible());
-    QVERIFY(problem->text().contains(QStringLiteral("not a status")));
+    QVERIFY(problem->text().contains(u"not a status"_s));
     QVERIFY(line()->property("invalid").toBool());
     QCOMPARE(model()->rowCount(), 1); // the last valid result stays
-    type(QStringLiteral("status:S"));
+    type(u"status:S"_s);
     QVERIFY(!problem->isVisible());
     QTRY_COMPARE(model()->rowCount(), 1);
 }
@@ -258,7 +263,7 @@ void tst_MessageBrowser::filterFromOutside()
     open();
     QTRY_COMPARE(model()->rowCount(), 3);
     m_browser->setFilter({MessageStatus::Error, MessageStatus::Queued}, 2);
-    QCOMPARE(m_browser->filterText(), QStringLiteral("status:E,Q connector:\"to nothing\""));
+    QCOMPARE(m_browser->filterText(), u"status:E,Q connector:\"to nothing\""_s);
     QCOMPARE(m_browser->panes()->destination(), 2);
     QTRY_COMPARE(model()->rowCount(), 0);
     m_browser->setFilter({MessageStatus::Sent}, std::nullopt);
@@ -275,23 +280,25 @@ void tst_MessageBrowser::showsAMessageByItsNumber()
     m_browser->showMessage(2);
     QTRY_COMPARE(m_browser->shownMessage(), MessageId(2));
     QTRY_COMPARE(m_browser->table()->currentMessage(), MessageId(2));
-    QTRY_VERIFY(m_browser->panes()->pane(1)->text()->toPlainText().contains(QStringLiteral("FAM2")));
-    type(QStringLiteral("id:4"));
+    QTRY_VERIFY(m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM2"_s));
+    type(u"id:4"_s);
     QTRY_COMPARE(model()->rowCount(), 1);
     m_browser->showMessage(3);
     QTRY_COMPARE(m_browser->table()->currentMessage(), MessageId(3));
     m_browser->showMessage(99);
-    QTRY_VERIFY(m_browser->panes()->pane(1)->notice().contains(QStringLiteral("99")));
+    QTRY_VERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
 }
 
 void tst_MessageBrowser::messageBeyondTheFirstPageStaysShown()
 {
     send(1, 201);
     open();
-    m_browser->showMessage(1); // at once: the first page, which does not hold it, is still on its way
+    m_browser->showMessage(
+        1); // at once: the first page, which does not hold it, is still on its way
     QTRY_COMPARE(m_browser->table()->currentMessage(), MessageId(1));
-    // By its number; or, where the table was not laid out yet, by the next page, which a view without rows asks for at once.
-    QVERIFY(m_browser->filterText() == QStringLiteral("id:1") || model()->rowCount() == 201);
+    // By its number; or, where the table was not laid out yet, by the next page, which a view
+    // without rows asks for at once.
+    QVERIFY(m_browser->filterText() == u"id:1"_s || model()->rowCount() == 201);
     QTRY_COMPARE(m_browser->shownMessage(), MessageId(1));
     QSignalSpy looked(m_engine.get(), &Engine::messagesChanged);
     send(202, 202);
@@ -308,8 +315,8 @@ void tst_MessageBrowser::lateAnswerIsNotShown()
     open();
     QTRY_COMPARE(m_browser->shownMessage(), MessageId(2));
     m_browser->showMessage(1); // is asked for …
-    m_browser->setFilterText(QStringLiteral("status:E")); // … and is not among what is found
-    auto *text = m_browser->findChild<QLabel *>(QStringLiteral("emptyText"));
+    m_browser->setFilterText(u"status:E"_s); // … and is not among what is found
+    auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
     QTRY_VERIFY(text->isVisible());
     QVERIFY(await(m_engine->loadMessage(m_channel, 1)).ok()); // behind the browser's own
     QCoreApplication::processEvents();
@@ -323,10 +330,11 @@ void tst_MessageBrowser::filterRunBeforeTheMessageArrived()
     send(1, 2);
     m_browser = std::make_unique<MessageBrowser>(*m_engine, m_channel);
     bool isRun = false;
-    connect(model(), &MessageTableModel::pageLoaded, m_browser.get(), [this, &isRun] { // after the browser, which has asked for the message
-        if (!std::exchange(isRun, true))
-            m_browser->setFilterText(QStringLiteral("id:2"));
-    });
+    connect(model(), &MessageTableModel::pageLoaded, m_browser.get(),
+            [this, &isRun] { // after the browser, which has asked for the message
+                if (!std::exchange(isRun, true))
+                    m_browser->setFilterText(u"id:2"_s);
+            });
     m_browser->show();
     QTRY_VERIFY(isRun);
     QTRY_COMPARE(model()->rowCount(), 1);
@@ -340,10 +348,10 @@ void tst_MessageBrowser::channelListLeavesWhatIsAskedFor()
     QTRY_COMPARE(m_browser->shownMessage(), MessageId(2));
     m_browser->showMessage(99);
     Q_EMIT m_engine->channelListChanged();
-    QTRY_VERIFY(m_browser->panes()->pane(1)->notice().contains(QStringLiteral("99")));
+    QTRY_VERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
     QVERIFY(await(m_engine->loadMessage(m_channel, 2)).ok());
     QCoreApplication::processEvents();
-    QVERIFY(m_browser->panes()->pane(1)->notice().contains(QStringLiteral("99")));
+    QVERIFY(m_browser->panes()->pane(1)->notice().contains(u"99"_s));
 }
 
 void tst_MessageBrowser::errorLeadsToItsScript()
@@ -354,9 +362,9 @@ void tst_MessageBrowser::errorLeadsToItsScript()
     xml.replace("return;</postprocessingScript>", "fail();</postprocessingScript>");
     QVERIFY(await(m_engine->importXml(xml)).ok());
     CodeTemplateLibrary library;
-    library.id = QStringLiteral("l1");
-    library.name = QStringLiteral("Dates");
-    library.templates = {{QStringLiteral("toIso"), "function toIso() {}", {}, QStringLiteral("t1")}};
+    library.id = u"l1"_s;
+    library.name = u"Dates"_s;
+    library.templates = {{u"toIso"_s, "function toIso() {}", {}, u"t1"_s}};
     QVERIFY(await(m_engine->saveCodeTemplateLibraries({library})).ok());
     ChannelList channels(*m_engine);
     MessagesPage page(*m_engine, channels, m_channel);
@@ -366,12 +374,15 @@ void tst_MessageBrowser::errorLeadsToItsScript()
         return opened.last()[0].value<NavigationTarget>().toString();
     };
     using enum ErrorPlace::Script;
-    QCOMPARE(place({0, Transformer, 0, {}, 3}), QStringLiteral("steps/%1/0/transformer/4/3").arg(m_channel)); // by sequence number
-    QCOMPARE(place({0, Transformer, 1, {}, 3}), QStringLiteral("/")); // was removed meanwhile
-    QCOMPARE(place({0, Postprocessor, -1, {}, 2}), QStringLiteral("channel/%1/scripts/postprocessor/2").arg(m_channel));
-    QCOMPARE(place({0, Preprocessor, -1, {}, 2}), QStringLiteral("globalScripts//preprocessor/2")); // the channel has none
-    QCOMPARE(place({0, CodeTemplate, -1, QStringLiteral("Dates / toIso"), 9}), QStringLiteral("codeTemplates//t1/9"));
-    QCOMPARE(place({0, CodeTemplate, -1, QStringLiteral("Dates / other"), 9}), QStringLiteral("/"));
+    QCOMPARE(place({0, Transformer, 0, {}, 3}),
+             u"steps/%1/0/transformer/4/3"_s.arg(m_channel)); // by sequence number
+    QCOMPARE(place({0, Transformer, 1, {}, 3}), u"/"_s); // was removed meanwhile
+    QCOMPARE(place({0, Postprocessor, -1, {}, 2}),
+             u"channel/%1/scripts/postprocessor/2"_s.arg(m_channel));
+    QCOMPARE(place({0, Preprocessor, -1, {}, 2}),
+             u"globalScripts//preprocessor/2"_s); // the channel has none
+    QCOMPARE(place({0, CodeTemplate, -1, u"Dates / toIso"_s, 9}), u"codeTemplates//t1/9"_s);
+    QCOMPARE(place({0, CodeTemplate, -1, u"Dates / other"_s, 9}), u"/"_s);
 }
 
 // ER7 as the XML that scripts see, and back as it would go out; masked as all copies are.
@@ -387,7 +398,8 @@ void tst_MessageBrowser::copiesInTheOtherForm()
         QTimer::singleShot(0, qApp, [&name] {
             auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
             QVERIFY(menu);
-            auto *action = menu->findChild<QMenu *>(QStringLiteral("copyAs"))->findChild<QAction *>(QStringLiteral("copyOtherForm"));
+            auto *action =
+                menu->findChild<QMenu *>(u"copyAs"_s)->findChild<QAction *>(u"copyOtherForm"_s);
             menu->close();
             if (action) {
                 name = action->text();
@@ -398,37 +410,45 @@ void tst_MessageBrowser::copiesInTheOtherForm()
         return name;
     };
     const auto clipboard = [] { return QApplication::clipboard()->text(); };
-    const auto contents = [this](int number) { return QString::fromUtf8(m_browser->panes()->pane(number)->bytes()); };
-    QTRY_VERIFY(contents(1).contains(QStringLiteral("FAM1")) && contents(2).contains(QStringLiteral("FAM1")));
-    QCOMPARE(copy(1), QStringLiteral("XML"));
-    QVERIFY2(clipboard().contains(QStringLiteral("<HL7Message>")) && clipboard().contains(QStringLiteral("<PID.5.1>FAM1</PID.5.1>")), qPrintable(clipboard()));
-    QCOMPARE(copy(2), QStringLiteral("HL7 v2"));
-    const ConnectorMessage &source = *findConnector(*m_browser->panes()->message(), sourceMetaDataId);
+    const auto contents = [this](int number) {
+        return QString::fromUtf8(m_browser->panes()->pane(number)->bytes());
+    };
+    QTRY_VERIFY(contents(1).contains(u"FAM1"_s) && contents(2).contains(u"FAM1"_s));
+    QCOMPARE(copy(1), u"XML"_s);
+    QVERIFY2(clipboard().contains(u"<HL7Message>"_s)
+                 && clipboard().contains(u"<PID.5.1>FAM1</PID.5.1>"_s),
+             qPrintable(clipboard()));
+    QCOMPARE(copy(2), u"HL7 v2"_s);
+    const ConnectorMessage &source = *findConnector(*m_browser->panes()->message(),
+                                                    sourceMetaDataId);
     QCOMPARE(clipboard().toUtf8(), source.encoded->data); // as the engine made it
 
     // Under the mask neither tells who it is.
     m_browser->panes()->tools()->setOn(PaneTools::Toggle::Mask, true);
-    QTRY_VERIFY(!m_browser->panes()->pane(1)->text()->toPlainText().contains(QStringLiteral("FAM1")));
+    QTRY_VERIFY(!m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM1"_s));
     for (int number : {1, 2}) {
         QVERIFY(!copy(number).isEmpty());
-        QVERIFY2(!clipboard().contains(QStringLiteral("FAM1")) && clipboard().contains(QStringLiteral("ADT")), qPrintable(clipboard()));
+        QVERIFY2(!clipboard().contains(u"FAM1"_s) && clipboard().contains(u"ADT"_s),
+                 qPrintable(clipboard()));
     }
     m_browser->panes()->tools()->setOn(PaneTools::Toggle::Mask, false);
-    QTRY_VERIFY(m_browser->panes()->pane(1)->text()->toPlainText().contains(QStringLiteral("FAM1")));
+    QTRY_VERIFY(m_browser->panes()->pane(1)->text()->toPlainText().contains(u"FAM1"_s));
 
     // What was no such XML says so in its pane.
-    QApplication::clipboard()->setText(QStringLiteral("before"));
+    QApplication::clipboard()->setText(u"before"_s);
     Message broken = *m_browser->panes()->message();
     for (ConnectorMessage &connector : broken.connectorMessages) {
         if (connector.isSource())
             connector.transformed->data = "<HL7Message><MSH>";
     }
     m_browser->panes()->setMessage(broken);
-    QCOMPARE(copy(2), QStringLiteral("HL7 v2"));
-    QCOMPARE(clipboard(), QStringLiteral("before"));
+    QCOMPARE(copy(2), u"HL7 v2"_s);
+    QCOMPARE(clipboard(), u"before"_s);
     auto *bar = m_browser->panes()->pane(2)->findChild<MessageBar *>();
     QVERIFY(bar->isVisible());
-    QVERIFY2(bar->text().startsWith(QStringLiteral("The content can't be copied as HL7 v2. ")) && bar->text().size() > 35, qPrintable(bar->text()));
+    QVERIFY2(bar->text().startsWith(u"The content can't be copied as HL7 v2. "_s)
+                 && bar->text().size() > 35,
+             qPrintable(bar->text()));
 }
 
 void tst_MessageBrowser::channelThatIsRemoved()

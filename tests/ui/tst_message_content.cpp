@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What panes show, as values: display texts, field places, colours, Sent properties, reasons for what is not there.
+// What panes show, as values: display texts, field places, colours, Sent properties, reasons for
+// what is not there.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/messages/viewer/code_spans.h"
 #include "ui/messages/viewer/content_search.h"
@@ -13,8 +15,6 @@
 #include <QTest>
 
 namespace tst_message_content {
-
-Q_DECLARE_METATYPE(std::vector<millrace::ContentCondition>)
 
 using namespace millrace;
 using namespace millrace::ui;
@@ -33,7 +33,7 @@ DisplayText plain(const QByteArray &data, TextKind kind)
 QString valueOf(const FieldMap &map, const DisplayText &text, const FieldPath &path)
 {
     const FieldRange *place = map.find(path);
-    return place ? text.text.mid(place->start, place->end - place->start) : QStringLiteral("<none>");
+    return place ? text.text.mid(place->start, place->end - place->start) : u"<none>"_s;
 }
 
 } // namespace
@@ -84,7 +84,8 @@ void tst_MessageContent::kinds_data()
     QTest::newRow("xml after blank") << QByteArray("\r\n <a/>") << "RAW" << int(TextKind::Xml);
     QTest::newRow("json") << QByteArray("{\"a\":1}") << "RAW" << int(TextKind::Json);
     QTest::newRow("json list") << QByteArray("[1]") << "JSON" << int(TextKind::Json);
-    QTest::newRow("a bracket is no json") << QByteArray("[1] note") << "RAW" << int(TextKind::Plain);
+    QTest::newRow("a bracket is no json")
+        << QByteArray("[1] note") << "RAW" << int(TextKind::Plain);
     QTest::newRow("empty") << QByteArray() << "" << int(TextKind::Plain);
 }
 
@@ -110,19 +111,20 @@ void tst_MessageContent::readableText()
 void tst_MessageContent::lineEnds()
 {
     const DisplayText text = plain("a\rb\nc\r\nd", TextKind::Hl7);
-    QCOMPARE(text.text, QStringLiteral("a\nb\nc\nd"));
+    QCOMPARE(text.text, u"a\nb\nc\nd"_s);
     QCOMPARE(text.ends, (std::vector{LineEnd::Cr, LineEnd::Lf, LineEnd::CrLf, LineEnd::None}));
 }
 
 void tst_MessageContent::longLinesAreBrokenForDrawingOnly()
 {
-    const DisplayText text = plain("OBX|1|ED|X||" + QByteArray(10000, 'A') + "^Z\rNTE|1", TextKind::Hl7);
+    const DisplayText text = plain("OBX|1|ED|X||" + QByteArray(10000, 'A') + "^Z\rNTE|1",
+                                   TextKind::Hl7);
     QCOMPARE(std::count(text.ends.begin(), text.ends.end(), LineEnd::Broken), 2);
     const FieldMap map(text, TextKind::Hl7);
-    const FieldRange *place = map.find({QStringLiteral("OBX"), 1, 5, 1, 2, 1});
+    const FieldRange *place = map.find({u"OBX"_s, 1, 5, 1, 2, 1});
     QVERIFY(place);
-    QCOMPARE(text.text.mid(place->start, place->end - place->start), QStringLiteral("Z"));
-    QVERIFY(map.find({QStringLiteral("NTE"), 1, 1, 1, 1, 1}));
+    QCOMPARE(text.text.mid(place->start, place->end - place->start), u"Z"_s);
+    QVERIFY(map.find({u"NTE"_s, 1, 1, 1, 1, 1}));
 }
 
 void tst_MessageContent::indentsXml_data()
@@ -155,64 +157,70 @@ void tst_MessageContent::indentsXml()
 
 void tst_MessageContent::indentsJson()
 {
-    QCOMPARE(indentJson(QStringLiteral("{\"b\":[1,2],\"a\":{\"x\":\"{,}\\\"\",\"e\":[]},\"n\":null}")),
-             QStringLiteral("{\n  \"b\": [\n    1,\n    2\n  ],\n  \"a\": {\n    \"x\": \"{,}\\\"\",\n    \"e\": "
-                            "[]\n  },\n  \"n\": null\n}"));
-    QCOMPARE(indentJson(QStringLiteral("[\"cut")), QStringLiteral("[\n  \"cut"));
+    QCOMPARE(indentJson(u"{\"b\":[1,2],\"a\":{\"x\":\"{,}\\\"\",\"e\":[]},\"n\":null}"_s),
+             u"{\n  \"b\": [\n    1,\n    2\n  ],\n  \"a\": {\n    \"x\": \"{,}\\\"\",\n    \"e\": "
+             "[]\n  },\n  \"n\": null\n}"_s);
+    QCOMPARE(indentJson(u"[\"cut"_s), u"[\n  \"cut"_s);
 }
 
 void tst_MessageContent::hl7Fields()
 {
     const DisplayText text = plain(adt, TextKind::Hl7);
     const FieldMap map(text, TextKind::Hl7);
-    const auto value = [&](const char *segment, int occurrence, int field, int repetition = 1, int component = 1,
-                           int sub = 1) {
-        return valueOf(map, text, {QString::fromLatin1(segment), occurrence, field, repetition, component, sub});
+    const auto value = [&](const char *segment, int occurrence, int field, int repetition = 1,
+                           int component = 1, int sub = 1) {
+        return valueOf(
+            map, text,
+            {QString::fromLatin1(segment), occurrence, field, repetition, component, sub});
     };
-    QCOMPARE(value("MSH", 1, 1), QStringLiteral("|"));
-    QCOMPARE(value("MSH", 1, 2), QStringLiteral("^~\\&"));
-    QCOMPARE(value("MSH", 1, 3), QStringLiteral("SEND"));
-    QCOMPARE(value("MSH", 1, 9, 1, 2), QStringLiteral("A01"));
-    QCOMPARE(value("PID", 1, 3), QStringLiteral("100"));
-    QCOMPARE(value("PID", 1, 3, 1, 4, 2), QStringLiteral("1.2"));
-    QCOMPARE(value("PID", 1, 3, 2, 4), QStringLiteral("GOV"));
+    QCOMPARE(value("MSH", 1, 1), u"|"_s);
+    QCOMPARE(value("MSH", 1, 2), u"^~\\&"_s);
+    QCOMPARE(value("MSH", 1, 3), u"SEND"_s);
+    QCOMPARE(value("MSH", 1, 9, 1, 2), u"A01"_s);
+    QCOMPARE(value("PID", 1, 3), u"100"_s);
+    QCOMPARE(value("PID", 1, 3, 1, 4, 2), u"1.2"_s);
+    QCOMPARE(value("PID", 1, 3, 2, 4), u"GOV"_s);
     QCOMPARE(value("PID", 1, 2), QString());
-    QCOMPARE(value("PID", 1, 7), QStringLiteral("19700101"));
-    QCOMPARE(value("PID", 1, 8), QStringLiteral("<none>"));
-    QCOMPARE(value("OBX", 2, 5), QStringLiteral("172"));
-    QCOMPARE(map.find({QStringLiteral("PID"), 1, 5, 1, 1, 1})->name(), QStringLiteral("PID-5.1"));
-    QCOMPARE(map.find({QStringLiteral("PID"), 1, 7, 1, 1, 1})->name(), QStringLiteral("PID-7"));
-    QCOMPARE(map.find({QStringLiteral("PID"), 1, 3, 1, 4, 2})->name(), QStringLiteral("PID-3.4.2"));
-    QCOMPARE(map.find({QStringLiteral("PID"), 1, 3, 2, 4, 1})->name(), QStringLiteral("PID-3[2].4"));
-    QCOMPARE(map.find({QStringLiteral("OBX"), 2, 5, 1, 1, 1})->name(), QStringLiteral("OBX[2]-5"));
+    QCOMPARE(value("PID", 1, 7), u"19700101"_s);
+    QCOMPARE(value("PID", 1, 8), u"<none>"_s);
+    QCOMPARE(value("OBX", 2, 5), u"172"_s);
+    QCOMPARE(map.find({u"PID"_s, 1, 5, 1, 1, 1})->name(), u"PID-5.1"_s);
+    QCOMPARE(map.find({u"PID"_s, 1, 7, 1, 1, 1})->name(), u"PID-7"_s);
+    QCOMPARE(map.find({u"PID"_s, 1, 3, 1, 4, 2})->name(), u"PID-3.4.2"_s);
+    QCOMPARE(map.find({u"PID"_s, 1, 3, 2, 4, 1})->name(), u"PID-3[2].4"_s);
+    QCOMPARE(map.find({u"OBX"_s, 2, 5, 1, 1, 1})->name(), u"OBX[2]-5"_s);
 }
 
 void tst_MessageContent::xmlFieldsAreTheSame()
 {
     const QByteArray xml =
-        "<HL7Message><MSH><MSH.1>|</MSH.1><MSH.2>^~\\&amp;</MSH.2><MSH.9><MSH.9.1>ADT</MSH.9.1><MSH.9.2>A01</"
+        "<HL7Message><MSH><MSH.1>|</MSH.1><MSH.2>^~\\&amp;</MSH.2><MSH.9><MSH.9.1>ADT</"
+        "MSH.9.1><MSH.9.2>A01</"
         "MSH.9.2></MSH.9></MSH>"
-        "<PID><PID.2/><PID.3><PID.3.1>100</PID.3.1><PID.3.4><PID.3.4.1>HOSP</PID.3.4.1><PID.3.4.2>1.2</PID.3.4.2></"
+        "<PID><PID.2/><PID.3><PID.3.1>100</PID.3.1><PID.3.4><PID.3.4.1>HOSP</"
+        "PID.3.4.1><PID.3.4.2>1.2</PID.3.4.2></"
         "PID.3.4></PID.3>"
         "<PID.3><PID.3.1>200</PID.3.1></PID.3></PID><OBX><OBX.5><OBX.5.1>70</OBX.5.1></OBX.5></OBX>"
         "<OBX><OBX.5><OBX.5.1>172</OBX.5.1></OBX.5></OBX></HL7Message>";
     for (const Indent indent : {Indent::Off, Indent::On}) {
         const DisplayText text = displayText(xml, TextKind::Xml, indent);
         const FieldMap map(text, TextKind::Xml);
-        const auto value = [&](const char *segment, int occurrence, int field, int repetition = 1, int component = 1,
-                               int sub = 1) {
-            return valueOf(map, text, {QString::fromLatin1(segment), occurrence, field, repetition, component, sub});
+        const auto value = [&](const char *segment, int occurrence, int field, int repetition = 1,
+                               int component = 1, int sub = 1) {
+            return valueOf(
+                map, text,
+                {QString::fromLatin1(segment), occurrence, field, repetition, component, sub});
         };
-        QCOMPARE(value("MSH", 1, 9, 1, 2), QStringLiteral("A01"));
+        QCOMPARE(value("MSH", 1, 9, 1, 2), u"A01"_s);
         QCOMPARE(value("PID", 1, 2), QString());
-        QCOMPARE(value("PID", 1, 3, 1, 4, 2), QStringLiteral("1.2"));
-        QCOMPARE(value("PID", 1, 3, 2), QStringLiteral("200"));
-        QCOMPARE(value("OBX", 2, 5), QStringLiteral("172"));
-        QCOMPARE(value("OBX", 3, 5), QStringLiteral("<none>"));
+        QCOMPARE(value("PID", 1, 3, 1, 4, 2), u"1.2"_s);
+        QCOMPARE(value("PID", 1, 3, 2), u"200"_s);
+        QCOMPARE(value("OBX", 2, 5), u"172"_s);
+        QCOMPARE(value("OBX", 3, 5), u"<none>"_s);
         // The caret in a tag is in its field.
         const int tag = int(text.text.indexOf(QLatin1String("<OBX.5.1>172"))) + 2;
         QVERIFY(map.at(tag));
-        QCOMPARE(map.at(tag)->name(), QStringLiteral("OBX[2]-5.1"));
+        QCOMPARE(map.at(tag)->name(), u"OBX[2]-5.1"_s);
     }
 }
 
@@ -220,9 +228,9 @@ void tst_MessageContent::otherDelimiters()
 {
     const DisplayText text = plain("MSH$%*!@$SEND\rPID$1$$A%B*C@D", TextKind::Hl7);
     const FieldMap map(text, TextKind::Hl7);
-    QCOMPARE(valueOf(map, text, {QStringLiteral("MSH"), 1, 3, 1, 1, 1}), QStringLiteral("SEND"));
-    QCOMPARE(valueOf(map, text, {QStringLiteral("PID"), 1, 3, 1, 2, 1}), QStringLiteral("B"));
-    QCOMPARE(valueOf(map, text, {QStringLiteral("PID"), 1, 3, 2, 1, 2}), QStringLiteral("D"));
+    QCOMPARE(valueOf(map, text, {u"MSH"_s, 1, 3, 1, 1, 1}), u"SEND"_s);
+    QCOMPARE(valueOf(map, text, {u"PID"_s, 1, 3, 1, 2, 1}), u"B"_s);
+    QCOMPARE(valueOf(map, text, {u"PID"_s, 1, 3, 2, 1, 2}), u"D"_s);
 }
 
 void tst_MessageContent::fieldUnderTheCaret()
@@ -232,7 +240,7 @@ void tst_MessageContent::fieldUnderTheCaret()
     const int given = int(text.text.indexOf(QLatin1String("GIVEN")));
     for (int at = given; at <= given + 5; ++at) {
         QVERIFY(map.at(at));
-        QCOMPARE(map.at(at)->name(), QStringLiteral("PID-5.2"));
+        QCOMPARE(map.at(at)->name(), u"PID-5.2"_s);
     }
     QVERIFY(!map.at(int(text.text.indexOf(QLatin1String("PID"))) + 1)); // in the segment's name
     QVERIFY(!FieldMap(plain("just text", TextKind::Plain), TextKind::Plain).at(2));
@@ -242,24 +250,30 @@ void tst_MessageContent::aFieldIsLookedForInItsSegment()
 {
     const DisplayText text = plain(adt, TextKind::Hl7);
     const FieldMap map(text, TextKind::Hl7);
-    QCOMPARE(valueOf(map, text, {QStringLiteral("OBX"), 2, 5, 1, 1, 1}), QStringLiteral("172"));
-    QVERIFY(!map.find({QStringLiteral("OBX"), 1, 9, 1, 1, 1})); // the next has no such field either
-    QVERIFY(!map.find({QStringLiteral("OBX"), 3, 5, 1, 1, 1}));
-    QVERIFY(!map.find({QStringLiteral("OBX"), 0, 5, 1, 1, 1}));
-    QVERIFY(!map.find({QStringLiteral("NK1"), 1, 5, 1, 1, 1}));
+    QCOMPARE(valueOf(map, text, {u"OBX"_s, 2, 5, 1, 1, 1}), u"172"_s);
+    QVERIFY(!map.find({u"OBX"_s, 1, 9, 1, 1, 1})); // the next has no such field either
+    QVERIFY(!map.find({u"OBX"_s, 3, 5, 1, 1, 1}));
+    QVERIFY(!map.find({u"OBX"_s, 0, 5, 1, 1, 1}));
+    QVERIFY(!map.find({u"NK1"_s, 1, 5, 1, 1, 1}));
     // Segments by name and number in XML, and a field that stands by itself.
-    const DisplayText xml = plain("<HL7Message><OBX><OBX.5>70</OBX.5></OBX><OBX><OBX.5>172</OBX.5></OBX></HL7Message>", TextKind::Xml);
+    const DisplayText xml = plain(
+        "<HL7Message><OBX><OBX.5>70</OBX.5></OBX><OBX><OBX.5>172</OBX.5></OBX></HL7Message>",
+        TextKind::Xml);
     const FieldMap xmlMap(xml, TextKind::Xml);
-    QCOMPARE(valueOf(xmlMap, xml, {QStringLiteral("OBX"), 2, 5, 1, 1, 1}), QStringLiteral("172"));
+    QCOMPARE(valueOf(xmlMap, xml, {u"OBX"_s, 2, 5, 1, 1, 1}), u"172"_s);
     const DisplayText fragment = plain("<PID.5><PID.5.1>TEST</PID.5.1></PID.5>", TextKind::Xml);
-    QCOMPARE(valueOf(FieldMap(fragment, TextKind::Xml), fragment, {QStringLiteral("PID"), 1, 5, 1, 1, 1}), QStringLiteral("TEST"));
+    QCOMPARE(valueOf(FieldMap(fragment, TextKind::Xml), fragment, {u"PID"_s, 1, 5, 1, 1, 1}),
+             u"TEST"_s);
 }
 
 void tst_MessageContent::linesBeginInWhatGoesOn()
 {
     using enum LineState;
-    const DisplayText xml = plain("<a\n b='1'>\n<!--\nx\n-->\n<![CDATA[\ny]]>\n</a>", TextKind::Xml);
-    QCOMPARE(lineStates(xml, TextKind::Xml), (std::vector{Normal, XmlTag, Normal, XmlComment, XmlComment, Normal, XmlCData, Normal}));
+    const DisplayText xml = plain("<a\n b='1'>\n<!--\nx\n-->\n<![CDATA[\ny]]>\n</a>",
+                                  TextKind::Xml);
+    QCOMPARE(
+        lineStates(xml, TextKind::Xml),
+        (std::vector{Normal, XmlTag, Normal, XmlComment, XmlComment, Normal, XmlCData, Normal}));
     const DisplayText wide = plain("OBX|" + QByteArray(5000, 'A') + "\rNTE|1", TextKind::Hl7);
     QCOMPARE(lineStates(wide, TextKind::Hl7), (std::vector{Normal, Continued, Normal}));
 }
@@ -267,15 +281,17 @@ void tst_MessageContent::linesBeginInWhatGoesOn()
 void tst_MessageContent::trueTexts()
 {
     const QByteArray base64 = QByteArray(60'000, 'x').toBase64();
-    const QByteArray content = "MSH|a\r\nOBX|" + base64 + "|F\rNTE|" + QByteArray(9000, 'A') + "\nZZZ";
+    const QByteArray content = "MSH|a\r\nOBX|" + base64 + "|F\rNTE|" + QByteArray(9000, 'A')
+        + "\nZZZ";
     const DisplayText text = displayText(foldBase64(content), TextKind::Hl7, Indent::Off);
     QCOMPARE(text.folds.size(), 1u);
     QCOMPARE(originalText(text, 0, text.text.size()).toUtf8(), content);
-    QCOMPARE(originalText(text, 4, 7), QStringLiteral("a\r\nO"));
+    QCOMPARE(originalText(text, 4, 7), u"a\r\nO"_s);
     const TextFold &fold = text.folds.front();
     QCOMPARE(originalText(text, fold.start - 1, fold.end + 1).toUtf8(), "|" + base64 + "|");
-    QCOMPARE(originalText(text, fold.start + 1, fold.end), text.text.mid(fold.start + 1, fold.end - fold.start - 1)); // a part of the sign
-    QCOMPARE(originalText(text, text.text.size() - 5, text.text.size()), QStringLiteral("A\nZZZ"));
+    QCOMPARE(originalText(text, fold.start + 1, fold.end),
+             text.text.mid(fold.start + 1, fold.end - fold.start - 1)); // a part of the sign
+    QCOMPARE(originalText(text, text.text.size() - 5, text.text.size()), u"A\nZZZ"_s);
     QCOMPARE(originalText(text, 3, 3), QString());
 }
 
@@ -290,18 +306,18 @@ void tst_MessageContent::nodesFoundByText()
         return list;
     };
     // A value, with the rows above it; as deep as it is.
-    const ContentNodes given = filterNodes(all, QStringLiteral("given"));
-    QCOMPARE(names(given), (QStringList{QStringLiteral("PID"), QStringLiteral("PID-5"), QStringLiteral("PID-5.2")}));
+    const ContentNodes given = filterNodes(all, u"given"_s);
+    QCOMPARE(names(given), (QStringList{u"PID"_s, u"PID-5"_s, u"PID-5.2"_s}));
     QCOMPARE(given[0].children, std::vector<int>{1});
     QCOMPARE(given[3].parent, 2);
-    QCOMPARE(given[3].value, QStringLiteral("GIVEN"));
+    QCOMPARE(given[3].value, u"GIVEN"_s);
     // A name, with all below it.
-    const ContentNodes second = filterNodes(all, QStringLiteral("OBX[2]"));
+    const ContentNodes second = filterNodes(all, u"OBX[2]"_s);
     QCOMPARE(second[0].children, std::vector<int>{1});
-    QVERIFY(names(second).contains(QStringLiteral("OBX-5")));
-    QCOMPARE(filterNodes(all, QStringLiteral("isnowhere")).size(), 1u);
+    QVERIFY(names(second).contains(u"OBX-5"_s));
+    QCOMPARE(filterNodes(all, u"isnowhere"_s).size(), 1u);
     // Rows of the same text stay in their order.
-    QCOMPARE(filterNodes(all, QStringLiteral("observation")).front().children.size(), 2u);
+    QCOMPARE(filterNodes(all, u"observation"_s).front().children.size(), 2u);
 }
 
 void tst_MessageContent::hitsInAText_data()
@@ -310,22 +326,27 @@ void tst_MessageContent::hitsInAText_data()
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<std::vector<ContentCondition>>("conditions");
     QTest::addColumn<QStringList>("hits"); // as they stand in what is shown
-    const auto row = [](const char *name, const QByteArray &content, const std::vector<ContentCondition> &conditions, const QStringList &hits) {
+    const auto row = [](const char *name, const QByteArray &content,
+                        const std::vector<ContentCondition> &conditions, const QStringList &hits) {
         QTest::newRow(name) << content << conditions << hits;
     };
-    row("any case of letters", adt, {{QStringLiteral("test"), Text}}, {QStringLiteral("TEST")});
-    row("signs of expressions are meant as they are", adt, {{QStringLiteral("^^^"), Text}}, {QStringLiteral("^^^"), QStringLiteral("^^^")});
-    row("an expression, at each line", adt, {{QStringLiteral("^obx\\|\\d"), Pattern}}, {QStringLiteral("OBX|1"), QStringLiteral("OBX|2")});
-    row("the end of a line", adt, {{QStringLiteral("\\d+$"), Pattern}}, {QStringLiteral("5"), QStringLiteral("19700101"), QStringLiteral("70"), QStringLiteral("172")});
-    row("exact case", adt, {{QStringLiteral("(?-i)test"), Pattern}}, {});
-    row("over a line end", "A|x\r\nB|y", {{QStringLiteral("x\r\nB"), Text}}, {QStringLiteral("x\nB")});
-    row("behind a line end of two characters", "A\r\nB\r\nCD", {{QStringLiteral("d"), Text}}, {QStringLiteral("D")});
-    row("where only the view breaks a line", "A" + QByteArray(5000, 'x') + "yz", {{QStringLiteral("xyz"), Text}}, {QStringLiteral("xyz")});
-    row("over such a break", QByteArray(4095, '-') + "abcd", {{QStringLiteral("abcd"), Text}}, {QStringLiteral("a\nbcd")});
-    row("several terms, one place", adt, {{QStringLiteral("TEST^G"), Text}, {QStringLiteral("given"), Text}}, {QStringLiteral("TEST^GIVEN")});
-    row("nothing is no hit", adt, {{QStringLiteral("q*"), Pattern}}, {});
-    row("what must not be there", adt, {{QStringLiteral("TEST"), Text, {}, Wanted::Absent}}, {});
-    row("letters beyond ASCII", "Größe", {{QStringLiteral("GRÖ"), Text}}, {QStringLiteral("Grö")});
+    row("any case of letters", adt, {{u"test"_s, Text}}, {u"TEST"_s});
+    row("signs of expressions are meant as they are", adt, {{u"^^^"_s, Text}},
+        {u"^^^"_s, u"^^^"_s});
+    row("an expression, at each line", adt, {{u"^obx\\|\\d"_s, Pattern}}, {u"OBX|1"_s, u"OBX|2"_s});
+    row("the end of a line", adt, {{u"\\d+$"_s, Pattern}},
+        {u"5"_s, u"19700101"_s, u"70"_s, u"172"_s});
+    row("exact case", adt, {{u"(?-i)test"_s, Pattern}}, {});
+    row("over a line end", "A|x\r\nB|y", {{u"x\r\nB"_s, Text}}, {u"x\nB"_s});
+    row("behind a line end of two characters", "A\r\nB\r\nCD", {{u"d"_s, Text}}, {u"D"_s});
+    row("where only the view breaks a line", "A" + QByteArray(5000, 'x') + "yz", {{u"xyz"_s, Text}},
+        {u"xyz"_s});
+    row("over such a break", QByteArray(4095, '-') + "abcd", {{u"abcd"_s, Text}}, {u"a\nbcd"_s});
+    row("several terms, one place", adt, {{u"TEST^G"_s, Text}, {u"given"_s, Text}},
+        {u"TEST^GIVEN"_s});
+    row("nothing is no hit", adt, {{u"q*"_s, Pattern}}, {});
+    row("what must not be there", adt, {{u"TEST"_s, Text, {}, Wanted::Absent}}, {});
+    row("letters beyond ASCII", "Größe", {{u"GRÖ"_s, Text}}, {u"Grö"_s});
 }
 
 void tst_MessageContent::hitsInAText()
@@ -342,13 +363,17 @@ void tst_MessageContent::hitsInAText()
 void tst_MessageContent::hitsAreLookedForWhereTheyAreWanted()
 {
     using enum ContentCondition::Kind;
-    const StageKey raw{0, ContentType::Raw}, encoded{0, ContentType::Encoded}, destinationRaw{2, ContentType::Raw}, sent{2, ContentType::Sent};
-    const ContentSearch inRaw({{QStringLiteral("TEST"), Text, {ContentType::Raw}}}, {});
-    QVERIFY(inRaw.appliesTo(raw) && !inRaw.appliesTo(encoded) && !inRaw.appliesTo(destinationRaw) && !inRaw.appliesTo(sent));
-    const ContentSearch inEncoded({{QStringLiteral("TEST"), Text, {ContentType::Encoded}}}, {});
-    QVERIFY(inEncoded.appliesTo(encoded) && inEncoded.appliesTo(destinationRaw) && !inEncoded.appliesTo(raw));
-    const ContentSearch atLab({{QStringLiteral("TEST"), Text}}, {2});
-    QVERIFY(atLab.appliesTo(sent) && !atLab.appliesTo(raw) && !atLab.appliesTo({1, ContentType::Sent}));
+    const StageKey raw{0, ContentType::Raw}, encoded{0, ContentType::Encoded},
+        destinationRaw{2, ContentType::Raw}, sent{2, ContentType::Sent};
+    const ContentSearch inRaw({{u"TEST"_s, Text, {ContentType::Raw}}}, {});
+    QVERIFY(inRaw.appliesTo(raw) && !inRaw.appliesTo(encoded) && !inRaw.appliesTo(destinationRaw)
+            && !inRaw.appliesTo(sent));
+    const ContentSearch inEncoded({{u"TEST"_s, Text, {ContentType::Encoded}}}, {});
+    QVERIFY(inEncoded.appliesTo(encoded) && inEncoded.appliesTo(destinationRaw)
+            && !inEncoded.appliesTo(raw));
+    const ContentSearch atLab({{u"TEST"_s, Text}}, {2});
+    QVERIFY(atLab.appliesTo(sent) && !atLab.appliesTo(raw)
+            && !atLab.appliesTo({1, ContentType::Sent}));
     QVERIFY(!ContentSearch().appliesTo(raw));
     const DisplayText text = plain(adt, TextKind::Hl7);
     QCOMPARE(inRaw.hits(text, raw).size(), 1u);
@@ -360,17 +385,19 @@ void tst_MessageContent::hitsAreLookedForWhereTheyAreWanted()
 void tst_MessageContent::hitsInWhatIsFolded()
 {
     const QByteArray base64 = QByteArray(60'000, 'x').toBase64();
-    const DisplayText text = displayText(foldBase64("OBX|" + base64 + "|END\r"), TextKind::Hl7, Indent::Off);
-    const ContentSearch search({{QStringLiteral("eHh4"), ContentCondition::Kind::Text}, {QStringLiteral("end"), ContentCondition::Kind::Text}}, {});
+    const DisplayText text = displayText(foldBase64("OBX|" + base64 + "|END\r"), TextKind::Hl7,
+                                         Indent::Off);
+    const ContentSearch search(
+        {{u"eHh4"_s, ContentCondition::Kind::Text}, {u"end"_s, ContentCondition::Kind::Text}}, {});
     const std::vector<TextRange> hits = search.hits(text, {});
     QCOMPARE(hits.size(), 2u);
     QCOMPARE(hits[0], (TextRange{text.folds[0].start, text.folds[0].end}));
-    QCOMPARE(text.text.mid(hits[1].start, hits[1].end - hits[1].start), QStringLiteral("END"));
+    QCOMPARE(text.text.mid(hits[1].start, hits[1].end - hits[1].start), u"END"_s);
 }
 
 void tst_MessageContent::hitsBehindWhatIsShown()
 {
-    const ContentSearch search({{QStringLiteral("^obx"), ContentCondition::Kind::Pattern}}, {});
+    const ContentSearch search({{u"^obx"_s, ContentCondition::Kind::Pattern}}, {});
     const auto end = adt.indexOf("OBX|2");
     QCOMPARE(search.hitsInRemainder(adt, end, {}), 1u);
     QCOMPARE(search.hitsInRemainder(adt, adt.size(), {}), 0u);
@@ -380,7 +407,8 @@ void tst_MessageContent::hitsBehindWhatIsShown()
 void tst_MessageContent::levelsThatAreOpened()
 {
     const auto tree = [](int segments) {
-        const DisplayText text = plain(adt + QByteArray("OBX|3|NM|C||1\r").repeated(segments), TextKind::Hl7);
+        const DisplayText text = plain(adt + QByteArray("OBX|3|NM|C||1\r").repeated(segments),
+                                       TextKind::Hl7);
         return contentNodes(text, TextKind::Hl7, FieldMap(text, TextKind::Hl7));
     };
     QCOMPARE(levelsToExpand(tree(0), 1), 1);
@@ -392,57 +420,62 @@ void tst_MessageContent::levelsThatAreOpened()
 void tst_MessageContent::colours()
 {
     std::vector<CodeSpan> spans;
-    codeSpans(QStringLiteral("PID|1^2"), TextKind::Hl7, LineState::Normal, {}, &spans);
+    codeSpans(u"PID|1^2"_s, TextKind::Hl7, LineState::Normal, {}, &spans);
     QCOMPARE(spans.size(), size_t(3));
     QCOMPARE(spans[0].length, 3);
     QCOMPARE(int(spans[0].ink), int(Token::CodeKeyword));
     QCOMPARE(int(spans[1].ink), int(Token::Text2));
     QCOMPARE(spans[2].start, 5);
     spans.clear();
-    codeSpans(QStringLiteral("PID|1"), TextKind::Hl7, LineState::Continued, {}, &spans);
+    codeSpans(u"PID|1"_s, TextKind::Hl7, LineState::Continued, {}, &spans);
     QCOMPARE(spans.size(), size_t(1));
     // A comment and a tag over several lines.
-    QCOMPARE(codeSpans(QStringLiteral("<a> <!-- x"), TextKind::Xml, LineState::Normal, {}, nullptr),
+    QCOMPARE(codeSpans(u"<a> <!-- x"_s, TextKind::Xml, LineState::Normal, {}, nullptr),
              LineState::XmlComment);
-    QCOMPARE(codeSpans(QStringLiteral("y --> <b c='1'"), TextKind::Xml, LineState::XmlComment, {}, nullptr),
+    QCOMPARE(codeSpans(u"y --> <b c='1'"_s, TextKind::Xml, LineState::XmlComment, {}, nullptr),
              LineState::XmlTag);
-    QCOMPARE(codeSpans(QStringLiteral("d='2'>"), TextKind::Xml, LineState::XmlTag, {}, nullptr), LineState::Normal);
-    QCOMPARE(codeSpans(QStringLiteral("<![CDATA[ z"), TextKind::Xml, LineState::Normal, {}, nullptr),
+    QCOMPARE(codeSpans(u"d='2'>"_s, TextKind::Xml, LineState::XmlTag, {}, nullptr),
+             LineState::Normal);
+    QCOMPARE(codeSpans(u"<![CDATA[ z"_s, TextKind::Xml, LineState::Normal, {}, nullptr),
              LineState::XmlCData);
 }
 
 void tst_MessageContent::xmlTextIsReadable()
 {
-    QCOMPARE(plainXmlText(QStringLiteral("a &amp;&lt;&gt;&quot;&apos;&#65;&#x42; &no; & z")),
-             QStringLiteral("a &<>\"'AB &no; & z"));
+    QCOMPARE(plainXmlText(u"a &amp;&lt;&gt;&quot;&apos;&#65;&#x42; &no; & z"_s),
+             u"a &<>\"'AB &no; & z"_s);
 }
 
 void tst_MessageContent::sentProperties()
 {
     const auto tcp = readSentProperties(
         "<com.mirth.connect.connectors.tcp.TcpDispatcherProperties version=\"4.5.2\">"
-        "<destinationConnectorProperties><queueEnabled>false</queueEnabled></destinationConnectorProperties>"
+        "<destinationConnectorProperties><queueEnabled>false</queueEnabled></"
+        "destinationConnectorProperties>"
         "<remoteAddress>lab.test</remoteAddress><remotePort>7010</remotePort>"
-        "<template>MSH|^~\\&amp;|A&#xd;PID|1</template></com.mirth.connect.connectors.tcp.TcpDispatcherProperties>");
+        "<template>MSH|^~\\&amp;|A&#xd;PID|1</template></"
+        "com.mirth.connect.connectors.tcp.TcpDispatcherProperties>");
     QVERIFY(tcp);
-    QCOMPARE(tcp->className, QStringLiteral("TcpDispatcherProperties"));
-    QCOMPARE(tcp->payloadName, QStringLiteral("template"));
+    QCOMPARE(tcp->className, u"TcpDispatcherProperties"_s);
+    QCOMPARE(tcp->payloadName, u"template"_s);
     QCOMPARE(tcp->payload, QByteArray("MSH|^~\\&|A\rPID|1"));
     QCOMPARE(tcp->addresses.size(), size_t(1));
-    QCOMPARE(tcp->addresses[0].value, QStringLiteral("lab.test:7010"));
+    QCOMPARE(tcp->addresses[0].value, u"lab.test:7010"_s);
     QCOMPARE(tcp->all.size(), size_t(3));
-    QCOMPARE(tcp->all[0].name, QStringLiteral("destinationConnectorProperties/queueEnabled"));
+    QCOMPARE(tcp->all[0].name, u"destinationConnectorProperties/queueEnabled"_s);
     const auto file = readSentProperties(
         "<properties class=\"com.mirth.connect.connectors.file.FileDispatcherProperties\">"
-        "<host>/data/out</host><outputPattern>a.hl7</outputPattern><template>x</template></properties>");
+        "<host>/data/out</host><outputPattern>a.hl7</outputPattern><template>x</template></"
+        "properties>");
     QVERIFY(file);
-    QCOMPARE(file->addresses[0].value, QStringLiteral("/data/out/a.hl7"));
+    QCOMPARE(file->addresses[0].value, u"/data/out/a.hl7"_s);
     const auto vm = readSentProperties(
         "<com.mirth.connect.connectors.vm.VmDispatcherProperties><channelId>none</channelId>"
-        "<channelTemplate>abc</channelTemplate></com.mirth.connect.connectors.vm.VmDispatcherProperties>");
+        "<channelTemplate>abc</channelTemplate></"
+        "com.mirth.connect.connectors.vm.VmDispatcherProperties>");
     QVERIFY(vm);
     QCOMPARE(vm->payload, QByteArray("abc"));
-    QCOMPARE(vm->addresses[0].value, QStringLiteral("none"));
+    QCOMPARE(vm->addresses[0].value, u"none"_s);
     QVERIFY(!readSentProperties("MSH|^~\\&|"));
     QVERIFY(!readSentProperties("<a><b/></a>"));
     QVERIFY(!readSentProperties("<x.FileDispatcherProperties><template>cut"));
@@ -456,16 +489,16 @@ Message message()
     message.messageId = 5;
     message.processed = true;
     ConnectorMessage source;
-    source.connectorName = QStringLiteral("Source");
+    source.connectorName = u"Source"_s;
     source.status = MessageStatus::Transformed;
-    source.raw = Content{adt, QStringLiteral("HL7V2")};
-    source.encoded = Content{adt, QStringLiteral("HL7V2")};
+    source.raw = Content{adt, u"HL7V2"_s};
+    source.encoded = Content{adt, u"HL7V2"_s};
     ConnectorMessage lab;
     lab.metaDataId = 2;
-    lab.connectorName = QStringLiteral("Lab");
+    lab.connectorName = u"Lab"_s;
     lab.status = MessageStatus::Sent;
-    lab.response = Response{MessageStatus::Sent, "MSA|AA", QStringLiteral("Message successfully sent."), {}};
-    lab.responseDataType = QStringLiteral("HL7V2");
+    lab.response = Response{MessageStatus::Sent, "MSA|AA", u"Message successfully sent."_s, {}};
+    lab.responseDataType = u"HL7V2"_s;
     message.connectorMessages = {source, lab};
     return message;
 }
@@ -475,10 +508,10 @@ ChannelConfig channel()
     ChannelConfig config;
     ConnectorConfig lab;
     lab.metaDataId = 2;
-    lab.name = QStringLiteral("Lab");
+    lab.name = u"Lab"_s;
     ConnectorConfig off;
     off.metaDataId = 3;
-    off.name = QStringLiteral("Off");
+    off.name = u"Off"_s;
     off.enabled = false;
     config.destinations = {lab, off};
     return config;
@@ -495,9 +528,9 @@ void tst_MessageContent::stagePresent()
     const StageContent response = stageContent(message(), channel(), {2, ContentType::Response});
     QVERIFY(response.response);
     QCOMPARE(response.content->data, QByteArray("MSA|AA"));
-    QCOMPARE(response.content->dataType, QStringLiteral("HL7V2"));
-    QCOMPARE(stageTitle(channel(), {2, ContentType::Sent}), QStringLiteral("D2 Lab · Sent"));
-    QCOMPARE(stageTitle(channel(), {0, ContentType::Raw}), QStringLiteral("Source · Raw"));
+    QCOMPARE(response.content->dataType, u"HL7V2"_s);
+    QCOMPARE(stageTitle(channel(), {2, ContentType::Sent}), u"D2 Lab · Sent"_s);
+    QCOMPARE(stageTitle(channel(), {0, ContentType::Raw}), u"Source · Raw"_s);
 }
 
 void tst_MessageContent::stageMissing_data()
@@ -510,8 +543,10 @@ void tst_MessageContent::stageMissing_data()
     QTest::addColumn<QString>("reason");
     const int dev = int(StorageMode::Development);
     const int raw = int(StorageMode::Raw);
-    const int t = int(MessageStatus::Transformed), s = int(MessageStatus::Sent), e = int(MessageStatus::Error);
-    const int f = int(MessageStatus::Filtered), q = int(MessageStatus::Queued), p = int(MessageStatus::Pending);
+    const int t = int(MessageStatus::Transformed), s = int(MessageStatus::Sent),
+              e = int(MessageStatus::Error);
+    const int f = int(MessageStatus::Filtered), q = int(MessageStatus::Queued),
+              p = int(MessageStatus::Pending);
     const int transformed = int(ContentType::Transformed), encoded = int(ContentType::Encoded),
               sent = int(ContentType::Sent);
     const int response = int(ContentType::Response), processed = int(ContentType::ProcessedRaw);
@@ -521,27 +556,33 @@ void tst_MessageContent::stageMissing_data()
         << "Not stored: mode RAW keeps only Raw. Production or Development would keep it.";
     QTest::newRow("mode production, transformed")
         << int(StorageMode::Production) << t << "" << 0 << transformed
-        << "Not stored: mode PRODUCTION keeps Raw, Encoded, Sent and Response. Development would keep it.";
-    QTest::newRow("mode metadata, raw") << int(StorageMode::Metadata) << t << "" << 0 << int(ContentType::Raw)
-                                        << "Not stored: mode METADATA keeps statuses and columns, no content. Raw, "
-                                           "Production or Development would keep it.";
+        << "Not stored: mode PRODUCTION keeps Raw, Encoded, Sent and Response. Development would "
+           "keep it.";
+    QTest::newRow("mode metadata, raw")
+        << int(StorageMode::Metadata) << t << "" << 0 << int(ContentType::Raw)
+        << "Not stored: mode METADATA keeps statuses and columns, no content. Raw, "
+           "Production or Development would keep it.";
     QTest::newRow("filtered") << dev << f << "" << 2 << encoded
                               << "Not available: the filter of D2 Lab rejected the message.";
     QTest::newRow("an earlier error") << dev << e << "TypeError: x\nat line 3" << 2 << encoded
-                                   << "Not available because of an earlier error. TypeError: x";
+                                      << "Not available because of an earlier error. TypeError: x";
     QTest::newRow("send failed, no answer")
         << dev << e << "connect refused" << 2 << response << "No response: connect refused";
-    QTest::newRow("in the queue") << dev << q << "" << 2 << response << "Not sent yet: the message is in the queue.";
-    QTest::newRow("preprocessor") << dev << t << "" << 0 << processed
-                                  << "The preprocessor did not change the message: Processed is the same as Raw.";
-    QTest::newRow("no steps")
-        << dev << s << "" << 2 << transformed
-        << "Nothing to transform: D2 Lab has no filter rules or transformer steps, so Raw went straight to Encoded.";
+    QTest::newRow("in the queue") << dev << q << "" << 2 << response
+                                  << "Not sent yet: the message is in the queue.";
+    QTest::newRow("preprocessor")
+        << dev << t << "" << 0 << processed
+        << "The preprocessor did not change the message: Processed is the same as Raw.";
+    QTest::newRow("no steps") << dev << s << "" << 2 << transformed
+                              << "Nothing to transform: D2 Lab has no filter rules or transformer "
+                                 "steps, so Raw went straight to Encoded.";
     QTest::newRow("pending") << dev << p << "" << 2 << respTransformed
                              << "Not available yet: the response transformer has not run.";
-    QTest::newRow("no response steps") << dev << s << "" << 2 << respTransformed
-                                       << "D2 Lab has no response transformer steps: the response was used unchanged.";
-    QTest::newRow("disabled") << dev << s << "" << 3 << sent << "D3 Off did not get this message: it is disabled.";
+    QTest::newRow("no response steps")
+        << dev << s << "" << 2 << respTransformed
+        << "D2 Lab has no response transformer steps: the response was used unchanged.";
+    QTest::newRow("disabled") << dev << s << "" << 3 << sent
+                              << "D3 Off did not get this message: it is disabled.";
 }
 
 void tst_MessageContent::stageMissing()

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The details beside the panes: maps, errors and where they lead, the tree of a message, its attachments.
+// The details beside the panes: maps, errors and where they lead, the tree of a message, its
+// attachments.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/attachments_page.h"
@@ -31,7 +33,7 @@ class tst_MessageDetails : public PanesFixture
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { begin(QStringLiteral("tst_message_details")); }
+    void initTestCase() { begin(u"tst_message_details"_s); }
     void init() { openPanes(); }
     void largeTreeStaysClosed();
     void largeTreeIsSearched();
@@ -49,24 +51,27 @@ private Q_SLOTS:
     void maskedDetailsAreFilledOnce();
 };
 
-// Found by bench_window: all rows of a tree with many were opened, one after the other, and that took most of a second.
+// Found by bench_window: all rows of a tree with many were opened, one after the other, and that
+// took most of a second.
 void tst_MessageDetails::largeTreeStaysClosed()
 {
-    const auto isOpen = [](const QTreeView *tree, int row) { return tree->isExpanded(tree->model()->index(row, 0)); };
+    const auto isOpen = [](const QTreeView *tree, int row) {
+        return tree->isExpanded(tree->model()->index(row, 0));
+    };
     m_panes->details()->setPage(MessageDetails::Page::Tree);
     m_panes->focusPane(1);
     QTreeView *side = m_panes->details()->tree()->tree();
     QTRY_COMPARE(side->model()->rowCount(), 2);
     QVERIFY(isOpen(side, 0) && isOpen(side, 1));
     m_panes->pane(1)->setView(ContentPane::View::Tree);
-    auto *tree = m_panes->pane(1)->findChild<QTreeView *>(QStringLiteral("contentTree"));
+    auto *tree = m_panes->pane(1)->findChild<QTreeView *>(u"contentTree"_s);
     QVERIFY(isOpen(tree, 0) && isOpen(tree, 1));
     m_panes->setMessage(withObservations(5'000));
     QVERIFY(m_panes->pane(1)->isReading());
     QStringList told; // not that there are no fields
     for (const QLabel *each : m_panes->details()->tree()->findChildren<QLabel *>())
         told += each->text();
-    QVERIFY2(told.contains(QStringLiteral("Reading…")), qPrintable(told.join(QLatin1Char('|'))));
+    QVERIFY2(told.contains(u"Reading…"_s), qPrintable(told.join(QLatin1Char('|'))));
     for (QTreeView *each : {side, tree}) {
         QTRY_COMPARE(each->model()->rowCount(), 5'002);
         QVERIFY(!isOpen(each, 1) && !isOpen(each, 5'001));
@@ -80,11 +85,11 @@ void tst_MessageDetails::largeTreeIsSearched()
     m_panes->setMessage(withObservations(5'000));
     QTreeView *tree = m_panes->details()->tree()->tree();
     QTRY_COMPARE(tree->model()->rowCount(), 5'002);
-    auto *filter = m_panes->details()->findChild<QLineEdit *>(QStringLiteral("treeFilter"));
-    QTest::keyClicks(filter, QStringLiteral("testfamily"));
+    auto *filter = m_panes->details()->findChild<QLineEdit *>(u"treeFilter"_s);
+    QTest::keyClicks(filter, u"testfamily"_s);
     QTRY_COMPARE(tree->model()->rowCount(), 1);
     QVERIFY(tree->isExpanded(tree->model()->index(0, 0))); // what is found is seen
-    filter->setText(QStringLiteral("70.4"));
+    filter->setText(u"70.4"_s);
     QTRY_COMPARE(tree->model()->rowCount(), 5'000);
     // The next message is searched as well; what was looked for in the one before is dropped.
     m_panes->setMessage(withObservations(3));
@@ -97,15 +102,16 @@ void tst_MessageDetails::largeTreeIsSearched()
 void tst_MessageDetails::longErrorIsNotLaidOutWhole()
 {
     Message failed = message();
-    const QString text = QStringLiteral("Transformer error\n") + QString(300'000, QLatin1Char('x')) + QStringLiteral(" end");
+    const QString text = u"Transformer error\n"_s + QString(300'000, QLatin1Char('x')) + u" end"_s;
     failed.connectorMessages[0].processingError = text;
     m_panes->setMessage(failed);
     m_panes->details()->setPage(MessageDetails::Page::Errors);
     QTextBrowser *errors = m_panes->details()->errors();
-    QVERIFY2(errors->document()->characterCount() < 25'000, qPrintable(QString::number(errors->document()->characterCount())));
-    QTextCursor link = errors->document()->find(QStringLiteral("Copy full text"));
+    QVERIFY2(errors->document()->characterCount() < 25'000,
+             qPrintable(QString::number(errors->document()->characterCount())));
+    QTextCursor link = errors->document()->find(u"Copy full text"_s);
     QVERIFY(!link.isNull());
-    test::keepScreen(*m_panes, QStringLiteral("panes-long-error"));
+    ui::test::keepScreen(*m_panes, u"panes-long-error"_s);
     link.setPosition(link.selectionStart() + 3);
     errors->setTextCursor(link);
     errors->ensureCursorVisible();
@@ -117,30 +123,33 @@ void tst_MessageDetails::mapsErrorsInfo()
 {
     MessageDetails *details = m_panes->details();
     const auto has = [](QTreeWidget *tree, const QString &name, const QString &value) {
-        for (const QTreeWidgetItem *item : tree->findItems(name, Qt::MatchExactly | Qt::MatchRecursive)) {
+        for (const QTreeWidgetItem *item :
+             tree->findItems(name, Qt::MatchExactly | Qt::MatchRecursive)) {
             if (item->text(tree->columnCount() - 1) == value)
                 return true;
         }
         return false;
     };
     m_panes->focusPane(1);
-    QVERIFY(has(details->maps(), QStringLiteral("mrn"), QStringLiteral("000123")));
-    QVERIFY(has(details->maps(), QStringLiteral("localPort"), QStringLiteral("6661")));
+    QVERIFY(has(details->maps(), u"mrn"_s, u"000123"_s));
+    QVERIFY(has(details->maps(), u"localPort"_s, u"6661"_s));
     m_panes->focusPane(4); // maps of the connector in the focused pane
-    QVERIFY(has(details->maps(), QStringLiteral("d2"), QStringLiteral("true")));
-    QVERIFY(!has(details->maps(), QStringLiteral("mrn"), QStringLiteral("000123")));
+    QVERIFY(has(details->maps(), u"d2"_s, u"true"_s));
+    QVERIFY(!has(details->maps(), u"mrn"_s, u"000123"_s));
     QCOMPARE(details->errorCount(), 1);
     QVERIFY(details->errors()->toPlainText().contains(
-        QStringLiteral("D2 Lab · Processing error\nMSA-1 AE, Unknown patient 000123")));
-    QVERIFY(has(details->info(), QStringLiteral("Chain, position"), QStringLiteral("1, 2")));
+        u"D2 Lab · Processing error\nMSA-1 AE, Unknown patient 000123"_s));
+    QVERIFY(has(details->info(), u"Chain, position"_s, u"1, 2"_s));
     m_panes->focusPane(1);
     details->setPage(MessageDetails::Page::Maps);
-    auto *filter = details->findChild<QLineEdit *>(QStringLiteral("messageMapsFilter"));
-    QTest::keyClicks(filter, QStringLiteral("6661"));
-    QVERIFY(
-        details->maps()->findItems(QStringLiteral("mrn"), Qt::MatchExactly | Qt::MatchRecursive).first()->isHidden());
+    auto *filter = details->findChild<QLineEdit *>(u"messageMapsFilter"_s);
+    QTest::keyClicks(filter, u"6661"_s);
+    QVERIFY(details->maps()
+                ->findItems(u"mrn"_s, Qt::MatchExactly | Qt::MatchRecursive)
+                .first()
+                ->isHidden());
     QVERIFY(!details->maps()
-                 ->findItems(QStringLiteral("localPort"), Qt::MatchExactly | Qt::MatchRecursive)
+                 ->findItems(u"localPort"_s, Qt::MatchExactly | Qt::MatchRecursive)
                  .first()
                  ->isHidden());
 }
@@ -148,22 +157,25 @@ void tst_MessageDetails::mapsErrorsInfo()
 void tst_MessageDetails::mapValuesAreShownWhole()
 {
     Message withMaps = message();
-    withMaps.connectorMessages[0].channelMap.insert(QStringLiteral("json"), QStringLiteral("{\"a\":[1,2],\"b\":\"text\"}"));
-    withMaps.connectorMessages[0].channelMap.insert(QStringLiteral("short"), QStringLiteral("x"));
+    withMaps.connectorMessages[0].channelMap.insert(u"json"_s, u"{\"a\":[1,2],\"b\":\"text\"}"_s);
+    withMaps.connectorMessages[0].channelMap.insert(u"short"_s, u"x"_s);
     m_panes->setMessage(withMaps);
     m_panes->focusPane(1);
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Maps);
     const auto choose = [details](const QString &name) {
-        QTreeWidgetItem *item = details->maps()->findItems(name, Qt::MatchExactly | Qt::MatchRecursive).first();
-        QTest::mouseClick(details->maps()->viewport(), Qt::LeftButton, {}, details->maps()->visualItemRect(item).center());
+        QTreeWidgetItem *item =
+            details->maps()->findItems(name, Qt::MatchExactly | Qt::MatchRecursive).first();
+        QTest::mouseClick(details->maps()->viewport(), Qt::LeftButton, {},
+                          details->maps()->visualItemRect(item).center());
     };
-    auto *value = details->findChild<ContentText *>(QStringLiteral("mapValue"));
-    choose(QStringLiteral("json"));
+    auto *value = details->findChild<ContentText *>(u"mapValue"_s);
+    choose(u"json"_s);
     QVERIFY(value->isVisible());
-    test::keepScreen(*m_panes, QStringLiteral("panes-map-value"));
-    QVERIFY2(value->toPlainText().startsWith(QStringLiteral("{\n  \"a\": [\n    1,")), qPrintable(value->toPlainText()));
-    choose(QStringLiteral("short"));
+    ui::test::keepScreen(*m_panes, u"panes-map-value"_s);
+    QVERIFY2(value->toPlainText().startsWith(u"{\n  \"a\": [\n    1,"_s),
+             qPrintable(value->toPlainText()));
+    choose(u"short"_s);
     QVERIFY(!value->isVisible());
 }
 
@@ -171,16 +183,18 @@ void tst_MessageDetails::largeMapValueSaysThatItIsCut()
 {
     Message withMaps = message();
     const QString value = QString(2'000'000, QLatin1Char('x'));
-    withMaps.connectorMessages[0].channelMap.insert(QStringLiteral("large"), value);
+    withMaps.connectorMessages[0].channelMap.insert(u"large"_s, value);
     m_panes->setMessage(withMaps);
     m_panes->focusPane(1);
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Maps);
-    QTreeWidgetItem *item = details->maps()->findItems(QStringLiteral("large"), Qt::MatchExactly | Qt::MatchRecursive).first();
-    QTest::mouseClick(details->maps()->viewport(), Qt::LeftButton, {}, details->maps()->visualItemRect(item).center());
-    auto *shown = details->findChild<ContentText *>(QStringLiteral("mapValue"));
+    QTreeWidgetItem *item =
+        details->maps()->findItems(u"large"_s, Qt::MatchExactly | Qt::MatchRecursive).first();
+    QTest::mouseClick(details->maps()->viewport(), Qt::LeftButton, {},
+                      details->maps()->visualItemRect(item).center());
+    auto *shown = details->findChild<ContentText *>(u"mapValue"_s);
     QTRY_COMPARE(originalText(shown->content(), 0, shown->content().text.size()).size(), 1 << 20);
-    auto *cut = details->findChild<QLabel *>(QStringLiteral("mapValueCut"));
+    auto *cut = details->findChild<QLabel *>(u"mapValueCut"_s);
     QVERIFY(cut->isVisible());
     details->maps()->setFocus();
     QTest::keyClick(details->maps(), Qt::Key_C, Qt::ControlModifier);
@@ -192,12 +206,19 @@ void tst_MessageDetails::errorLeadsToItsLine_data()
     using Script = ErrorPlace::Script;
     QTest::addColumn<QString>("error");
     QTest::addColumn<ErrorPlace>("place");
-    const auto row = [](const char *name, const char *error, const ErrorPlace &place) { QTest::newRow(name) << QString::fromUtf8(error) << place; };
-    row("step", "Transformer error\nERROR SOURCE:\tstep 2 'edit', line 3\nERROR MESSAGE:\tx", {2, Script::Transformer, 1, {}, 3});
-    row("rule", "Filter error\nERROR SOURCE:\trule 1, line 12\nERROR MESSAGE:\tx", {2, Script::Filter, 0, {}, 12});
-    row("response", "Response Transformer error\nERROR SOURCE:\tstep 1 'a, line 7', line 2\n", {2, Script::ResponseTransformer, 0, {}, 2});
-    row("preprocessor", "Preprocessor error\nERROR SOURCE:\tline 4\nERROR MESSAGE:\tx", {2, Script::Preprocessor, -1, {}, 4});
-    row("code template", "Transformer error\nERROR SOURCE:\tcode template 'it's', line 9\n", {2, Script::CodeTemplate, -1, QStringLiteral("it's"), 9});
+    const auto row = [](const char *name, const char *error, const ErrorPlace &place) {
+        QTest::newRow(name) << QString::fromUtf8(error) << place;
+    };
+    row("step", "Transformer error\nERROR SOURCE:\tstep 2 'edit', line 3\nERROR MESSAGE:\tx",
+        {2, Script::Transformer, 1, {}, 3});
+    row("rule", "Filter error\nERROR SOURCE:\trule 1, line 12\nERROR MESSAGE:\tx",
+        {2, Script::Filter, 0, {}, 12});
+    row("response", "Response Transformer error\nERROR SOURCE:\tstep 1 'a, line 7', line 2\n",
+        {2, Script::ResponseTransformer, 0, {}, 2});
+    row("preprocessor", "Preprocessor error\nERROR SOURCE:\tline 4\nERROR MESSAGE:\tx",
+        {2, Script::Preprocessor, -1, {}, 4});
+    row("code template", "Transformer error\nERROR SOURCE:\tcode template 'it's', line 9\n",
+        {2, Script::CodeTemplate, -1, u"it's"_s, 9});
     row("none", "connection refused", {});
 }
 
@@ -213,16 +234,18 @@ void tst_MessageDetails::errorLeadsToItsLine()
 void tst_MessageDetails::errorLinkIsClicked()
 {
     Message failed = message();
-    failed.connectorMessages[2].processingError = QStringLiteral("Transformer error\nERROR SOURCE:\tstep 2 'edit', line 3\nERROR MESSAGE:\tx");
+    failed.connectorMessages[2].processingError =
+        u"Transformer error\nERROR SOURCE:\tstep 2 'edit', line 3\nERROR MESSAGE:\tx"_s;
     m_panes->setMessage(failed);
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Errors);
     QSignalSpy opened(m_panes.get(), &MessagePanes::navigationRequested);
-    test::keepScreen(*m_panes, QStringLiteral("panes-errors"));
-    QTextCursor link = details->errors()->document()->find(QStringLiteral("Open step 2 'edit', line 3"));
+    ui::test::keepScreen(*m_panes, u"panes-errors"_s);
+    QTextCursor link = details->errors()->document()->find(u"Open step 2 'edit', line 3"_s);
     QVERIFY(!link.isNull());
     link.setPosition(link.selectionStart() + 3);
-    QTest::mouseClick(details->errors()->viewport(), Qt::LeftButton, {}, details->errors()->cursorRect(link).center());
+    QTest::mouseClick(details->errors()->viewport(), Qt::LeftButton, {},
+                      details->errors()->cursorRect(link).center());
     QCOMPARE(opened.count(), 1);
     const auto place = opened[0][0].value<ErrorPlace>();
     QCOMPARE(place.connector, 2);
@@ -239,26 +262,32 @@ void tst_MessageDetails::errorLinkIsClicked()
 void tst_MessageDetails::errorOfTheChannelsOwnScriptLeadsThere()
 {
     Message failed = message();
-    failed.connectorMessages[0].processingError = QStringLiteral("Preprocessor error\nERROR SOURCE:\tline 4\nERROR MESSAGE:\tx");
-    failed.connectorMessages[1].processingError = QStringLiteral("Transformer error\nERROR SOURCE:\tcode template 'Dates / toIso', line 9\n");
-    failed.connectorMessages[2].processingError = QStringLiteral("JavaScript Writer error\nERROR SOURCE:\tline 2\n"); // a property
+    failed.connectorMessages[0].processingError =
+        u"Preprocessor error\nERROR SOURCE:\tline 4\nERROR MESSAGE:\tx"_s;
+    failed.connectorMessages[1].processingError =
+        u"Transformer error\nERROR SOURCE:\tcode template 'Dates / toIso', line 9\n"_s;
+    failed.connectorMessages[2].processingError =
+        u"JavaScript Writer error\nERROR SOURCE:\tline 2\n"_s; // a property
     m_panes->setMessage(failed);
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Errors);
-    QVERIFY(!details->errors()->toPlainText().contains(QStringLiteral("Open line 2")));
+    QVERIFY(!details->errors()->toPlainText().contains(u"Open line 2"_s));
     QSignalSpy opened(m_panes.get(), &MessagePanes::navigationRequested);
     const auto open = [&](const QString &text) {
         QTextCursor link = details->errors()->document()->find(text);
         QVERIFY2(!link.isNull(), qPrintable(details->errors()->toPlainText()));
         link.setPosition(link.selectionStart() + 3);
-        QTest::mouseClick(details->errors()->viewport(), Qt::LeftButton, {}, details->errors()->cursorRect(link).center());
+        QTest::mouseClick(details->errors()->viewport(), Qt::LeftButton, {},
+                          details->errors()->cursorRect(link).center());
     };
-    open(QStringLiteral("Open the preprocessor, line 4"));
+    open(u"Open the preprocessor, line 4"_s);
     QCOMPARE(opened.count(), 1);
-    QCOMPARE(opened[0][0].value<ErrorPlace>(), (ErrorPlace{0, ErrorPlace::Script::Preprocessor, -1, {}, 4}));
-    open(QStringLiteral("Open code template 'Dates / toIso', line 9"));
+    QCOMPARE(opened[0][0].value<ErrorPlace>(),
+             (ErrorPlace{0, ErrorPlace::Script::Preprocessor, -1, {}, 4}));
+    open(u"Open code template 'Dates / toIso', line 9"_s);
     QCOMPARE(opened.count(), 2);
-    QCOMPARE(opened[1][0].value<ErrorPlace>(), (ErrorPlace{1, ErrorPlace::Script::CodeTemplate, -1, QStringLiteral("Dates / toIso"), 9}));
+    QCOMPARE(opened[1][0].value<ErrorPlace>(),
+             (ErrorPlace{1, ErrorPlace::Script::CodeTemplate, -1, u"Dates / toIso"_s, 9}));
 }
 
 void tst_MessageDetails::treeFollowsAndLeads()
@@ -268,49 +297,52 @@ void tst_MessageDetails::treeFollowsAndLeads()
     m_panes->focusPane(1);
     QTreeView *tree = details->tree()->tree();
     QTRY_VERIFY(tree->model()->rowCount() == 2);
-    QCOMPARE(tree->model()->index(1, 0).data().toString(), QStringLiteral("PID Patient Identification"));
+    QCOMPARE(tree->model()->index(1, 0).data().toString(), u"PID Patient Identification"_s);
     // The caret chooses in the tree …
     ContentText *text = m_panes->pane(1)->text();
-    const int given = int(text->toPlainText().indexOf(QStringLiteral("GIVEN")));
+    const int given = int(text->toPlainText().indexOf(u"GIVEN"_s));
     text->showRange(given, given);
-    QCOMPARE(tree->currentIndex().siblingAtColumn(0).data().toString(), QStringLiteral("PID-5.2 Given Name"));
-    test::keepScreen(*m_panes, QStringLiteral("panes-tree"));
+    QCOMPARE(tree->currentIndex().siblingAtColumn(0).data().toString(), u"PID-5.2 Given Name"_s);
+    ui::test::keepScreen(*m_panes, u"panes-tree"_s);
     // … and a row that is found and clicked moves the caret.
-    auto *filter = details->findChild<QLineEdit *>(QStringLiteral("treeFilter"));
-    QTest::keyClicks(filter, QStringLiteral("identifier list"));
+    auto *filter = details->findChild<QLineEdit *>(u"treeFilter"_s);
+    QTest::keyClicks(filter, u"identifier list"_s);
     QTRY_COMPARE(tree->model()->rowCount(), 1);
     const QModelIndex pid = tree->model()->index(0, 0);
     QCOMPARE(tree->model()->rowCount(pid), 1);
-    QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, tree->visualRect(tree->model()->index(0, 0, pid)).center());
-    QVERIFY2(m_panes->fieldText().startsWith(QStringLiteral("PID-3")), qPrintable(m_panes->fieldText()));
+    QTest::mouseClick(tree->viewport(), Qt::LeftButton, {},
+                      tree->visualRect(tree->model()->index(0, 0, pid)).center());
+    QVERIFY2(m_panes->fieldText().startsWith(u"PID-3"_s), qPrintable(m_panes->fieldText()));
     filter->clear();
     // It is the focused pane's.
     m_panes->focusPane(5);
-    QTRY_COMPARE(tree->model()->index(1, 0).data().toString(), QStringLiteral("MSA Message Acknowledgment"));
+    QTRY_COMPARE(tree->model()->index(1, 0).data().toString(), u"MSA Message Acknowledgment"_s);
 }
 
 void tst_MessageDetails::attachments()
 {
     Message withFiles = message();
-    withFiles.attachments = {{QStringLiteral("a1"), QStringLiteral("text/xml"), 11}, {QStringLiteral("a2"), QStringLiteral("image/png"), 90},
-                             {QStringLiteral("a3"), QStringLiteral("application/pdf"), 5}};
+    withFiles.attachments = {{u"a1"_s, u"text/xml"_s, 11},
+                             {u"a2"_s, u"image/png"_s, 90},
+                             {u"a3"_s, u"application/pdf"_s, 5}};
     m_panes->setMessage(withFiles);
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Attachments);
     AttachmentsPage *page = details->attachments();
     QSignalSpy wanted(m_panes.get(), &MessagePanes::attachmentRequested);
     const auto choose = [&](int row) {
-        QTest::mouseClick(page->list()->viewport(), Qt::LeftButton, {}, page->list()->visualItemRect(page->list()->topLevelItem(row)).center());
+        QTest::mouseClick(page->list()->viewport(), Qt::LeftButton, {},
+                          page->list()->visualItemRect(page->list()->topLevelItem(row)).center());
     };
     choose(0);
     QCOMPARE(wanted.count(), 1);
-    QCOMPARE(wanted[0][1].toString(), QStringLiteral("a1"));
-    page->showContent(12040, QStringLiteral("a1"), Attachment{QStringLiteral("a1"), QStringLiteral("text/xml"), "<a><b>x</b></a>"});
+    QCOMPARE(wanted[0][1].toString(), u"a1"_s);
+    page->showContent(12040, u"a1"_s, Attachment{u"a1"_s, u"text/xml"_s, "<a><b>x</b></a>"});
     QCOMPARE(page->notice(), QString());
-    QCOMPARE(page->text()->toPlainText(), QStringLiteral("<a>\n  <b>x</b>\n</a>"));
+    QCOMPARE(page->text()->toPlainText(), u"<a>\n  <b>x</b>\n</a>"_s);
     QTemporaryDir folder;
-    page->save(folder.filePath(QStringLiteral("a1.xml")));
-    QFile saved(folder.filePath(QStringLiteral("a1.xml")));
+    page->save(folder.filePath(u"a1.xml"_s));
+    QFile saved(folder.filePath(u"a1.xml"_s));
     QVERIFY(saved.open(QIODevice::ReadOnly));
     QCOMPARE(saved.readAll(), QByteArray("<a><b>x</b></a>"));
     choose(1);
@@ -319,49 +351,53 @@ void tst_MessageDetails::attachments()
     QByteArray png;
     QBuffer buffer(&png);
     QVERIFY(buffer.open(QIODevice::WriteOnly) && image.save(&buffer, "PNG"));
-    page->showContent(12040, QStringLiteral("a1"), Attachment{QStringLiteral("a1"), QStringLiteral("text/xml"), "late"}); // the one before
-    QCOMPARE(page->notice(), QStringLiteral("Reading…"));
-    page->showContent(12040, QStringLiteral("a2"), Attachment{QStringLiteral("a2"), QStringLiteral("image/png"), png});
+    page->showContent(12040, u"a1"_s, Attachment{u"a1"_s, u"text/xml"_s, "late"}); // the one before
+    QCOMPARE(page->notice(), u"Reading…"_s);
+    page->showContent(12040, u"a2"_s, Attachment{u"a2"_s, u"image/png"_s, png});
     QCOMPARE(page->notice(), QString());
     QCOMPARE(page->picture()->pixmap().size(), QSize(20, 10));
-    test::keepScreen(*m_panes, QStringLiteral("panes-attachments"));
+    ui::test::keepScreen(*m_panes, u"panes-attachments"_s);
     // Nothing in a picture can be masked.
     page->setMask(std::make_shared<const PatientMask>(withFiles));
-    QVERIFY(page->notice().contains(QStringLiteral("masked")));
+    QVERIFY(page->notice().contains(u"masked"_s));
     page->setMask({});
     QVERIFY(page->notice().isEmpty());
     choose(2);
-    page->showContent(12040, QStringLiteral("a3"), Attachment{QStringLiteral("a3"), QStringLiteral("application/pdf"), QByteArray("\x01%PDF", 5)});
-    QVERIFY2(page->notice().contains(QStringLiteral("no preview available")), qPrintable(page->notice()));
+    page->showContent(12040, u"a3"_s,
+                      Attachment{u"a3"_s, u"application/pdf"_s, QByteArray("\x01%PDF", 5)});
+    QVERIFY2(page->notice().contains(u"no preview available"_s), qPrintable(page->notice()));
     choose(0);
-    page->showContent(12040, QStringLiteral("a3"), Error{ErrorCode::NotFound, QStringLiteral("late")}); // the one before
-    QCOMPARE(page->notice(), QStringLiteral("Reading…"));
+    page->showContent(12040, u"a3"_s, Error{ErrorCode::NotFound, u"late"_s}); // the one before
+    QCOMPARE(page->notice(), u"Reading…"_s);
     m_panes->setMessage(withFiles); // read anew, as it is done after a job: the choice stays
-    QCOMPARE(page->list()->currentItem()->text(2), QStringLiteral("a1"));
-    page->showContent(12040, QStringLiteral("a1"), Error{ErrorCode::NotFound, QStringLiteral("gone")});
-    QVERIFY(page->notice().contains(QStringLiteral("gone")));
+    QCOMPARE(page->list()->currentItem()->text(2), u"a1"_s);
+    page->showContent(12040, u"a1"_s, Error{ErrorCode::NotFound, u"gone"_s});
+    QVERIFY(page->notice().contains(u"gone"_s));
     m_panes->setMessage(message());
-    QCOMPARE(page->notice(), QStringLiteral("The message has no attachments."));
+    QCOMPARE(page->notice(), u"The message has no attachments."_s);
 }
 
 void tst_MessageDetails::embeddedBase64OfAnAttachmentIsFolded()
 {
     const QByteArray base64 = QByteArray(150'000, 'x').toBase64();
     Message withFile = message();
-    withFile.attachments = {{QStringLiteral("a1"), QStringLiteral("text/plain"), base64.size() + 10}};
+    withFile.attachments = {{u"a1"_s, u"text/plain"_s, base64.size() + 10}};
     m_panes->setMessage(withFile);
     m_panes->details()->setPage(MessageDetails::Page::Attachments);
     AttachmentsPage *page = m_panes->details()->attachments();
-    QTest::mouseClick(page->list()->viewport(), Qt::LeftButton, {}, page->list()->visualItemRect(page->list()->topLevelItem(0)).center());
-    page->showContent(12040, QStringLiteral("a1"), Attachment{QStringLiteral("a1"), QStringLiteral("text/plain"), "first\n" + base64 + "\nlast"});
+    QTest::mouseClick(page->list()->viewport(), Qt::LeftButton, {},
+                      page->list()->visualItemRect(page->list()->topLevelItem(0)).center());
+    page->showContent(12040, u"a1"_s,
+                      Attachment{u"a1"_s, u"text/plain"_s, "first\n" + base64 + "\nlast"});
     const QString text = page->text()->toPlainText();
-    QVERIFY2(text.startsWith(QStringLiteral("first\n\u2039base64, ")) && text.endsWith(QStringLiteral("\u203a\nlast")), qPrintable(text.left(200)));
+    QVERIFY2(text.startsWith(u"first\n\u2039base64, "_s) && text.endsWith(u"\u203a\nlast"_s),
+             qPrintable(text.left(200)));
     page->text()->showRange(9, 9);
     page->text()->setFocus();
     QTest::keyClick(page->text(), Qt::Key_Return);
     LinkButton *show = nullptr;
     for (LinkButton *link : page->findChildren<LinkButton *>()) {
-        if (link->text() == QStringLiteral("Show as text"))
+        if (link->text() == u"Show as text"_s)
             show = link;
     }
     QVERIFY(show);

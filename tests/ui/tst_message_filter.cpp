@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The filter line's grammar: what each word asks the store for, what is said about wrong ones, and what may come next.
+// The filter line's grammar: what each word asks the store for, what is said about wrong ones, and
+// what may come next.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/messages/filter/filter_completion.h"
 #include "ui/messages/filter/filter_time.h"
@@ -22,30 +24,32 @@ const QDateTime now(QDate(2026, 11, 30), QTime(16, 20, 5, 250));
 ChannelConfig channel()
 {
     ChannelConfig config;
-    config.id = QStringLiteral("c1");
+    config.id = u"c1"_s;
     for (const auto &[id, name] : {std::pair{1, "Archive"}, {2, "D2 Lab"}, {3, "Audit, old"}}) {
         ConnectorConfig destination;
         destination.metaDataId = id;
         destination.name = QString::fromLatin1(name);
         config.destinations.push_back(destination);
     }
-    config.metaDataColumns = {{QStringLiteral("MRN"), MetaDataColumnType::String, {}},
-                              {QStringLiteral("WEIGHT"), MetaDataColumnType::Number, {}},
-                              {QStringLiteral("URGENT"), MetaDataColumnType::Boolean, {}},
-                              {QStringLiteral("ADMITTED"), MetaDataColumnType::Timestamp, {}},
-                              {QStringLiteral("ACCESSION NO"), MetaDataColumnType::String, {}},
-                              {QStringLiteral("RAW"), MetaDataColumnType::String, {}}};
+    config.metaDataColumns = {{u"MRN"_s, MetaDataColumnType::String, {}},
+                              {u"WEIGHT"_s, MetaDataColumnType::Number, {}},
+                              {u"URGENT"_s, MetaDataColumnType::Boolean, {}},
+                              {u"ADMITTED"_s, MetaDataColumnType::Timestamp, {}},
+                              {u"ACCESSION NO"_s, MetaDataColumnType::String, {}},
+                              {u"RAW"_s, MetaDataColumnType::String, {}}};
     return config;
 }
 
 QString timeText(const std::optional<Timestamp> &time)
 {
-    return time ? QDateTime::fromMSecsSinceEpoch(*time).toString(QStringLiteral("MM-dd hh:mm:ss.zzz")) : QString();
+    return time ? QDateTime::fromMSecsSinceEpoch(*time).toString(u"MM-dd hh:mm:ss.zzz"_s)
+                : QString();
 }
 
 QString rangeText(const NumberRange &range)
 {
-    return (range.from ? QString::number(*range.from) : QString()) + QLatin1String("..") + (range.to ? QString::number(*range.to) : QString());
+    return (range.from ? QString::number(*range.from) : QString()) + QLatin1String("..")
+        + (range.to ? QString::number(*range.to) : QString());
 }
 
 QString valueText(const Value &value)
@@ -70,33 +74,37 @@ QString described(const MessageQuery &q)
     if (!q.withoutStatuses.empty())
         parts += QLatin1String("without ") + letters(q.withoutStatuses);
     for (const MetaDataId connector : q.connectors)
-        parts += QStringLiteral("at %1").arg(connector);
+        parts += u"at %1"_s.arg(connector);
     if (q.since || q.before)
-        parts += QStringLiteral("id %1..%2").arg(q.since.value_or(0)).arg(q.before.value_or(0));
+        parts += u"id %1..%2"_s.arg(q.since.value_or(0)).arg(q.before.value_or(0));
     if (q.receivedFrom)
         parts += QLatin1String("from ") + timeText(q.receivedFrom);
     if (q.receivedBefore)
         parts += QLatin1String("before ") + timeText(q.receivedBefore);
-    for (const auto &[name, range] : {std::pair{"original", q.originalId}, {"import", q.importId}, {"attempts", q.attempts}}) {
+    for (const auto &[name, range] :
+         {std::pair{"original", q.originalId}, {"import", q.importId}, {"attempts", q.attempts}}) {
         if (!range.isEmpty())
             parts += QLatin1String(name) + QLatin1Char(' ') + rangeText(range);
     }
-    for (const auto &[name, answer] : {std::pair{"error", q.hasError}, {"attachment", q.hasAttachment}, {"processed", q.isProcessed}}) {
+    for (const auto &[name, answer] : {std::pair{"error", q.hasError},
+                                       {"attachment", q.hasAttachment},
+                                       {"processed", q.isProcessed}}) {
         if (answer)
-            parts += (*answer ? QString() : QStringLiteral("no ")) + QLatin1String(name);
+            parts += (*answer ? QString() : u"no "_s) + QLatin1String(name);
     }
     for (const ContentCondition &content : q.contents) {
         QString types;
         for (const ContentType type : content.types)
             types += QString::number(int(type)) + QLatin1Char(' ');
-        parts += (content.wanted == Wanted::Absent ? QStringLiteral("not ") : QString())
-            + (content.kind == ContentCondition::Kind::Pattern ? QStringLiteral("pattern ") : QStringLiteral("text ")) + types
+        parts += (content.wanted == Wanted::Absent ? u"not "_s : QString())
+            + (content.kind == ContentCondition::Kind::Pattern ? u"pattern "_s : u"text "_s) + types
             + QLatin1Char('\'') + content.text + QLatin1Char('\'');
     }
-    static const char *const comparisons[] = {"=", "<", "<=", ">", ">=", "within", "like", "~", "has value"};
+    static const char *const comparisons[] = {
+        "=", "<", "<=", ">", ">=", "within", "like", "~", "has value"};
     for (const ColumnCondition &column : q.columns) {
-        QString text = (column.wanted == Wanted::Absent ? QStringLiteral("not ") : QString()) + column.column + QLatin1Char(' ')
-            + QLatin1String(comparisons[int(column.comparison)]);
+        QString text = (column.wanted == Wanted::Absent ? u"not "_s : QString()) + column.column
+            + QLatin1Char(' ') + QLatin1String(comparisons[int(column.comparison)]);
         if (column.comparison != ColumnCondition::Comparison::HasValue)
             text += QLatin1Char(' ') + valueText(column.value);
         if (column.comparison == ColumnCondition::Comparison::Within)
@@ -143,7 +151,9 @@ void tst_MessageFilter::asks_data()
 {
     QTest::addColumn<QString>("line");
     QTest::addColumn<QString>("query");
-    const auto row = [](const char *line, const char *query) { QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(query); };
+    const auto row = [](const char *line, const char *query) {
+        QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(query);
+    };
     row("", "");
     row("status:E,q", "status EQ");
     row("status:error,sent", "status ES");
@@ -167,7 +177,8 @@ void tst_MessageFilter::asks_data()
     row("before:yesterday", "before 11-29 00:00:00.000");
     row("on:2026-11-28", "from 11-28 00:00:00.000; before 11-29 00:00:00.000");
     row("after:2h", "from 11-30 14:20:05.250");
-    row("after:\"2026-11-30 10:15\" before:10:20", "from 11-30 10:15:00.000; before 11-30 10:20:00.000");
+    row("after:\"2026-11-30 10:15\" before:10:20",
+        "from 11-30 10:15:00.000; before 11-30 10:20:00.000");
     row("has:error", "error");
     row("-has:attachment", "no attachment");
     row("has:attachment has:error", "error; attachment");
@@ -221,8 +232,8 @@ void tst_MessageFilter::asks()
     QFETCH(QString, line);
     const MessageFilter filter = parseMessageFilter(line, channel(), now);
     QCOMPARE(filter.problem(), QString());
-    QTEST(described(filter.query(QStringLiteral("c1"))), "query");
-    QCOMPARE(filter.query(QStringLiteral("c1")).channelId, QStringLiteral("c1"));
+    QTEST(described(filter.query(u"c1"_s)), "query");
+    QCOMPARE(filter.query(u"c1"_s).channelId, u"c1"_s);
     QCOMPARE(filter.isEmpty(), line.isEmpty());
     int end = 0;
     for (const FilterWord &word : filter.words) {
@@ -236,7 +247,9 @@ void tst_MessageFilter::saysWhatIsWrong_data()
 {
     QTest::addColumn<QString>("line");
     QTest::addColumn<QString>("problem"); // a piece of it
-    const auto row = [](const char *line, const char *problem) { QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(problem); };
+    const auto row = [](const char *line, const char *problem) {
+        QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(problem);
+    };
     row("status:X", "“X” is not a status: R received");
     row("status:", "expects letters or names");
     row("status=E", "status takes a colon");
@@ -282,9 +295,10 @@ void tst_MessageFilter::saysWhatIsWrong()
 
 void tst_MessageFilter::marksTheWrongWord()
 {
-    const MessageFilter filter = parseMessageFilter(QStringLiteral("status:E id:x smith"), channel(), now);
+    const MessageFilter filter = parseMessageFilter(u"status:E id:x smith"_s, channel(), now);
     QCOMPARE(filter.words.size(), 5u);
-    QVERIFY(filter.words[0].problem.isEmpty() && filter.words[1].problem.isEmpty() && filter.words[4].problem.isEmpty());
+    QVERIFY(filter.words[0].problem.isEmpty() && filter.words[1].problem.isEmpty()
+            && filter.words[4].problem.isEmpty());
     QVERIFY(!filter.words[2].problem.isEmpty());
     QCOMPARE(filter.words[2].start, 9);
     QCOMPARE(filter.words[2].length, 3);
@@ -299,8 +313,11 @@ void tst_MessageFilter::times_data()
     QTest::addColumn<QString>("text");
     QTest::addColumn<QDateTime>("start");
     QTest::addColumn<QDateTime>("end");
-    const auto row = [](const char *text, const QDateTime &start, const QDateTime &end) { QTest::newRow(text) << QString::fromUtf8(text) << start << end; };
-    const auto at = [](int year, int month, int day, int hour = 0, int minute = 0, int second = 0, int millis = 0) {
+    const auto row = [](const char *text, const QDateTime &start, const QDateTime &end) {
+        QTest::newRow(text) << QString::fromUtf8(text) << start << end;
+    };
+    const auto at = [](int year, int month, int day, int hour = 0, int minute = 0, int second = 0,
+                       int millis = 0) {
         return QDateTime(QDate(year, month, day), QTime(hour, minute, second, millis));
     };
     row("today", at(2026, 11, 30), at(2026, 12, 1));
@@ -314,7 +331,8 @@ void tst_MessageFilter::times_data()
     row("7:05:09.120", at(2026, 11, 30, 7, 5, 9, 120), at(2026, 11, 30, 7, 5, 9, 121));
     row("90s", now.addSecs(-90), now.addSecs(-90));
     row("4w", now.addDays(-28), now.addDays(-28));
-    for (const char *wrong : {"", "2026-13", "2026-02-30", "25:00", "h", "2x", "tomorrow", "2026-11-03 noon"})
+    for (const char *wrong :
+         {"", "2026-13", "2026-02-30", "25:00", "h", "2x", "tomorrow", "2026-11-03 noon"})
         row(wrong, {}, {});
 }
 
@@ -332,11 +350,12 @@ void tst_MessageFilter::times()
 void tst_MessageFilter::linesForOthers()
 {
     const ChannelConfig config = channel();
-    const QString line = messageFilterLine({MessageStatus::Error, MessageStatus::Queued}, 2, config);
-    QCOMPARE(line, QStringLiteral("status:E,Q connector:\"D2 Lab\""));
-    QCOMPARE(described(parseMessageFilter(line, config, now).conditions), QStringLiteral("status EQ; at 2"));
+    const QString line = messageFilterLine({MessageStatus::Error, MessageStatus::Queued}, 2,
+                                           config);
+    QCOMPARE(line, u"status:E,Q connector:\"D2 Lab\""_s);
+    QCOMPARE(described(parseMessageFilter(line, config, now).conditions), u"status EQ; at 2"_s);
     QCOMPARE(messageFilterLine({}, {}, config), QString());
-    QCOMPARE(messageFilterLine({MessageStatus::Sent}, 9, config), QStringLiteral("status:S connector:9"));
+    QCOMPARE(messageFilterLine({MessageStatus::Sent}, 9, config), u"status:S connector:9"_s);
 }
 
 void tst_MessageFilter::termsComeIn_data()
@@ -345,11 +364,13 @@ void tst_MessageFilter::termsComeIn_data()
     QTest::addColumn<QString>("terms");
     QTest::addColumn<QString>("result");
     const auto row = [](const char *name, const char *line, const char *terms, const char *result) {
-        QTest::newRow(name) << QString::fromUtf8(line) << QString::fromUtf8(terms) << QString::fromUtf8(result);
+        QTest::newRow(name) << QString::fromUtf8(line) << QString::fromUtf8(terms)
+                            << QString::fromUtf8(result);
     };
     row("into nothing", "", "status:E", "status:E");
     row("behind others", "mrn=1 x", "status:E", "mrn=1 x status:E");
-    row("in place of", "status:E  mrn=1", "status:Q connector:\"D2 Lab\"", "status:Q mrn=1 connector:\"D2 Lab\"");
+    row("in place of", "status:E  mrn=1", "status:Q connector:\"D2 Lab\"",
+        "status:Q mrn=1 connector:\"D2 Lab\"");
     row("other operator", "mrn>1", "mrn<5", "mrn>1 mrn<5");
     row("negated ones add up", "-status:E", "-status:Q", "-status:E -status:Q");
     row("twice the same", "-status:E", "-status:E", "-status:E");
@@ -372,25 +393,29 @@ void tst_MessageFilter::termsAreReadBack()
         const MessageFilter filter = parseMessageFilter(term, config, now);
         return filter.isValid() ? described(filter.conditions) : filter.problem();
     };
-    const MetaDataColumn &mrn = config.metaDataColumns[0], &weight = config.metaDataColumns[1], &admitted = config.metaDataColumns[3];
-    QCOMPARE(read(columnTerm(mrn, QStringLiteral("a \"b\" c"), Wanted::Present)), QStringLiteral("MRN = a \"b\" c"));
-    QCOMPARE(read(columnTerm(mrn, QStringLiteral("12*"), Wanted::Present)), QStringLiteral("MRN = 12* exactly"));
-    QCOMPARE(read(columnTerm(mrn, QStringLiteral("x"), Wanted::Absent)), QStringLiteral("not MRN = x"));
-    QCOMPARE(read(columnTerm(mrn, {}, Wanted::Present)), QStringLiteral("not MRN has value"));
-    QCOMPARE(read(columnTerm(mrn, {}, Wanted::Absent)), QStringLiteral("MRN has value"));
-    QCOMPARE(read(columnTerm(weight, 70.25, Wanted::Present)), QStringLiteral("WEIGHT = 70.25"));
+    const MetaDataColumn &mrn = config.metaDataColumns[0], &weight = config.metaDataColumns[1],
+                         &admitted = config.metaDataColumns[3];
+    QCOMPARE(read(columnTerm(mrn, u"a \"b\" c"_s, Wanted::Present)), u"MRN = a \"b\" c"_s);
+    QCOMPARE(read(columnTerm(mrn, u"12*"_s, Wanted::Present)), u"MRN = 12* exactly"_s);
+    QCOMPARE(read(columnTerm(mrn, u"x"_s, Wanted::Absent)), u"not MRN = x"_s);
+    QCOMPARE(read(columnTerm(mrn, {}, Wanted::Present)), u"not MRN has value"_s);
+    QCOMPARE(read(columnTerm(mrn, {}, Wanted::Absent)), u"MRN has value"_s);
+    QCOMPARE(read(columnTerm(weight, 70.25, Wanted::Present)), u"WEIGHT = 70.25"_s);
     const Value date = DateValue{now.toMSecsSinceEpoch()};
-    QCOMPARE(read(columnTerm(admitted, date, Wanted::Present)), QStringLiteral("ADMITTED within 11-30 16:20:05.250 to 11-30 16:20:05.251"));
-    QCOMPARE(columnTerm(config.metaDataColumns[4], QStringLiteral("7"), Wanted::Present), QStringLiteral("accession_no=7"));
-    QCOMPARE(read(contentTerm(QStringLiteral("raw"), QStringLiteral("a \"b\"\r\nsecond"), Wanted::Absent)), QStringLiteral("not text 1 'a \"b\"'"));
+    QCOMPARE(read(columnTerm(admitted, date, Wanted::Present)),
+             u"ADMITTED within 11-30 16:20:05.250 to 11-30 16:20:05.251"_s);
+    QCOMPARE(columnTerm(config.metaDataColumns[4], u"7"_s, Wanted::Present), u"accession_no=7"_s);
+    QCOMPARE(read(contentTerm(u"raw"_s, u"a \"b\"\r\nsecond"_s, Wanted::Absent)),
+             u"not text 1 'a \"b\"'"_s);
     for (const ConnectorConfig &destination : config.destinations)
-        QCOMPARE(read(connectorTerm(destination.metaDataId, config)), QStringLiteral("at %1").arg(destination.metaDataId));
-    QCOMPARE(read(connectorTerm(0, config)), QStringLiteral("at 0"));
+        QCOMPARE(read(connectorTerm(destination.metaDataId, config)),
+                 u"at %1"_s.arg(destination.metaDataId));
+    QCOMPARE(read(connectorTerm(0, config)), u"at 0"_s);
     for (const FilterKeyword &word : filterKeywords()) {
         for (const ContentType type : word.types)
             QVERIFY(filterKeyword(contentKeyword(type)) != nullptr);
     }
-    QCOMPARE(contentKeyword(ContentType::Sent), QStringLiteral("sent"));
+    QCOMPARE(contentKeyword(ContentType::Sent), u"sent"_s);
 }
 
 void tst_MessageFilter::completes_data()
@@ -400,7 +425,8 @@ void tst_MessageFilter::completes_data()
     QTest::addColumn<QString>("first"); // of the choices
     QTest::addColumn<QString>("absent"); // from them
     const auto row = [](const char *before, int start, const char *first, const char *absent = "") {
-        QTest::newRow(before) << QString::fromUtf8(before) << start << QString::fromUtf8(first) << QString::fromUtf8(absent);
+        QTest::newRow(before) << QString::fromUtf8(before) << start << QString::fromUtf8(first)
+                              << QString::fromUtf8(absent);
     };
     row("", 0, "status:");
     row("st", 0, "status:", "id:");
@@ -435,7 +461,7 @@ void tst_MessageFilter::completes()
     QFETCH(QString, first);
     QFETCH(QString, absent);
     const auto values = [](const QString &column) {
-        return column == QLatin1String("MRN") ? QStringList{QStringLiteral("000123"), QStringLiteral("9 9")} : QStringList();
+        return column == QLatin1String("MRN") ? QStringList{u"000123"_s, u"9 9"_s} : QStringList();
     };
     const FilterChoices choices = filterChoices(before, channel(), values);
     const QStringList offered = texts(choices);
@@ -451,17 +477,18 @@ void tst_MessageFilter::completes()
 
 void tst_MessageFilter::savedSearchesAreKept()
 {
-    QCoreApplication::setOrganizationName(QStringLiteral("millrace-test"));
-    QCoreApplication::setApplicationName(QStringLiteral("tst_message_filter"));
+    QCoreApplication::setOrganizationName(u"millrace-test"_s);
+    QCoreApplication::setApplicationName(u"tst_message_filter"_s);
     QSettings().clear();
-    const ChannelId one = QStringLiteral("one"), two = QStringLiteral("two");
-    saveSearch(one, {QStringLiteral("Of the lab / today"), QStringLiteral("status:E after:today")});
-    saveSearch(one, {QStringLiteral("a"), QStringLiteral("x")});
-    saveSearch(one, {QStringLiteral("a"), QStringLiteral("y")});
-    saveSearch(two, {QStringLiteral("other"), QStringLiteral("z")});
-    QCOMPARE(savedSearches(one), (std::vector<SavedSearch>{{QStringLiteral("a"), QStringLiteral("y")},
-                                                           {QStringLiteral("Of the lab / today"), QStringLiteral("status:E after:today")}}));
-    removeSavedSearch(one, QStringLiteral("a"));
+    const ChannelId one = u"one"_s, two = u"two"_s;
+    saveSearch(one, {u"Of the lab / today"_s, u"status:E after:today"_s});
+    saveSearch(one, {u"a"_s, u"x"_s});
+    saveSearch(one, {u"a"_s, u"y"_s});
+    saveSearch(two, {u"other"_s, u"z"_s});
+    QCOMPARE(savedSearches(one),
+             (std::vector<SavedSearch>{{u"a"_s, u"y"_s},
+                                       {u"Of the lab / today"_s, u"status:E after:today"_s}}));
+    removeSavedSearch(one, u"a"_s);
     QCOMPARE(savedSearches(one).size(), 1u);
     QCOMPARE(savedSearches(two).size(), 1u);
     QSettings().clear();

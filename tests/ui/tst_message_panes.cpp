@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Message Browser's panes: which stage each shows, why one is missing, what stands above a content, and what is remembered.
+// The Message Browser's panes: which stage each shows, why one is missing, what stands above a
+// content, and what is remembered.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/cut_texts.h"
 #include "tests/ui/panes_fixture.h"
@@ -31,7 +33,7 @@ class tst_MessagePanes : public PanesFixture
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { begin(QStringLiteral("tst_message_panes")); }
+    void initTestCase() { begin(u"tst_message_panes"_s); }
     void init() { openPanes(); }
     void fiveStagesAtOnce();
     void stageClicks();
@@ -58,7 +60,7 @@ void tst_MessagePanes::fiveStagesAtOnce()
     QCOMPARE(m_panes->paneCount(), 5);
     const auto lines = [](QByteArray text) { return QString::fromUtf8(text.replace('\r', '\n')); };
     QCOMPARE(shownText(m_panes->pane(1)), lines(raw));
-    QVERIFY(shownText(m_panes->pane(2)).contains(QStringLiteral("      <PID.5.1>TESTFAMILY</PID.5.1>\n")));
+    QVERIFY(shownText(m_panes->pane(2)).contains(u"      <PID.5.1>TESTFAMILY</PID.5.1>\n"_s));
     QCOMPARE(shownText(m_panes->pane(3)), lines(encoded));
     QCOMPARE(shownText(m_panes->pane(4)), lines(encoded)); // the payload of Sent
     QCOMPARE(shownText(m_panes->pane(5)), lines(ack));
@@ -80,7 +82,8 @@ void tst_MessagePanes::stageClicks()
     QTest::keyClick(m_panes.get(), Qt::Key_2, Qt::ControlModifier);
     QCOMPARE(m_panes->activePane(), 2);
     click(ContentType::Transformed, 0);
-    QCOMPARE(m_panes->stages(), (std::vector<StageKey>{{0, ContentType::Raw}, {0, ContentType::Transformed}}));
+    QCOMPARE(m_panes->stages(),
+             (std::vector<StageKey>{{0, ContentType::Raw}, {0, ContentType::Transformed}}));
     click(ContentType::Sent, 2, Qt::ControlModifier);
     QCOMPARE(m_panes->paneCount(), 3);
     QCOMPARE(m_panes->activePane(), 3);
@@ -95,7 +98,7 @@ void tst_MessagePanes::stageClicks()
     QTest::keyClick(response, Qt::Key_Return, Qt::ControlModifier);
     QCOMPARE(m_panes->paneCount(), 4);
     QCOMPARE(shownText(m_panes->pane(4)).section(QLatin1Char('\n'), 1, 1),
-             QStringLiteral("MSA|AE|MSG42|Unknown patient"));
+             u"MSA|AE|MSG42|Unknown patient"_s);
 }
 
 // At 200 % the details had half of what they need.
@@ -124,7 +127,7 @@ void tst_MessagePanes::panesByKey()
 
 void tst_MessagePanes::layouts()
 {
-    auto *button = m_panes->findChild<QPushButton *>(QStringLiteral("layoutButton"));
+    auto *button = m_panes->findChild<QPushButton *>(u"layoutButton"_s);
     QVERIFY(button);
     const std::vector<size_t> counts{3, 3, 2, 5};
     const QList<QAction *> actions = button->menu()->actions();
@@ -135,45 +138,47 @@ void tst_MessagePanes::layouts()
         QVERIFY(button->text().contains(actions[i]->text()));
     }
     actions[2]->trigger();
-    QCOMPARE(m_panes->stages(), (std::vector<StageKey>{{0, ContentType::Raw}, {2, ContentType::Sent}}));
+    QCOMPARE(m_panes->stages(),
+             (std::vector<StageKey>{{0, ContentType::Raw}, {2, ContentType::Sent}}));
 }
 
 void tst_MessagePanes::titleMenu()
 {
-    auto *title = m_panes->pane(3)->findChild<QToolButton *>(QStringLiteral("stageTitle"));
+    auto *title = m_panes->pane(3)->findChild<QToolButton *>(u"stageTitle"_s);
     QVERIFY(title);
-    QVERIFY(title->text().startsWith(QStringLiteral("Source · Encoded")));
+    QVERIFY(title->text().startsWith(u"Source · Encoded"_s));
     Q_EMIT title->menu()->aboutToShow();
     QStringList texts;
     QAction *response = nullptr;
     for (QAction *action : title->menu()->actions()) {
         texts += action->text();
-        if (action->text() == QStringLiteral("Response"))
+        if (action->text() == u"Response"_s)
             response = action; // the last: D2's
     }
-    QVERIFY(texts.contains(QStringLiteral("D1 Archive")));
-    QVERIFY(texts.contains(QStringLiteral("Resp. transformed")));
-    m_panes->setStages({{0, ContentType::Raw}, {0, ContentType::Transformed}, {0, ContentType::Encoded}});
+    QVERIFY(texts.contains(u"D1 Archive"_s));
+    QVERIFY(texts.contains(u"Resp. transformed"_s));
+    m_panes->setStages(
+        {{0, ContentType::Raw}, {0, ContentType::Transformed}, {0, ContentType::Encoded}});
     response->trigger();
     QCOMPARE(m_panes->pane(3)->stage(), (StageKey{2, ContentType::Response}));
-    QVERIFY(title->text().startsWith(QStringLiteral("D2 Lab · Response")));
+    QVERIFY(title->text().startsWith(u"D2 Lab · Response"_s));
 }
 
 void tst_MessagePanes::destinationFollows()
 {
-    auto *button = m_panes->findChild<QAbstractButton *>(QStringLiteral("destinationButton"));
+    auto *button = m_panes->findChild<QAbstractButton *>(u"destinationButton"_s);
     QVERIFY(button);
-    QCOMPARE(button->text(), QStringLiteral("D2 Lab"));
-    QVERIFY(button->accessibleName().contains(QStringLiteral("Error")));
+    QCOMPARE(button->text(), u"D2 Lab"_s);
+    QVERIFY(button->accessibleName().contains(u"Error"_s));
     QTest::mouseClick(button, Qt::LeftButton);
-    auto *menu = m_panes->findChild<QMenu *>(QStringLiteral("destinationMenu"));
+    auto *menu = m_panes->findChild<QMenu *>(u"destinationMenu"_s);
     QVERIFY(menu && menu->isVisible());
     QTest::keyClick(menu, Qt::Key_Up); // from Lab to Archive
     menu->setActiveAction(menu->actions().first());
     QTest::keyClick(menu, Qt::Key_Return);
     QCOMPARE(m_panes->destination(), 1);
     QCOMPARE(m_panes->pane(5)->stage(), (StageKey{1, ContentType::Response}));
-    QCOMPARE(m_panes->pane(5)->notice(), QStringLiteral("The response is empty."));
+    QCOMPARE(m_panes->pane(5)->notice(), u"The response is empty."_s);
     QVERIFY(m_panes->strip()->button({1, ContentType::Sent}));
 }
 
@@ -191,13 +196,14 @@ void tst_MessagePanes::missingStagesSayWhy()
     }
     m_panes->setMessage(bare);
     QCOMPARE(m_panes->pane(2)->notice(),
-             QStringLiteral("Not stored: mode RAW keeps only Raw. Development would keep it."));
+             u"Not stored: mode RAW keeps only Raw. Development would keep it."_s);
     QCOMPARE(m_panes->pane(4)->notice(),
-             QStringLiteral("Not stored: mode RAW keeps only Raw. Production or Development would keep it."));
+             u"Not stored: mode RAW keeps only Raw. Production or Development would keep it."_s);
     QVERIFY(m_panes->pane(1)->notice().isEmpty());
-    QCOMPARE(m_panes->strip()->button({2, ContentType::Sent})->toolTip(), m_panes->pane(4)->notice());
-    m_panes->clear(QStringLiteral("Nothing to show yet."));
-    QCOMPARE(m_panes->pane(1)->notice(), QStringLiteral("Nothing to show yet."));
+    QCOMPARE(m_panes->strip()->button({2, ContentType::Sent})->toolTip(),
+             m_panes->pane(4)->notice());
+    m_panes->clear(u"Nothing to show yet."_s);
+    QCOMPARE(m_panes->pane(1)->notice(), u"Nothing to show yet."_s);
 }
 
 void tst_MessagePanes::sentPanel()
@@ -206,17 +212,18 @@ void tst_MessagePanes::sentPanel()
     QStringList labels;
     for (const QLabel *label : pane->findChildren<QLabel *>())
         labels += label->text();
-    QVERIFY(labels.contains(QStringLiteral("lab.test:7010")));
+    QVERIFY(labels.contains(u"lab.test:7010"_s));
     LinkButton *whole = nullptr;
     for (LinkButton *link : pane->findChildren<LinkButton *>()) {
-        if (link->text() == QStringLiteral("Full XML"))
+        if (link->text() == u"Full XML"_s)
             whole = link;
     }
     QVERIFY(whole);
     QTest::mouseClick(whole, Qt::LeftButton);
-    QVERIFY(shownText(pane).startsWith(QStringLiteral("<com.mirth.connect.connectors.tcp.TcpDispatcherProperties")));
+    QVERIFY(
+        shownText(pane).startsWith(u"<com.mirth.connect.connectors.tcp.TcpDispatcherProperties"_s));
     QTest::mouseClick(whole, Qt::LeftButton);
-    QVERIFY(shownText(pane).startsWith(QStringLiteral("MSH|")));
+    QVERIFY(shownText(pane).startsWith(u"MSH|"_s));
 }
 
 void tst_MessagePanes::responsePanel()
@@ -227,7 +234,8 @@ void tst_MessagePanes::responsePanel()
             labels += label->text();
     }
     for (const char *wanted : {"Error", "NACK", "Unknown patient 000123"})
-        QVERIFY2(labels.contains(QString::fromLatin1(wanted)), qPrintable(labels.join(QLatin1Char('|'))));
+        QVERIFY2(labels.contains(QString::fromLatin1(wanted)),
+                 qPrintable(labels.join(QLatin1Char('|'))));
 }
 
 void tst_MessagePanes::emptyContentKeepsNoOtherNotice()
@@ -237,35 +245,36 @@ void tst_MessagePanes::emptyContentKeepsNoOtherNotice()
     failed.connectorMessages[0].status = MessageStatus::Error;
     failed.connectorMessages.resize(1);
     m_panes->setMessage(failed);
-    QVERIFY2(sent->notice().contains(QStringLiteral("did not get this message")), qPrintable(sent->notice()));
+    QVERIFY2(sent->notice().contains(u"did not get this message"_s), qPrintable(sent->notice()));
     Message empty = message();
     empty.connectorMessages[0].raw->data.clear();
     empty.connectorMessages[2].sent = Content{sentXml({}), {}};
     m_panes->setMessage(empty);
-    QCOMPARE(sent->notice(), QStringLiteral("The sent content is empty."));
-    QCOMPARE(m_panes->pane(1)->notice(), QStringLiteral("The content is empty."));
+    QCOMPARE(sent->notice(), u"The sent content is empty."_s);
+    QCOMPARE(m_panes->pane(1)->notice(), u"The content is empty."_s);
     for (LinkButton *link : sent->findChildren<LinkButton *>()) {
-        if (link->text() != QStringLiteral("Full XML"))
+        if (link->text() != u"Full XML"_s)
             continue;
         QTest::mouseClick(link, Qt::LeftButton);
-        QVERIFY(shownText(sent).startsWith(QStringLiteral("<com.mirth.connect.connectors.tcp.TcpDispatcherProperties")));
+        QVERIFY(shownText(sent).startsWith(
+            u"<com.mirth.connect.connectors.tcp.TcpDispatcherProperties"_s));
         QVERIFY(sent->notice().isEmpty());
         QTest::mouseClick(link, Qt::LeftButton);
-        QCOMPARE(sent->notice(), QStringLiteral("The sent content is empty."));
+        QCOMPARE(sent->notice(), u"The sent content is empty."_s);
     }
-    m_panes->clear(QStringLiteral("No message is selected."));
+    m_panes->clear(u"No message is selected."_s);
     m_panes->setMessage(empty);
-    QCOMPARE(sent->notice(), QStringLiteral("The sent content is empty."));
+    QCOMPARE(sent->notice(), u"The sent content is empty."_s);
     m_panes->setMessage(message());
     QVERIFY(sent->notice().isEmpty());
-    QVERIFY(shownText(sent).startsWith(QStringLiteral("MSH|")));
+    QVERIFY(shownText(sent).startsWith(u"MSH|"_s));
 }
 
 void tst_MessagePanes::errorOfAResponseFollowsTheTheme()
 {
     QLabel *error = nullptr;
     for (QLabel *label : m_panes->pane(5)->findChildren<QLabel *>()) {
-        if (label->text() == QStringLiteral("Unknown patient 000123"))
+        if (label->text() == u"Unknown patient 000123"_s)
             error = label;
     }
     QVERIFY(error);
@@ -282,14 +291,15 @@ void tst_MessagePanes::errorResponseIsAmongTheErrors()
     Message refused = message();
     ConnectorMessage &lab = refused.connectorMessages[2];
     lab.processingError.clear();
-    lab.response = Response{MessageStatus::Error, {}, QStringLiteral("The ward is full"), {}};
+    lab.response = Response{MessageStatus::Error, {}, u"The ward is full"_s, {}};
     m_panes->setMessage(refused);
     QCOMPARE(m_panes->details()->errorCount(), 1);
-    QVERIFY2(m_panes->details()->errors()->toPlainText().contains(QStringLiteral("D2 Lab · Response\nThe ward is full")),
+    QVERIFY2(m_panes->details()->errors()->toPlainText().contains(
+                 u"D2 Lab · Response\nThe ward is full"_s),
              qPrintable(m_panes->details()->errors()->toPlainText()));
-    lab.response->error = QStringLiteral("No bed is free");
+    lab.response->error = u"No bed is free"_s;
     m_panes->setMessage(refused);
-    QVERIFY(m_panes->details()->errors()->toPlainText().contains(QStringLiteral("No bed is free")));
+    QVERIFY(m_panes->details()->errors()->toPlainText().contains(u"No bed is free"_s));
     lab.status = MessageStatus::Queued; // it is tried again
     m_panes->setMessage(refused);
     QCOMPARE(m_panes->details()->errorCount(), 0);
@@ -301,9 +311,12 @@ void tst_MessagePanes::toolsGiveWay()
     auto *last = new QPushButton(QString(36, QLatin1Char('m'))); // as long as the browser's two
     m_panes->tools()->addTool(last);
     m_panes->setPaneLayout(PaneLayout::SourceStages);
-    const auto isInView = [&] { return last->mapTo(m_panes.get(), last->rect().bottomRight()).x() < m_panes->width(); };
+    const auto isInView = [&] {
+        return last->mapTo(m_panes.get(), last->rect().bottomRight()).x() < m_panes->width();
+    };
     const int narrow = 860;
-    QVERIFY2(m_panes->minimumSizeHint().width() <= narrow, qPrintable(QString::number(m_panes->minimumSizeHint().width())));
+    QVERIFY2(m_panes->minimumSizeHint().width() <= narrow,
+             qPrintable(QString::number(m_panes->minimumSizeHint().width())));
     m_panes->resize(narrow, 700);
     QTRY_COMPARE(tool("Details")->toolButtonStyle(), Qt::ToolButtonIconOnly);
     QTRY_VERIFY(isInView());
@@ -317,20 +330,20 @@ void tst_MessagePanes::narrowPanesShortenTheirTexts()
 {
     m_panes->resize(m_panes->minimumSizeHint().width(), 700);
     ContentText *text = m_panes->pane(1)->text();
-    QVERIFY(text->find(QStringLiteral("TESTFAMILY")));
+    QVERIFY(text->find(u"TESTFAMILY"_s));
     QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, text->cursorRect().center());
-    auto *type = m_panes->pane(1)->findChild<ElidedLabel *>(QStringLiteral("contentType"));
-    auto *field = m_panes->findChild<ElidedLabel *>(QStringLiteral("fieldLabel"));
+    auto *type = m_panes->pane(1)->findChild<ElidedLabel *>(u"contentType"_s);
+    auto *field = m_panes->findChild<ElidedLabel *>(u"fieldLabel"_s);
     QVERIFY(type && field);
-    QCOMPARE(type->text(), QStringLiteral("HL7 v2"));
-    QVERIFY(field->text().startsWith(QStringLiteral("Family Name")));
+    QCOMPARE(type->text(), u"HL7 v2"_s);
+    QVERIFY(field->text().startsWith(u"Family Name"_s));
     QTRY_VERIFY(type->isCut() && field->isCut());
     QCOMPARE(cutTexts(*m_panes->pane(1)), QStringList());
     // All of it is in the tooltip.
     const QPoint middle = field->rect().center();
     QHelpEvent asked(QEvent::ToolTip, middle, field->mapToGlobal(middle));
     QApplication::sendEvent(field, &asked);
-    QTRY_VERIFY(QToolTip::text().contains(QStringLiteral("10 characters")));
+    QTRY_VERIFY(QToolTip::text().contains(u"10 characters"_s));
     QToolTip::hideText();
 }
 
@@ -344,10 +357,10 @@ void tst_MessagePanes::notStoredLeadsToTheMode()
     m_panes->setMessage(onlyRaw);
     QSignalSpy storage(m_panes.get(), &MessagePanes::storageRequested);
     ContentPane *pane = m_panes->pane(2);
-    QVERIFY2(pane->notice().contains(QStringLiteral("Development would keep it")), qPrintable(pane->notice()));
-    auto *link = pane->findChild<LinkButton *>(QStringLiteral("storageLink"));
+    QVERIFY2(pane->notice().contains(u"Development would keep it"_s), qPrintable(pane->notice()));
+    auto *link = pane->findChild<LinkButton *>(u"storageLink"_s);
     QVERIFY(link->isVisible());
-    test::keepScreen(*m_panes, QStringLiteral("panes-not-stored"));
+    ui::test::keepScreen(*m_panes, u"panes-not-stored"_s);
     QTest::mouseClick(link, Qt::LeftButton);
     QCOMPARE(storage.count(), 1);
     m_panes->setMessage(message());
@@ -377,7 +390,8 @@ void tst_MessagePanes::stateIsRemembered()
 void tst_MessagePanes::namesForScreenReaders()
 {
     for (const QAbstractButton *button : m_panes->findChildren<QAbstractButton *>()) {
-        const bool isPartOfField = qobject_cast<QLineEdit *>(button->parentWidget()); // the field has the name
+        const bool isPartOfField = qobject_cast<QLineEdit *>(
+            button->parentWidget()); // the field has the name
         if (button->isVisible() && !isPartOfField)
             QVERIFY2(!button->text().isEmpty() || !button->accessibleName().isEmpty(),
                      button->metaObject()->className());

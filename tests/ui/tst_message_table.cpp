@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The browser's table without an engine: paging by key, live rows, sparse summaries, the filter line.
+// The browser's table without an engine: paging by key, live rows, sparse summaries, the filter
+// line.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
-#include "ui/messages/filter/filter_line.h"
-#include "ui/messages/filter/message_filter.h"
+#include "ui/core/message_text.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
-#include "ui/core/message_text.h"
+#include "ui/messages/filter/filter_line.h"
+#include "ui/messages/filter/message_filter.h"
 #include "ui/theme/tokens.h"
 
 #include <QAbstractItemModelTester>
@@ -26,12 +28,12 @@ using namespace millrace::ui;
 
 namespace {
 
-// A store in memory that answers as MessageStore::find does; answers wait until deliver() where told so.
+// A store in memory that answers as MessageStore::find does; answers wait until deliver() where
+// told so.
 class Rows
 {
 public:
-    enum class Answers { AtOnce,
-                         WhenTold };
+    enum class Answers { AtOnce, WhenTold };
 
     void add(MessageId id, MessageStatus destination = MessageStatus::Sent)
     {
@@ -40,19 +42,19 @@ public:
         message.processed = true;
         message.receivedDate = 1'700'000'000'000 + id * 1000;
         message.rawSize = 100 + id;
-        message.metaData.insert(QStringLiteral("MRN"), Value(QStringLiteral("M%1").arg(id)));
+        message.metaData.insert(u"MRN"_s, Value(u"M%1"_s.arg(id)));
         message.connectors = {
-            {0, QStringLiteral("Source"), MessageStatus::Transformed, 0, 0, 1, 0, 0, message.receivedDate + 7},
-            {1, QStringLiteral("Archive"), destination, 1, 1, 1, 0, message.receivedDate + 2,
+            {0, u"Source"_s, MessageStatus::Transformed, 0, 0, 1, 0, 0, message.receivedDate + 7},
+            {1, u"Archive"_s, destination, 1, 1, 1, 0, message.receivedDate + 2,
              message.receivedDate + 4},
-            {2, QStringLiteral("Lab"), MessageStatus::Sent, 1, 2, 1, 0, message.receivedDate + 4,
+            {2, u"Lab"_s, MessageStatus::Sent, 1, 2, 1, 0, message.receivedDate + 4,
              message.receivedDate + 18},
-            {3, QStringLiteral("Audit"), MessageStatus::Filtered, 2, 1, 0, 0, 0, 0},
+            {3, u"Audit"_s, MessageStatus::Filtered, 2, 1, 0, 0, 0, 0},
         };
         message.connectors[0].receivedDate = message.receivedDate;
         if (destination == MessageStatus::Error) {
             message.connectors[1].errorCode = 1;
-            message.note = QStringLiteral("Archive: disk full");
+            message.note = u"Archive: disk full"_s;
         }
         m_messages[id] = message;
     }
@@ -101,12 +103,14 @@ private:
             const bool matches = query.statuses.empty()
                 || std::any_of(message.connectors.begin(), message.connectors.end(),
                                [&](const ConnectorSummary &connector) {
-                                   return std::count(query.statuses.begin(), query.statuses.end(), connector.status)
+                                   return std::count(query.statuses.begin(), query.statuses.end(),
+                                                     connector.status)
                                        > 0;
                                });
             const bool hasText = query.contents.empty()
-                || message.metaData.value(QStringLiteral("MRN")).toText().contains(query.contents.front().text);
-            const bool isNamed = query.ids.empty() || std::count(query.ids.begin(), query.ids.end(), message.messageId) > 0;
+                || message.metaData.value(u"MRN"_s).toText().contains(query.contents.front().text);
+            const bool isNamed = query.ids.empty()
+                || std::count(query.ids.begin(), query.ids.end(), message.messageId) > 0;
             if (!matches || !hasText || !isNamed)
                 continue;
             if (int(page.messages.size()) == query.limit) {
@@ -132,7 +136,7 @@ void settle()
 ChannelConfig channel()
 {
     ChannelConfig config;
-    config.id = QStringLiteral("c1");
+    config.id = u"c1"_s;
     for (const auto &[id, name] : {std::pair{1, "Archive"}, {2, "Lab"}, {3, "Audit"}}) {
         ConnectorConfig destination;
         destination.metaDataId = id;
@@ -145,11 +149,11 @@ ChannelConfig channel()
 MessageQuery query()
 {
     MessageQuery query;
-    query.channelId = QStringLiteral("c1");
+    query.channelId = u"c1"_s;
     return query;
 }
 
-const std::vector<MetaDataColumn> columns{{QStringLiteral("MRN"), MetaDataColumnType::String, QStringLiteral("mrn")}};
+const std::vector<MetaDataColumn> columns{{u"MRN"_s, MetaDataColumnType::String, u"mrn"_s}};
 
 } // namespace
 
@@ -211,22 +215,24 @@ void tst_MessageTable::showsAMessageInWords()
     MessageTableModel model(rows.loader(), columns);
     model.setQuery(query());
     settle();
-    const auto text = [&](MessageTableModel::Column column, const QModelIndex &parent = {}, int row = 0) {
+    const auto text = [&](MessageTableModel::Column column, const QModelIndex &parent = {},
+                          int row = 0) {
         return model.index(row, model.columnOf(column), parent).data().toString();
     };
     using Column = MessageTableModel::Column;
-    QCOMPARE(text(Column::Id), QStringLiteral("12\u202f040"));
+    QCOMPARE(text(Column::Id), u"12\u202f040"_s);
     QCOMPARE(model.index(0, 0).data(Qt::EditRole).toLongLong(), 12040);
-    QCOMPARE(text(Column::MetaData), QStringLiteral("M12040"));
-    QCOMPARE(model.headerData(model.columnOf(Column::MetaData), Qt::Horizontal).toString(), QStringLiteral("MRN"));
-    QCOMPARE(text(Column::Source), QStringLiteral("Transformed"));
-    QCOMPARE(text(Column::Destinations), QStringLiteral("Error, Sent | Filtered"));
-    QCOMPARE(text(Column::Time), QStringLiteral("18\u202fms"));
-    QCOMPARE(text(Column::Note), QStringLiteral("Archive: disk full"));
+    QCOMPARE(text(Column::MetaData), u"M12040"_s);
+    QCOMPARE(model.headerData(model.columnOf(Column::MetaData), Qt::Horizontal).toString(),
+             u"MRN"_s);
+    QCOMPARE(text(Column::Source), u"Transformed"_s);
+    QCOMPARE(text(Column::Destinations), u"Error, Sent | Filtered"_s);
+    QCOMPARE(text(Column::Time), u"18\u202fms"_s);
+    QCOMPARE(text(Column::Note), u"Archive: disk full"_s);
     QVERIFY(model.index(0, 0).data(MessageTableModel::IsErrorRole).toBool());
     const QModelIndex parent = model.index(0, 0);
     QCOMPARE(model.rowCount(parent), 4);
-    QCOMPARE(text(Column::Destinations, parent, 2), QStringLiteral("Lab: Sent"));
+    QCOMPARE(text(Column::Destinations, parent, 2), u"Lab: Sent"_s);
     QCOMPARE(model.index(2, 0, parent).data(MessageTableModel::MetaDataIdRole).toInt(), 2);
     QCOMPARE(model.index(2, 0, parent).parent(), parent);
 }
@@ -408,7 +414,7 @@ void tst_MessageTable::searchInContentGoesInSlices()
     MessageTableModel model(rows.loader(), columns);
     QSignalSpy progress(&model, &MessageTableModel::searchProgressed);
     MessageQuery search = query();
-    search.contents = {{QStringLiteral("M77")}}; // M77, M770…, M7700…: 1 + 10 + 100
+    search.contents = {{u"M77"_s}}; // M77, M770…, M7700…: 1 + 10 + 100
     model.setQuery(search);
     QTRY_VERIFY(!model.isLoading());
     QCOMPARE(model.rowCount(), 111);
@@ -418,9 +424,10 @@ void tst_MessageTable::searchInContentGoesInSlices()
     QCOMPARE(model.searchedPercent(), 100);
     QVERIFY(progress.count() >= 2);
     for (const MessageQuery &asked : rows.queries)
-        QVERIFY(asked.contents.empty() || (asked.since && asked.before)); // never the whole channel at once
+        QVERIFY(asked.contents.empty()
+                || (asked.since && asked.before)); // never the whole channel at once
     // More hits than a page: the rest waits for the view.
-    search.contents = {{QStringLiteral("M8")}};
+    search.contents = {{u"M8"_s}};
     model.setQuery(search);
     QTRY_VERIFY(!model.isLoading());
     const int first = model.rowCount();
@@ -431,7 +438,7 @@ void tst_MessageTable::searchInContentGoesInSlices()
     }
     QCOMPARE(model.rowCount(), 1111);
     // Nothing there at all.
-    search.contents = {{QStringLiteral("nowhere")}};
+    search.contents = {{u"nowhere"_s}};
     model.setQuery(search);
     QTRY_VERIFY(!model.isLoading());
     QCOMPARE(model.rowCount(), 0);
@@ -445,7 +452,7 @@ void tst_MessageTable::searchCanBeStopped()
     rows.answers = Rows::Answers::WhenTold;
     MessageTableModel model(rows.loader(), columns);
     MessageQuery search = query();
-    search.contents = {{QStringLiteral("M88")}};
+    search.contents = {{u"M88"_s}};
     model.setQuery(search);
     rows.deliver(); // the newest id
     settle();
@@ -470,7 +477,7 @@ void tst_MessageTable::searchFollowsItsRows()
         rows.add(id, MessageStatus::Queued);
     MessageTableModel model(rows.loader(), columns);
     MessageQuery search = query();
-    search.contents = {{QStringLiteral("M")}};
+    search.contents = {{u"M"_s}};
     model.setQuery(search);
     QTRY_VERIFY(!model.isLoading());
     QCOMPARE(model.rowCount(), 5);
@@ -480,7 +487,9 @@ void tst_MessageTable::searchFollowsItsRows()
     model.refresh();
     QTRY_COMPARE(model.rowCount(), 6);
     settle();
-    const auto statusOf = [&model](MessageId id) { return model.summary(model.indexOf(id))->connectors[1].status; };
+    const auto statusOf = [&model](MessageId id) {
+        return model.summary(model.indexOf(id))->connectors[1].status;
+    };
     QCOMPARE(statusOf(3), MessageStatus::Error);
     // Its own rows by their ids, and what is new: not the channel once more.
     for (const MessageQuery &asked : rows.queries)
@@ -518,13 +527,13 @@ void tst_MessageTable::staleAnswersAreDropped()
 void tst_MessageTable::failureIsTold()
 {
     Rows rows;
-    rows.failure = QStringLiteral("disk is gone");
+    rows.failure = u"disk is gone"_s;
     MessageTableModel model(rows.loader(), columns);
     QSignalSpy failed(&model, &MessageTableModel::loadFailed);
     model.setQuery(query());
     settle();
     QCOMPARE(failed.count(), 1);
-    QCOMPARE(failed[0][0].toString(), QStringLiteral("disk is gone"));
+    QCOMPARE(failed[0][0].toString(), u"disk is gone"_s);
     QVERIFY(!model.isLoading());
 }
 
@@ -545,11 +554,11 @@ void tst_MessageTable::summariesFarAwayAreDroppedAndComeBack()
     const size_t asked = rows.queries.size();
     const QModelIndex middle = model.index(5000, model.columnOf(MessageTableModel::Column::Source));
     QCOMPARE(middle.data().toString(), QString()); // dropped, and asked for by looking at it
-    QCOMPARE(model.index(5000, 0).data().toString(), QStringLiteral("7\u202f000"));
+    QCOMPARE(model.index(5000, 0).data().toString(), u"7\u202f000"_s);
     QCOMPARE(rows.queries.size(), asked + 1);
     rows.deliver();
     settle();
-    QCOMPARE(middle.data().toString(), QStringLiteral("Transformed"));
+    QCOMPARE(middle.data().toString(), u"Transformed"_s);
     QCOMPARE(model.rowCount(), 12000);
 }
 
@@ -568,7 +577,8 @@ void tst_MessageTable::tableFollowsTheTheme()
         QApplication::setPalette(tokens->palette());
         for (const QPalette::ColorRole role : {QPalette::Base, QPalette::Text})
             QTRY_COMPARE(view.palette().color(role), tokens->palette().color(role));
-        QTRY_COMPARE(view.palette().color(QPalette::Inactive, QPalette::Highlight), tokens->palette().color(QPalette::Active, QPalette::Highlight));
+        QTRY_COMPARE(view.palette().color(QPalette::Inactive, QPalette::Highlight),
+                     tokens->palette().color(QPalette::Active, QPalette::Highlight));
     }
     QApplication::setPalette(before);
 }
@@ -622,7 +632,7 @@ void tst_MessageTable::columnsOfTheChannelChange()
     model.setQuery(query());
     settle();
     QCOMPARE(model.columnCount(), before + 1);
-    QCOMPARE(model.index(0, 2).data().toString(), QStringLiteral("M1"));
+    QCOMPARE(model.index(0, 2).data().toString(), u"M1"_s);
     view.resize(1200, 200);
     view.show();
     QVERIFY(QTest::qWaitForWindowExposed(&view));
@@ -646,15 +656,15 @@ void tst_MessageTable::completesWords()
         QTest::keyClick(popup, Qt::Key_Return);
         return true;
     };
-    QTest::keyClicks(&line, QStringLiteral("st"));
+    QTest::keyClicks(&line, u"st"_s);
     QVERIFY(takeFirst());
-    QCOMPARE(line.text(), QStringLiteral("status:"));
-    QTest::keyClicks(&line, QStringLiteral("er"));
+    QCOMPARE(line.text(), u"status:"_s);
+    QTest::keyClicks(&line, u"er"_s);
     QVERIFY(takeFirst());
-    QCOMPARE(line.text(), QStringLiteral("status:error"));
-    QTest::keyClicks(&line, QStringLiteral(" connector:l"));
+    QCOMPARE(line.text(), u"status:error"_s);
+    QTest::keyClicks(&line, u" connector:l"_s);
     QVERIFY(takeFirst());
-    QCOMPARE(line.text(), QStringLiteral("status:error connector:Lab"));
+    QCOMPARE(line.text(), u"status:error connector:Lab"_s);
     QCOMPARE(run.count(), 0); // choosing is not running
     QTest::keyClick(&line, Qt::Key_Return);
     QCOMPARE(run.count(), 1);
@@ -702,12 +712,13 @@ void tst_MessageTable::copies()
     QTest::keyClick(&view, Qt::Key_C, Qt::ControlModifier);
     const QStringList cells = QApplication::clipboard()->text().split(QLatin1Char('\t'));
     QCOMPARE(cells.size(), model.columnCount());
-    QCOMPARE(cells[0], QStringLiteral("12040"));
-    QCOMPARE(cells[2], QStringLiteral("M12040"));
-    QCOMPARE(cells[4], QStringLiteral("Sent, Sent | Filtered"));
+    QCOMPARE(cells[0], u"12040"_s);
+    QCOMPARE(cells[2], u"M12040"_s);
+    QCOMPARE(cells[4], u"Sent, Sent | Filtered"_s);
     // A click on a chip chooses its connector: the second of the first chain.
     QSignalSpy chosen(&view, &MessageTableView::connectorChosen);
-    const QRect cell = view.visualRect(model.index(0, model.columnOf(MessageTableModel::Column::Destinations)));
+    const QRect cell = view.visualRect(
+        model.index(0, model.columnOf(MessageTableModel::Column::Destinations)));
     for (int x = cell.left(); x < cell.right(); x += 2)
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, QPoint(x, cell.center().y()));
     QList<int> connectors;
@@ -721,7 +732,7 @@ void tst_MessageTable::copies()
 void tst_MessageTable::timesForPeople()
 {
     QCOMPARE(utcTime(0), QString());
-    QCOMPARE(utcTime(1), QStringLiteral("1970-01-01 00:00:00.001 UTC"));
+    QCOMPARE(utcTime(1), u"1970-01-01 00:00:00.001 UTC"_s);
 }
 
 MILLRACE_GUI_TEST(tst_MessageTable)

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the panes do with contents: the same field in all of them, differences, trees, bytes, hits, large contents, copies.
+// What the panes do with contents: the same field in all of them, differences, trees, bytes, hits,
+// large contents, copies.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/hex_view.h"
@@ -25,7 +27,7 @@ class tst_PaneContents : public PanesFixture
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { begin(QStringLiteral("tst_pane_contents")); }
+    void initTestCase() { begin(u"tst_pane_contents"_s); }
     void init() { openPanes(); }
     void sameFieldInEveryPane();
     void fieldThatIsNotThere();
@@ -50,23 +52,23 @@ void tst_PaneContents::sameFieldInEveryPane()
     // A real click on the family name in pane 1.
     ContentText *text = m_panes->pane(1)->text();
     QTextCursor cursor = text->textCursor();
-    cursor.setPosition(int(text->toPlainText().indexOf(QStringLiteral("TESTFAMILY"))) + 4);
+    cursor.setPosition(int(text->toPlainText().indexOf(u"TESTFAMILY"_s)) + 4);
     const QRect at = text->cursorRect(cursor);
     QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, at.center());
-    QCOMPARE(m_panes->fieldText(), QStringLiteral("PID-5.1"));
+    QCOMPARE(m_panes->fieldText(), u"PID-5.1"_s);
     for (int number = 1; number <= 4; ++number)
         QVERIFY2(m_panes->pane(number)->text()->hasMark(), qPrintable(QString::number(number)));
     QVERIFY(!m_panes->pane(5)->text()->hasMark()); // the answer has no PID
     // By key, to the next component.
     for (int i = 0; i < 8; ++i)
         QTest::keyClick(text, Qt::Key_Right);
-    QCOMPARE(m_panes->fieldText(), QStringLiteral("PID-5.2"));
+    QCOMPARE(m_panes->fieldText(), u"PID-5.2"_s);
     // From the XML form as well.
     ContentText *xml = m_panes->pane(2)->text();
     QTest::keyClick(m_panes.get(), Qt::Key_2, Qt::ControlModifier);
-    xml->showRange(int(xml->toPlainText().indexOf(QStringLiteral("000123"))),
-                   int(xml->toPlainText().indexOf(QStringLiteral("000123"))));
-    QCOMPARE(m_panes->fieldText(), QStringLiteral("PID-3.1"));
+    xml->showRange(int(xml->toPlainText().indexOf(u"000123"_s)),
+                   int(xml->toPlainText().indexOf(u"000123"_s)));
+    QCOMPARE(m_panes->fieldText(), u"PID-3.1"_s);
     QVERIFY(m_panes->pane(1)->text()->hasMark());
     // The field stays chosen for the next message.
     m_panes->setMessage(message());
@@ -77,9 +79,9 @@ void tst_PaneContents::fieldThatIsNotThere()
 {
     ContentText *answer = m_panes->pane(5)->text();
     QTest::keyClick(m_panes.get(), Qt::Key_5, Qt::ControlModifier);
-    answer->showRange(int(answer->toPlainText().indexOf(QStringLiteral("Unknown"))),
-                      int(answer->toPlainText().indexOf(QStringLiteral("Unknown"))));
-    QCOMPARE(m_panes->fieldText(), QStringLiteral("MSA-3"));
+    answer->showRange(int(answer->toPlainText().indexOf(u"Unknown"_s)),
+                      int(answer->toPlainText().indexOf(u"Unknown"_s)));
+    QCOMPARE(m_panes->fieldText(), u"MSA-3"_s);
     QVERIFY(!m_panes->pane(1)->text()->hasMark());
 }
 
@@ -93,12 +95,12 @@ void tst_PaneContents::differencesFromPaneOne()
         return values;
     };
     QVERIFY(differing(1).isEmpty());
-    QCOMPARE(differing(2), QStringList{QStringLiteral("Given")}); // the XML lacks fields, it has one other value
-    QCOMPARE(differing(3), (QStringList{QStringLiteral("LABSYS"), QStringLiteral("Given")}));
+    QCOMPARE(differing(2), QStringList{u"Given"_s}); // the XML lacks fields, it has one other value
+    QCOMPARE(differing(3), (QStringList{u"LABSYS"_s, u"Given"_s}));
     QCOMPARE(differing(4), differing(3));
     QVERIFY(differing(5).isEmpty()); // an answer is another message
     for (QToolButton *button : m_panes->findChildren<QToolButton *>()) {
-        if (button->text() == QStringLiteral("Differences"))
+        if (button->text() == u"Differences"_s)
             QTest::mouseClick(button, Qt::LeftButton);
     }
     QVERIFY(differing(3).isEmpty());
@@ -109,32 +111,32 @@ void tst_PaneContents::treeAndHex()
     ContentPane *pane = m_panes->pane(1);
     auto *view = pane->findChild<SegmentedSwitch *>();
     QTest::mouseClick(view->segment(1), Qt::LeftButton);
-    auto *tree = pane->findChild<QTreeView *>(QStringLiteral("contentTree"));
+    auto *tree = pane->findChild<QTreeView *>(u"contentTree"_s);
     QVERIFY(tree->isVisible());
     const QAbstractItemModel *model = tree->model();
     QCOMPARE(model->rowCount(), 2);
-    QCOMPARE(model->index(1, 0).data().toString(), QStringLiteral("PID Patient Identification"));
-    const QModelIndexList names =
-        model->match(model->index(0, 0), Qt::DisplayRole, QStringLiteral("PID-5 Patient Name"), 1,
-                     Qt::MatchRecursive | Qt::MatchExactly);
+    QCOMPARE(model->index(1, 0).data().toString(), u"PID Patient Identification"_s);
+    const QModelIndexList names = model->match(model->index(0, 0), Qt::DisplayRole,
+                                               u"PID-5 Patient Name"_s, 1,
+                                               Qt::MatchRecursive | Qt::MatchExactly);
     QCOMPARE(names.size(), 1);
     const QModelIndex family = model->index(0, 1, names.first());
-    QCOMPARE(family.data().toString(), QStringLiteral("TESTFAMILY"));
+    QCOMPARE(family.data().toString(), u"TESTFAMILY"_s);
     // A click in the tree is a selection like any other.
     tree->expandAll();
     tree->scrollTo(family);
     QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, tree->visualRect(family).center());
-    QCOMPARE(m_panes->fieldText(), QStringLiteral("PID-5.1"));
+    QCOMPARE(m_panes->fieldText(), u"PID-5.1"_s);
     QTest::mouseClick(view->segment(2), Qt::LeftButton);
     auto *hex = pane->findChild<HexView *>();
     QVERIFY(hex->isVisible());
-    QVERIFY(hex->line(0).startsWith(QStringLiteral("00000000  4d 53 48 7c 5e 7e 5c 26")));
-    QVERIFY(hex->line(0).endsWith(QStringLiteral("MSH|^~\\&|ADT|HOS")));
+    QVERIFY(hex->line(0).startsWith(u"00000000  4d 53 48 7c 5e 7e 5c 26"_s));
+    QVERIFY(hex->line(0).endsWith(u"MSH|^~\\&|ADT|HOS"_s));
     hex->setFocus();
     QTest::keyClick(hex, Qt::Key_Right, Qt::ShiftModifier);
     QTest::keyClick(hex, Qt::Key_Right, Qt::ShiftModifier);
     QTest::keyClick(hex, Qt::Key_C, Qt::ControlModifier);
-    QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("4d 53 48"));
+    QCOMPARE(QApplication::clipboard()->text(), u"4d 53 48"_s);
 }
 
 void tst_PaneContents::binaryIsShownAsBytes()
@@ -159,14 +161,15 @@ void tst_PaneContents::largeContentDoesNotFreeze()
     ContentPane *pane = m_panes->pane(1);
     auto *bar = pane->findChild<MessageBar *>();
     QVERIFY(bar->isVisible());
-    QVERIFY2(bar->text().contains(QStringLiteral("First 1.0 MB of 20.0 MB")), qPrintable(bar->text()));
+    QVERIFY2(bar->text().contains(u"First 1.0 MB of 20.0 MB"_s), qPrintable(bar->text()));
     QTRY_VERIFY(pane->text()->isComplete() && pane->text()->content().text.size() > 1000000);
     QVERIFY(pane->text()->content().text.size() <= (1 << 20));
     // The rest comes in slices, between which the window lives.
     const QList<LinkButton *> links = bar->findChildren<LinkButton *>();
     QVERIFY(!links.isEmpty());
     QTest::mouseClick(links.first(), Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(pane->text()->content().text.size() >= (20 << 20) && pane->text()->isComplete(), 60000);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        pane->text()->content().text.size() >= (20 << 20) && pane->text()->isComplete(), 60000);
     QVERIFY(!bar->isVisible());
     QCOMPARE(pane->bytes().size(), data.size());
 }
@@ -186,7 +189,7 @@ void tst_PaneContents::largeTextsAreReadAside()
             values += text->content().text.mid(range.start, range.end - range.start);
         return values;
     };
-    const QStringList expected{QStringLiteral("LABSYS"), QStringLiteral("Given")};
+    const QStringList expected{u"LABSYS"_s, u"Given"_s};
     Message large = message();
     large.connectorMessages[0].raw->data = grown(raw);
     large.connectorMessages[0].encoded->data = grown(encoded);
@@ -196,55 +199,59 @@ void tst_PaneContents::largeTextsAreReadAside()
     QVERIFY(shownText(m_panes->pane(3)).isEmpty());
     QTRY_COMPARE(differing(2), expected);
     QTRY_COMPARE(differing(3), expected);
-    QVERIFY(shownText(m_panes->pane(3)).startsWith(QStringLiteral("MSH|")));
+    QVERIFY(shownText(m_panes->pane(3)).startsWith(u"MSH|"_s));
     // What comes too late is dropped.
     m_panes->setMessage(large);
     m_panes->setMessage(message());
     QThreadPool::globalInstance()->waitForDone();
     QCoreApplication::processEvents();
-    QCOMPARE(shownText(m_panes->pane(3)), QString::fromUtf8(encoded).replace(QLatin1Char('\r'), QLatin1Char('\n')));
+    QCOMPARE(shownText(m_panes->pane(3)),
+             QString::fromUtf8(encoded).replace(QLatin1Char('\r'), QLatin1Char('\n')));
     QCOMPARE(differing(3), expected);
 }
 
 void tst_PaneContents::hitsAreMarkedAndWalked()
 {
-    auto *label = m_panes->findChild<QLabel *>(QStringLiteral("hits"));
-    auto *next = m_panes->findChild<QToolButton *>(QStringLiteral("nextHit"));
-    auto *previous = m_panes->findChild<QToolButton *>(QStringLiteral("previousHit"));
+    auto *label = m_panes->findChild<QLabel *>(u"hits"_s);
+    auto *next = m_panes->findChild<QToolButton *>(u"nextHit"_s);
+    auto *previous = m_panes->findChild<QToolButton *>(u"previousHit"_s);
     QVERIFY(!label->isVisible() && !next->isVisible());
     const QImage before = m_panes->pane(1)->grab().toImage();
-    m_panes->setSearch(searchFor(QStringLiteral("testfamily")));
+    m_panes->setSearch(searchFor(u"testfamily"_s));
     QVERIFY(m_panes->pane(1)->grab().toImage() != before);
-    QCOMPARE(label->text(), QStringLiteral("4 hits")); // the answer has none
+    QCOMPARE(label->text(), u"4 hits"_s); // the answer has none
     QVERIFY(label->isVisible());
-    test::keepScreen(*m_panes, QStringLiteral("panes-hits-marked"));
+    ui::test::keepScreen(*m_panes, u"panes-hits-marked"_s);
     m_panes->focusPane(1);
-    const auto selected = [&](int pane) { return m_panes->pane(pane)->text()->textCursor().selectedText(); };
+    const auto selected = [&](int pane) {
+        return m_panes->pane(pane)->text()->textCursor().selectedText();
+    };
     for (int pane = 1; pane <= 4; ++pane) {
         QTest::mouseClick(next, Qt::LeftButton);
         QCOMPARE(m_panes->activePane(), pane);
-        QCOMPARE(selected(pane), QStringLiteral("TESTFAMILY"));
-        QCOMPARE(label->text(), QStringLiteral("Hit %1 of 4").arg(pane));
-        QVERIFY(m_panes->pane(pane)->isAncestorOf(QApplication::focusWidget())); // it was within the panes
+        QCOMPARE(selected(pane), u"TESTFAMILY"_s);
+        QCOMPARE(label->text(), u"Hit %1 of 4"_s.arg(pane));
+        QVERIFY(m_panes->pane(pane)->isAncestorOf(
+            QApplication::focusWidget())); // it was within the panes
     }
-    test::keepScreen(*m_panes, QStringLiteral("panes-hits"));
+    ui::test::keepScreen(*m_panes, u"panes-hits"_s);
     QTest::mouseClick(next, Qt::LeftButton); // round the end
     QCOMPARE(m_panes->activePane(), 1);
     QTest::mouseClick(previous, Qt::LeftButton);
     QCOMPARE(m_panes->activePane(), 4);
-    QCOMPARE(label->text(), QStringLiteral("Hit 4 of 4"));
+    QCOMPARE(label->text(), u"Hit 4 of 4"_s);
     // Several in one pane, from the caret on.
-    m_panes->setSearch(searchFor(QStringLiteral("hosp"), {ContentType::Raw}));
-    QCOMPARE(label->text(), QStringLiteral("2 hits"));
+    m_panes->setSearch(searchFor(u"hosp"_s, {ContentType::Raw}));
+    QCOMPARE(label->text(), u"2 hits"_s);
     QTest::mouseClick(next, Qt::LeftButton);
     QCOMPARE(m_panes->activePane(), 1); // the only one that is looked into
     m_panes->pane(1)->text()->showRange(0, 0);
     QTest::mouseClick(next, Qt::LeftButton);
-    QCOMPARE(label->text(), QStringLiteral("Hit 1 of 2"));
+    QCOMPARE(label->text(), u"Hit 1 of 2"_s);
     QTest::mouseClick(next, Qt::LeftButton);
-    QCOMPARE(label->text(), QStringLiteral("Hit 2 of 2"));
+    QCOMPARE(label->text(), u"Hit 2 of 2"_s);
     QTest::mouseClick(previous, Qt::LeftButton);
-    QCOMPARE(label->text(), QStringLiteral("Hit 1 of 2"));
+    QCOMPARE(label->text(), u"Hit 1 of 2"_s);
     m_panes->setSearch({});
     QVERIFY(!label->isVisible());
     QVERIFY(m_panes->pane(1)->text()->hits().empty());
@@ -252,24 +259,25 @@ void tst_PaneContents::hitsAreMarkedAndWalked()
 
 void tst_PaneContents::hitsFollowWhatIsShown()
 {
-    auto *label = m_panes->findChild<QLabel *>(QStringLiteral("hits"));
-    m_panes->setSearch(searchFor(QStringLiteral("testfamily")));
-    QCOMPARE(label->text(), QStringLiteral("4 hits"));
+    auto *label = m_panes->findChild<QLabel *>(u"hits"_s);
+    m_panes->setSearch(searchFor(u"testfamily"_s));
+    QCOMPARE(label->text(), u"4 hits"_s);
     m_panes->setStages({{0, ContentType::Raw}, {0, ContentType::Encoded}});
-    QCOMPARE(label->text(), QStringLiteral("2 hits"));
+    QCOMPARE(label->text(), u"2 hits"_s);
     QTest::mouseClick(tool("Mask"), Qt::LeftButton); // what is hidden is not found
-    QCOMPARE(label->text(), QStringLiteral("No hits"));
+    QCOMPARE(label->text(), u"No hits"_s);
     QVERIFY(!m_panes->tools()->hitActions().first()->isEnabled());
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
-    QCOMPARE(label->text(), QStringLiteral("2 hits"));
-    m_panes->clear(QStringLiteral("No message is selected."));
+    QCOMPARE(label->text(), u"2 hits"_s);
+    m_panes->clear(u"No message is selected."_s);
     QVERIFY(!label->isVisible());
-    // The first hit of the next message comes into view, also in a large one, when its slice has come.
+    // The first hit of the next message comes into view, also in a large one, when its slice has
+    // come.
     Message large = withObservations(6'000);
     large.connectorMessages[0].raw->data += "NTE|1||needle\r";
-    m_panes->setSearch(searchFor(QStringLiteral("NEEDLE")));
+    m_panes->setSearch(searchFor(u"NEEDLE"_s));
     m_panes->setMessage(large);
-    QTRY_COMPARE(label->text(), QStringLiteral("1 hit"));
+    QTRY_COMPARE(label->text(), u"1 hit"_s);
     ContentText *text = m_panes->pane(1)->text();
     QTRY_VERIFY(text->isComplete());
     QTextCursor hit(text->document());
@@ -281,7 +289,7 @@ void tst_PaneContents::hitsFollowWhatIsShown()
     m_panes->focusPane(1);
     m_panes->tools()->hitActions().last()->trigger();
     QCOMPARE(m_panes->pane(1)->view(), ContentPane::View::Text);
-    QCOMPARE(text->textCursor().selectedText(), QStringLiteral("needle"));
+    QCOMPARE(text->textCursor().selectedText(), u"needle"_s);
 }
 
 void tst_PaneContents::hitsInTheRestAreTold()
@@ -292,30 +300,33 @@ void tst_PaneContents::hitsInTheRestAreTold()
         data += "OBX|1|NM|3141-9^WEIGHT^LN||70.4|kg|||||F|||20260302101458\r";
     data += "NTE|1||needle\rNTE|2||needle\r";
     m_panes->setStages({{0, ContentType::Raw}});
-    m_panes->setSearch(searchFor(QStringLiteral("needle")));
+    m_panes->setSearch(searchFor(u"needle"_s));
     m_panes->setMessage(large);
     auto *bar = m_panes->pane(1)->findChild<MessageBar *>();
-    QTRY_VERIFY2(bar->text().contains(QStringLiteral("First 1.0 MB of 2.0 MB shown, 2 more hits not shown")), qPrintable(bar->text()));
+    QTRY_VERIFY2(bar->text().contains(u"First 1.0 MB of 2.0 MB shown, 2 more hits not shown"_s),
+                 qPrintable(bar->text()));
     QVERIFY(m_panes->pane(1)->text()->hits().empty());
-    auto *label = m_panes->findChild<QLabel *>(QStringLiteral("hits"));
-    QCOMPARE(label->text(), QStringLiteral("No hits in these panes"));
-    test::keepScreen(*m_panes, QStringLiteral("panes-hits-behind"));
+    auto *label = m_panes->findChild<QLabel *>(u"hits"_s);
+    QCOMPARE(label->text(), u"No hits in these panes"_s);
+    ui::test::keepScreen(*m_panes, u"panes-hits-behind"_s);
     const QList<LinkButton *> links = bar->findChildren<LinkButton *>();
     QVERIFY(!links.isEmpty());
     QTest::mouseClick(links.first(), Qt::LeftButton); // Show all
     QTRY_COMPARE(m_panes->pane(1)->text()->hits().size(), 2u);
     QVERIFY(!bar->isVisible());
-    QCOMPARE(label->text(), QStringLiteral("2 hits"));
+    QCOMPARE(label->text(), u"2 hits"_s);
 }
 
 void tst_PaneContents::largeTextComesInSlices()
 {
     ContentPane *pane = m_panes->pane(1);
     int initialDisplayBytes = 0;
-    connect(pane, &ContentPane::contentArrived, this, [&] { initialDisplayBytes = pane->text()->document()->characterCount(); });
+    connect(pane, &ContentPane::contentArrived, this,
+            [&] { initialDisplayBytes = pane->text()->document()->characterCount(); });
     m_panes->setMessage(withObservations(20'000));
     QTRY_VERIFY(initialDisplayBytes > 0);
-    QVERIFY2(initialDisplayBytes > 10'000 && initialDisplayBytes < 100'000, qPrintable(QString::number(initialDisplayBytes)));
+    QVERIFY2(initialDisplayBytes > 10'000 && initialDisplayBytes < 100'000,
+             qPrintable(QString::number(initialDisplayBytes)));
     QTRY_VERIFY(pane->text()->isComplete());
     QCOMPARE(shownText(pane), pane->text()->content().text);
 }
@@ -345,14 +356,14 @@ void tst_PaneContents::copiesTrueLineEnds()
 void tst_PaneContents::savesContent()
 {
     QTemporaryDir folder;
-    const QString path = folder.filePath(QStringLiteral("raw.hl7"));
+    const QString path = folder.filePath(u"raw.hl7"_s);
     m_panes->pane(1)->saveAs(path);
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), raw);
     auto *bar = m_panes->pane(1)->findChild<MessageBar *>();
     QCOMPARE(bar->kind(), MessageBar::Kind::Good);
-    m_panes->pane(1)->saveAs(folder.filePath(QStringLiteral("no/such/folder/x")));
+    m_panes->pane(1)->saveAs(folder.filePath(u"no/such/folder/x"_s));
     QCOMPARE(bar->kind(), MessageBar::Kind::Error);
 }
 
@@ -375,16 +386,17 @@ void tst_PaneContents::embeddedBase64IsFolded()
     for (int i = 0; i < 90'000; ++i)
         document += char('0' + i % 75);
     const QByteArray base64 = document.toBase64();
-    const QByteArray content = raw + "OBX|1|ED|PDF||^application^pdf^Base64^" + base64 + "||||||F\r";
+    const QByteArray content = raw + "OBX|1|ED|PDF||^application^pdf^Base64^" + base64
+        + "||||||F\r";
     Message large = message();
-    large.connectorMessages[0].raw = Content{content, QStringLiteral("HL7V2")};
+    large.connectorMessages[0].raw = Content{content, u"HL7V2"_s};
     m_panes->setMessage(large);
     ContentText *text = m_panes->pane(1)->text();
-    const auto placeholder = text->toPlainText().indexOf(QStringLiteral("\u2039base64, "));
+    const auto placeholder = text->toPlainText().indexOf(u"\u2039base64, "_s);
     QVERIFY2(placeholder > 0, qPrintable(text->toPlainText().left(500)));
     QVERIFY(text->toPlainText().size() < 500);
-    QVERIFY(text->toPlainText().contains(QStringLiteral("||||||F"))); // what is behind it is seen
-    test::keepScreen(*m_panes, QStringLiteral("panes-folded"));
+    QVERIFY(text->toPlainText().contains(u"||||||F"_s)); // what is behind it is seen
+    ui::test::keepScreen(*m_panes, u"panes-folded"_s);
     text->selectAll();
     text->copy();
     QCOMPARE(QApplication::clipboard()->text().toUtf8(), content); // copies are whole
@@ -395,14 +407,15 @@ void tst_PaneContents::embeddedBase64IsFolded()
     QTest::keyClick(text, Qt::Key_Return);
     LinkButton *show = nullptr;
     for (LinkButton *link : m_panes->pane(1)->findChildren<LinkButton *>()) {
-        if (link->isVisible() && link->text() == QStringLiteral("Show as text"))
+        if (link->isVisible() && link->text() == u"Show as text"_s)
             show = link;
     }
     QVERIFY(show);
     QTest::mouseClick(show, Qt::LeftButton);
     QTRY_VERIFY(text->toPlainText().size() > base64.size());
     // Another document of that size has another sign: they differ.
-    const FoldedContent one = foldBase64(base64), other = foldBase64(document.replace('1', '2').toBase64());
+    const FoldedContent one = foldBase64(base64),
+                        other = foldBase64(document.replace('1', '2').toBase64());
     QCOMPARE(one.runs.size(), 1u);
     QVERIFY(one.runs[0].placeholder != other.runs[0].placeholder);
     QCOMPARE(decodedRun(other.runs[0]), document);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The mask over what tells who a patient is, in all that the panes show.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/hex_view.h"
 #include "ui/messages/viewer/message_details.h"
-#include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/pane_panels.h"
+#include "ui/messages/viewer/patient_mask.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -24,7 +25,7 @@ class tst_PatientMask : public PanesFixture
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { begin(QStringLiteral("tst_patient_mask")); }
+    void initTestCase() { begin(u"tst_patient_mask"_s); }
     void init() { openPanes(); }
     void maskHidesThePatient();
     void maskCoversTheSentPanel();
@@ -35,44 +36,53 @@ private Q_SLOTS:
 void tst_PatientMask::maskHidesThePatient()
 {
     Message withMaps = message();
-    withMaps.connectorMessages[2].processingError = QStringLiteral("No such patient: 000123");
+    withMaps.connectorMessages[2].processingError = u"No such patient: 000123"_s;
     m_panes->setMessage(withMaps);
     m_panes->focusPane(1);
-    const int family = int(shownText(m_panes->pane(1)).indexOf(QStringLiteral("TESTFAMILY")));
+    const int family = int(shownText(m_panes->pane(1)).indexOf(u"TESTFAMILY"_s));
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
     for (int number = 1; number <= 5; ++number) {
         const QString text = shownText(m_panes->pane(number));
-        QVERIFY2(!text.contains(QStringLiteral("TESTFAMILY")) && !text.contains(QStringLiteral("000123")), qPrintable(text));
-        QVERIFY2(number % 2 == 0 || text.contains(QStringLiteral("LAB")), qPrintable(text)); // the sender is no patient
+        QVERIFY2(!text.contains(u"TESTFAMILY"_s) && !text.contains(u"000123"_s), qPrintable(text));
+        QVERIFY2(number % 2 == 0 || text.contains(u"LAB"_s),
+                 qPrintable(text)); // the sender is no patient
     }
     QCOMPARE(shownText(m_panes->pane(1)).mid(family, 10), QString(10, QChar(0x2022)));
     MessageDetails *details = m_panes->details();
-    QCOMPARE(details->maps()->findItems(QStringLiteral("mrn"), Qt::MatchExactly | Qt::MatchRecursive).first()->text(2), QString(6, QChar(0x2022)));
-    QVERIFY(!details->errors()->toPlainText().contains(QStringLiteral("000123")));
-    test::keepScreen(*m_panes, QStringLiteral("panes-masked"));
+    QCOMPARE(details->maps()
+                 ->findItems(u"mrn"_s, Qt::MatchExactly | Qt::MatchRecursive)
+                 .first()
+                 ->text(2),
+             QString(6, QChar(0x2022)));
+    QVERIFY(!details->errors()->toPlainText().contains(u"000123"_s));
+    ui::test::keepScreen(*m_panes, u"panes-masked"_s);
     // Neither copies nor bytes tell.
     m_panes->pane(1)->text()->selectAll();
     m_panes->pane(1)->text()->copy();
-    QVERIFY(!QApplication::clipboard()->text().contains(QStringLiteral("TESTFAMILY")));
+    QVERIFY(!QApplication::clipboard()->text().contains(u"TESTFAMILY"_s));
     m_panes->pane(1)->setView(ContentPane::View::Hex);
     auto *hex = m_panes->pane(1)->findChild<HexView *>();
     QString bytes;
     for (qint64 line = 0; line < hex->lineCount(); ++line)
         bytes += hex->line(line).right(16);
-    QVERIFY2(!bytes.contains(QStringLiteral("TESTFAM")), qPrintable(bytes));
+    QVERIFY2(!bytes.contains(u"TESTFAM"_s), qPrintable(bytes));
     m_panes->pane(1)->setView(ContentPane::View::Text);
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
-    QVERIFY(shownText(m_panes->pane(1)).contains(QStringLiteral("TESTFAMILY")));
-    QVERIFY(details->errors()->toPlainText().contains(QStringLiteral("000123")));
+    QVERIFY(shownText(m_panes->pane(1)).contains(u"TESTFAMILY"_s));
+    QVERIFY(details->errors()->toPlainText().contains(u"000123"_s));
 }
 
 void tst_PatientMask::maskCoversTheSentPanel()
 {
     Message sent = message();
-    sent.connectorMessages[2].sent = Content{"<com.mirth.connect.connectors.file.FileDispatcherProperties version=\"4.5.2\"><host>/out</host>"
-                                             "<outputPattern>TESTFAMILY_000123.hl7</outputPattern><comment>for 000123</comment><template>"
-                                                 + escapePropertyText(encoded) + "</template></com.mirth.connect.connectors.file.FileDispatcherProperties>",
-                                             {}};
+    sent.connectorMessages[2].sent = Content{
+        "<com.mirth.connect.connectors.file.FileDispatcherProperties "
+        "version=\"4.5.2\"><host>/out</host>"
+        "<outputPattern>TESTFAMILY_000123.hl7</outputPattern><comment>for "
+        "000123</comment><template>"
+            + escapePropertyText(encoded)
+            + "</template></com.mirth.connect.connectors.file.FileDispatcherProperties>",
+        {}};
     m_panes->setMessage(sent);
     ContentPane *pane = m_panes->pane(4);
     QCOMPARE(pane->stage(), (StageKey{2, ContentType::Sent}));
@@ -81,24 +91,29 @@ void tst_PatientMask::maskCoversTheSentPanel()
         const auto *panel = pane->findChild<SentPanel *>();
         for (const QLabel *label : panel->findChildren<QLabel *>())
             all += label->text() + label->toolTip();
-        for (const QTreeWidgetItem *item : panel->findChild<QTreeWidget *>()->findItems({}, Qt::MatchContains))
+        for (const QTreeWidgetItem *item :
+             panel->findChild<QTreeWidget *>()->findItems({}, Qt::MatchContains))
             all += item->text(1) + item->toolTip(1);
         return all;
     };
-    QVERIFY2(told().contains(QStringLiteral("/out/TESTFAMILY_000123.hl7")) && told().contains(QStringLiteral("for 000123")), qPrintable(told()));
+    QVERIFY2(told().contains(u"/out/TESTFAMILY_000123.hl7"_s) && told().contains(u"for 000123"_s),
+             qPrintable(told()));
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
-    QVERIFY2(!told().contains(QStringLiteral("TESTFAMILY")) && !told().contains(QStringLiteral("000123")), qPrintable(told()));
-    QVERIFY2(told().contains(QStringLiteral("/out/")), qPrintable(told()));
-    test::keepScreen(*m_panes, QStringLiteral("panes-masked-sent"));
+    QVERIFY2(!told().contains(u"TESTFAMILY"_s) && !told().contains(u"000123"_s),
+             qPrintable(told()));
+    QVERIFY2(told().contains(u"/out/"_s), qPrintable(told()));
+    ui::test::keepScreen(*m_panes, u"panes-masked-sent"_s);
 }
 
 void tst_PatientMask::maskCoversTheReason()
 {
     m_panes->setStages({{2, ContentType::ResponseTransformed}});
-    QVERIFY2(m_panes->pane(1)->notice().contains(QStringLiteral("Unknown patient 000123")), qPrintable(m_panes->pane(1)->notice()));
+    QVERIFY2(m_panes->pane(1)->notice().contains(u"Unknown patient 000123"_s),
+             qPrintable(m_panes->pane(1)->notice()));
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
-    QVERIFY2(m_panes->pane(1)->notice().contains(QStringLiteral("Unknown patient \u2022")), qPrintable(m_panes->pane(1)->notice()));
-    QVERIFY(!m_panes->pane(1)->notice().contains(QStringLiteral("000123")));
+    QVERIFY2(m_panes->pane(1)->notice().contains(u"Unknown patient \u2022"_s),
+             qPrintable(m_panes->pane(1)->notice()));
+    QVERIFY(!m_panes->pane(1)->notice().contains(u"000123"_s));
 }
 
 void tst_PatientMask::largeMessageIsMaskedAside()
@@ -110,26 +125,27 @@ void tst_PatientMask::largeMessageIsMaskedAside()
     large.connectorMessages[0].raw->data = data;
     m_panes->setMessage(large);
     ContentPane *pane = m_panes->pane(1);
-    QTRY_VERIFY(pane->text()->isComplete() && shownText(pane).contains(QStringLiteral("TESTFAMILY")));
+    QTRY_VERIFY(pane->text()->isComplete() && shownText(pane).contains(u"TESTFAMILY"_s));
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
-    QCOMPARE(pane->notice(), QStringLiteral("Masking…")); // nothing is seen before it is known
+    QCOMPARE(pane->notice(), u"Masking…"_s); // nothing is seen before it is known
     QCOMPARE(m_panes->details()->maps()->topLevelItemCount(), 0);
-    QTRY_VERIFY(pane->notice().isEmpty() && pane->text()->isComplete() && shownText(pane).size() > (250 << 10));
-    QVERIFY(!shownText(pane).contains(QStringLiteral("TESTFAMILY")));
+    QTRY_VERIFY(pane->notice().isEmpty() && pane->text()->isComplete()
+                && shownText(pane).size() > (250 << 10));
+    QVERIFY(!shownText(pane).contains(u"TESTFAMILY"_s));
     // Bytes are masked when they are looked at.
     auto *hex = pane->findChild<HexView *>();
     QCOMPARE(hex->lineCount(), 0);
     pane->setView(ContentPane::View::Hex);
     QTRY_VERIFY(hex->lineCount() > 0);
-    QVERIFY(!hex->line(hex->lineCount() / 2).contains(QStringLiteral("TESTFAM")));
+    QVERIFY(!hex->line(hex->lineCount() / 2).contains(u"TESTFAM"_s));
     pane->setView(ContentPane::View::Text);
     // A mask that comes too late is dropped.
     m_panes->setMessage(large);
     QTest::mouseClick(tool("Mask"), Qt::LeftButton);
-    QTRY_VERIFY(pane->text()->isComplete() && shownText(pane).contains(QStringLiteral("TESTFAMILY")));
+    QTRY_VERIFY(pane->text()->isComplete() && shownText(pane).contains(u"TESTFAMILY"_s));
     QThreadPool::globalInstance()->waitForDone();
     QCoreApplication::processEvents();
-    QVERIFY(pane->notice().isEmpty() && shownText(pane).contains(QStringLiteral("TESTFAMILY")));
+    QVERIFY(pane->notice().isEmpty() && shownText(pane).contains(u"TESTFAMILY"_s));
 }
 
 MILLRACE_GUI_TEST(tst_PatientMask)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // PDFs among attachments: made here, looked at with real clicks and keys, and broken in many ways.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "ui/messages/viewer/attachments_page.h"
@@ -41,8 +42,8 @@ QByteArray pdf(int pages)
     for (int page = 1; page <= pages; ++page) {
         if (page > 1)
             writer.newPage();
-        painter.setFont(QFont(QStringLiteral("DejaVu Sans"), 20));
-        painter.drawText(20, 60, QStringLiteral("Report %1").arg(page));
+        painter.setFont(QFont(u"DejaVu Sans"_s, 20));
+        painter.drawText(20, 60, u"Report %1"_s.arg(page));
         painter.fillRect(20, 100, 60 * page, 40, Qt::darkBlue);
     }
     painter.end();
@@ -79,7 +80,8 @@ private Q_SLOTS:
             const auto file = PdfFile::open(content);
             QVERIFY(file && (*file)->pageCount() == 1);
         }
-        QVERIFY(!PdfFile::isPdf("plain") && !PdfFile::isPdf({}) && !PdfFile::isPdf(QByteArray(2000, ' ') + bytes));
+        QVERIFY(!PdfFile::isPdf("plain") && !PdfFile::isPdf({})
+                && !PdfFile::isPdf(QByteArray(2000, ' ') + bytes));
     }
 
     void pagesAreDrawn()
@@ -103,11 +105,14 @@ private Q_SLOTS:
     void damagedFilesAreSentences()
     {
         const QByteArray whole = pdf(2);
-        for (const QByteArray &bytes : {QByteArray("%PDF-1.4\n"), QByteArray("%PDF-1.4\njunk and nothing else"), whole.left(whole.size() / 10)}) {
+        for (const QByteArray &bytes :
+             {QByteArray("%PDF-1.4\n"), QByteArray("%PDF-1.4\njunk and nothing else"),
+              whole.left(whole.size() / 10)}) {
             const auto file = PdfFile::open(bytes);
             QVERIFY(!file.ok());
             QCOMPARE(file.error().code, ErrorCode::Invalid);
-            QVERIFY2(file.error().message.contains(QLatin1String("damaged")), qPrintable(file.error().message));
+            QVERIFY2(file.error().message.contains(QLatin1String("damaged")),
+                     qPrintable(file.error().message));
         }
         // Whatever is broken in it, it is drawn or told; nothing falls over.
         QRandomGenerator random(2026);
@@ -150,10 +155,10 @@ private Q_SLOTS:
         view.resize(scaled(420, &view), scaled(480, &view));
         view.show();
         QVERIFY(QTest::qWaitForWindowExposed(&view));
-        auto *next = view.findChild<QToolButton *>(QStringLiteral("pdfNext"));
-        auto *previous = view.findChild<QToolButton *>(QStringLiteral("pdfPrevious"));
-        auto *number = view.findChild<QSpinBox *>(QStringLiteral("pdfPage"));
-        auto *picture = view.findChild<QLabel *>(QStringLiteral("pdfPicture"));
+        auto *next = view.findChild<QToolButton *>(u"pdfNext"_s);
+        auto *previous = view.findChild<QToolButton *>(u"pdfPrevious"_s);
+        auto *number = view.findChild<QSpinBox *>(u"pdfPage"_s);
+        auto *picture = view.findChild<QLabel *>(u"pdfPicture"_s);
         QVERIFY(!next->isEnabled() && !previous->isEnabled());
         view.setContent(pdf(3));
         QTRY_VERIFY_WITH_TIMEOUT(!picture->pixmap().isNull(), patience);
@@ -164,24 +169,25 @@ private Q_SLOTS:
         QVERIFY(dark > 0);
         QTest::mouseClick(next, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(darkPixels(picture->pixmap().toImage()) > dark, patience);
-        QTRY_COMPARE_WITH_TIMEOUT(picture->accessibleName(), QStringLiteral("Page 2 of 3"), patience);
+        QTRY_COMPARE_WITH_TIMEOUT(picture->accessibleName(), u"Page 2 of 3"_s, patience);
         QVERIFY(picture->accessibleDescription().contains(QLatin1String("Report 2")));
         // Faster than it can be drawn: what is seen at the end is what was asked for last.
         number->setValue(3);
         number->setValue(1);
         number->setValue(3);
-        QTRY_COMPARE_WITH_TIMEOUT(picture->accessibleName(), QStringLiteral("Page 3 of 3"), patience);
+        QTRY_COMPARE_WITH_TIMEOUT(picture->accessibleName(), u"Page 3 of 3"_s, patience);
         QVERIFY(!next->isEnabled());
         const int width = picture->pixmap().width();
-        QTest::mouseClick(view.findChild<QToolButton *>(QStringLiteral("pdfLarger")), Qt::LeftButton);
+        QTest::mouseClick(view.findChild<QToolButton *>(u"pdfLarger"_s), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(picture->pixmap().width() > width, patience);
-        auto *area = view.findChild<QScrollArea *>(QStringLiteral("pdfArea"));
+        auto *area = view.findChild<QScrollArea *>(u"pdfArea"_s);
         area->setFocus();
         QTest::keyClick(area, Qt::Key_PageUp); // it stands at its top
-        QTRY_COMPARE_WITH_TIMEOUT(picture->accessibleName(), QStringLiteral("Page 2 of 3"), patience);
+        QTRY_COMPARE_WITH_TIMEOUT(picture->accessibleName(), u"Page 2 of 3"_s, patience);
 
         view.setContent("%PDF-1.4\njunk");
-        QTRY_VERIFY2_WITH_TIMEOUT(view.notice().contains(QLatin1String("damaged")), qPrintable(view.notice()), patience);
+        QTRY_VERIFY2_WITH_TIMEOUT(view.notice().contains(QLatin1String("damaged")),
+                                  qPrintable(view.notice()), patience);
         QVERIFY(!next->isEnabled() && number->value() == 0);
     }
 
@@ -194,17 +200,25 @@ private Q_SLOTS:
             page.show();
             QVERIFY(QTest::qWaitForWindowExposed(&page));
             const QByteArray bytes = pdf(2);
-            page.setAttachments(7, {{QStringLiteral("a1"), QStringLiteral("application/pdf"), bytes.size()}, {QStringLiteral("a2"), QStringLiteral("application/pdf"), 20}});
+            page.setAttachments(7,
+                                {{u"a1"_s, u"application/pdf"_s, bytes.size()},
+                                 {u"a2"_s, u"application/pdf"_s, 20}});
             page.list()->setCurrentItem(page.list()->topLevelItem(0));
-            page.showContent(7, QStringLiteral("a1"), Attachment{QStringLiteral("a1"), QStringLiteral("application/pdf"), bytes.toBase64()});
-            auto *picture = page.pdf()->findChild<QLabel *>(QStringLiteral("pdfPicture"));
+            page.showContent(7, u"a1"_s,
+                             Attachment{u"a1"_s, u"application/pdf"_s, bytes.toBase64()});
+            auto *picture = page.pdf()->findChild<QLabel *>(u"pdfPicture"_s);
             QVERIFY(page.pdf()->isVisible());
             QTRY_VERIFY_WITH_TIMEOUT(!picture->pixmap().isNull(), patience);
-            test::keepScreen(page, choice == ThemeChoice::Light ? QStringLiteral("pdf-light") : QStringLiteral("pdf-dark"));
+            ui::test::keepScreen(page,
+                                 choice == ThemeChoice::Light ? u"pdf-light"_s : u"pdf-dark"_s);
             page.list()->setCurrentItem(page.list()->topLevelItem(1));
-            page.showContent(7, QStringLiteral("a2"), Attachment{QStringLiteral("a2"), QStringLiteral("application/pdf"), "%PDF-1.7 junk"});
-            QTRY_VERIFY_WITH_TIMEOUT(page.pdf()->notice().contains(QLatin1String("damaged")), patience);
-            test::keepScreen(page, choice == ThemeChoice::Light ? QStringLiteral("pdf-damaged-light") : QStringLiteral("pdf-damaged-dark"));
+            page.showContent(7, u"a2"_s,
+                             Attachment{u"a2"_s, u"application/pdf"_s, "%PDF-1.7 junk"});
+            QTRY_VERIFY_WITH_TIMEOUT(page.pdf()->notice().contains(QLatin1String("damaged")),
+                                     patience);
+            ui::test::keepScreen(page,
+                                 choice == ThemeChoice::Light ? u"pdf-damaged-light"_s
+                                                              : u"pdf-damaged-dark"_s);
         }
     }
 

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The list of problems follows edits and saved channels; its panel leads to the places. spec/gui.md section 5.4.
+// The list of problems follows edits and saved channels; its panel leads to the places. spec/gui.md
+// section 5.4.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/document/channel_documents.h"
-#include "ui/shell/main_window.h"
-#include "ui/problems/problems_panel.h"
-#include "ui/shell/bottom_panel.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_template.h"
+#include "ui/document/channel_documents.h"
+#include "ui/problems/problems_panel.h"
+#include "ui/shell/bottom_panel.h"
+#include "ui/shell/main_window.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/key_cap.h"
@@ -56,7 +58,8 @@ private:
     using Edit = std::function<void(PropertyTree &)>;
 
     // Saves the example under another name and id, changed.
-    ChannelId save(const QString &name, const Edit &edit = {}, const QString &id = QUuid::createUuid().toString(QUuid::WithoutBraces))
+    ChannelId save(const QString &name, const Edit &edit = {},
+                   const QString &id = QUuid::createUuid().toString(QUuid::WithoutBraces))
     {
         PropertyTree document = Engine::readChannelFile(exampleChannel(m_port++))->document;
         document.set("id", id.toUtf8());
@@ -75,11 +78,12 @@ private:
     {
         QStringList all;
         for (const ChannelProblem &problem : m_list->problemsOf(id))
-            all << (problem.isError() ? QStringLiteral("Error ") : QStringLiteral("Warning ")) + QString::number(int(problem.kind));
+            all << (problem.isError() ? u"Error "_s : u"Warning "_s)
+                    + QString::number(int(problem.kind));
         return all;
     }
-    static QString error(ProblemKind kind) { return QStringLiteral("Error %1").arg(int(kind)); }
-    static QString warning(ProblemKind kind) { return QStringLiteral("Warning %1").arg(int(kind)); }
+    static QString error(ProblemKind kind) { return u"Error %1"_s.arg(int(kind)); }
+    static QString warning(ProblemKind kind) { return u"Warning %1"_s.arg(int(kind)); }
 
     void showPanel()
     {
@@ -89,19 +93,24 @@ private:
         QVERIFY(QTest::qWaitForWindowExposed(m_panel.get()));
     }
     template<typename T>
-    T *find(const char *name) const { return m_panel->findChild<T *>(QLatin1String(name)); }
+    T *find(const char *name) const
+    {
+        return m_panel->findChild<T *>(QLatin1String(name));
+    }
     QTreeView *view() const { return m_panel->view(); }
     // Both columns of all rows that are to be seen.
     QStringList rows() const
     {
         QStringList all;
-        for (QModelIndex index = view()->model()->index(0, 0); index.isValid() && !view()->isHidden(); index = view()->indexBelow(index))
-            all << index.data().toString() + QStringLiteral(" | ") + index.siblingAtColumn(1).data().toString();
+        for (QModelIndex index = view()->model()->index(0, 0);
+             index.isValid() && !view()->isHidden(); index = view()->indexBelow(index))
+            all << index.data().toString() + u" | "_s + index.siblingAtColumn(1).data().toString();
         return all;
     }
     void click(const QModelIndex &index)
     {
-        QTest::mouseClick(view()->viewport(), Qt::LeftButton, {}, view()->visualRect(index).center());
+        QTest::mouseClick(view()->viewport(), Qt::LeftButton, {},
+                          view()->visualRect(index).center());
     }
 
     std::unique_ptr<Workspace> m_workspace;
@@ -134,22 +143,22 @@ void tst_Problems::cleanup()
 
 void tst_Problems::savedChannelsAreChecked()
 {
-    const ChannelId good = save(QStringLiteral("Good"));
-    const ChannelId bad = save(QStringLiteral("Bad"), deployScript("("));
+    const ChannelId good = save(u"Good"_s);
+    const ChannelId bad = save(u"Bad"_s, deployScript("("));
     QTRY_VERIFY(m_list->isCurrent(good) && m_list->isCurrent(bad));
     QCOMPARE(m_list->countOf(good).errors, 0);
     QCOMPARE(m_list->countOf(bad), (ProblemList::Count{1, 0}));
     QCOMPARE(m_list->channels(), std::vector<ChannelId>{bad});
-    QCOMPARE(m_list->channelName(bad), QStringLiteral("Bad"));
+    QCOMPARE(m_list->channelName(bad), u"Bad"_s);
 
     QSignalSpy counts(m_list.get(), &ProblemList::countChanged);
-    save(QStringLiteral("Bad"), deployScript("return;"), bad);
+    save(u"Bad"_s, deployScript("return;"), bad);
     QTRY_VERIFY(m_list->channels().empty());
     QVERIFY(m_list->isCurrent(bad));
     QCOMPARE(m_list->count(), ProblemList::Count());
     QCOMPARE(counts.count(), 1);
 
-    const ChannelId gone = save(QStringLiteral("Gone"), deployScript("("));
+    const ChannelId gone = save(u"Gone"_s, deployScript("("));
     QTRY_COMPARE(m_list->count().errors, 1);
     QVERIFY(await(m_workspace->engine().removeChannel(gone)).ok());
     QTRY_COMPARE(m_list->count().errors, 0);
@@ -158,14 +167,16 @@ void tst_Problems::savedChannelsAreChecked()
 
 void tst_Problems::anEditIsCheckedAsItStands()
 {
-    const ChannelId id = save(QStringLiteral("Edited"));
+    const ChannelId id = save(u"Edited"_s);
     QTRY_VERIFY(m_list->isCurrent(id));
     const auto document = m_documents->open(id);
-    QVERIFY(document->edit(QStringLiteral("Break it"), deployScript("var a = ;")).ok());
+    QVERIFY(document->edit(u"Break it"_s, deployScript("var a = ;")).ok());
     QVERIFY(!m_list->isCurrent(id)); // what it says is of the state before
     QTRY_COMPARE(kinds(id), QStringList(error(ProblemKind::Script)));
     QVERIFY(m_list->isCurrent(id));
-    QCOMPARE(m_workspace->engine().channelConfig(id)->scripts.deploy.contains(QLatin1String("var a")), false); // nothing was saved
+    QCOMPARE(
+        m_workspace->engine().channelConfig(id)->scripts.deploy.contains(QLatin1String("var a")),
+        false); // nothing was saved
 
     document->undoStack()->undo();
     QTRY_VERIFY(m_list->isCurrent(id));
@@ -174,7 +185,7 @@ void tst_Problems::anEditIsCheckedAsItStands()
 
 void tst_Problems::resultsOfAnOlderStateAreDropped()
 {
-    const ChannelId id = save(QStringLiteral("Edited"));
+    const ChannelId id = save(u"Edited"_s);
     QTRY_VERIFY(m_list->isCurrent(id));
     const auto document = m_documents->open(id);
     QStringList seen;
@@ -183,9 +194,9 @@ void tst_Problems::resultsOfAnOlderStateAreDropped()
             seen << kinds(id);
     });
     for (const char *script : {"(", "return;", "}", "return 1;"})
-        QVERIFY(document->edit(QStringLiteral("Type"), deployScript(script)).ok());
+        QVERIFY(document->edit(u"Type"_s, deployScript(script)).ok());
     // A check of the saved channel that comes back meanwhile must not count.
-    save(QStringLiteral("Another"));
+    save(u"Another"_s);
     QTRY_VERIFY(m_list->isCurrent(id));
     QCOMPARE(seen, QStringList());
     QCOMPARE(kinds(id), QStringList());
@@ -193,9 +204,9 @@ void tst_Problems::resultsOfAnOlderStateAreDropped()
 
 void tst_Problems::anUnsavedEditIsForgottenWithItsDocument()
 {
-    const ChannelId id = save(QStringLiteral("Edited"));
+    const ChannelId id = save(u"Edited"_s);
     auto document = m_documents->open(id);
-    QVERIFY(document->edit(QStringLiteral("Break it"), deployScript("(")).ok());
+    QVERIFY(document->edit(u"Break it"_s, deployScript("(")).ok());
     QTRY_COMPARE(m_list->countOf(id).errors, 1);
     document.reset();
     QTRY_COMPARE(m_list->countOf(id).errors, 0);
@@ -203,9 +214,11 @@ void tst_Problems::anUnsavedEditIsForgottenWithItsDocument()
 
 void tst_Problems::aNeighbourThatRunsIsNoticed()
 {
-    const auto port = [](PropertyTree &document) { document.set("sourceConnector/properties/listenerConnectorProperties/port", "26999"); };
-    const ChannelId first = save(QStringLiteral("First"), port);
-    const ChannelId second = save(QStringLiteral("Second"), port);
+    const auto port = [](PropertyTree &document) {
+        document.set("sourceConnector/properties/listenerConnectorProperties/port", "26999");
+    };
+    const ChannelId first = save(u"First"_s, port);
+    const ChannelId second = save(u"Second"_s, port);
     QTRY_COMPARE(kinds(first), QStringList(warning(ProblemKind::PortClash)));
     QTRY_COMPARE(kinds(second), QStringList(warning(ProblemKind::PortClash)));
     QVERIFY(await(m_workspace->engine().deploy(first)).ok());
@@ -219,81 +232,97 @@ void tst_Problems::eachPartHasItsPlace_data()
 {
     QTest::addColumn<ProblemLocation>("place");
     QTest::addColumn<QString>("expected");
-    QTest::newRow("name") << ProblemLocation{{}, ProblemPart::Summary, QStringLiteral("name")} << QStringLiteral("channel/id/summary/name");
-    QTest::newRow("storage") << ProblemLocation{2, ProblemPart::Storage} << QStringLiteral("channel/id/summary/storage");
-    QTest::newRow("data types") << ProblemLocation{0, ProblemPart::DataTypes} << QStringLiteral("channel/id/summary/dataTypes");
-    QTest::newRow("attachments") << ProblemLocation{{}, ProblemPart::Attachments} << QStringLiteral("channel/id/summary/attachments");
-    QTest::newRow("dependencies") << ProblemLocation{{}, ProblemPart::Dependencies} << QStringLiteral("channel/id/summary/dependencies");
-    QTest::newRow("source") << ProblemLocation{0, ProblemPart::Properties, QStringLiteral("remotePort")} << QStringLiteral("channel/id/source/remotePort");
-    QTest::newRow("destination") << ProblemLocation{3, ProblemPart::Properties, QStringLiteral("host")} << QStringLiteral("channel/id/destinations/3/host");
-    QTest::newRow("script") << ProblemLocation{{}, ProblemPart::Scripts, QStringLiteral("Deploy"), 4} << QStringLiteral("channel/id/scripts/Deploy/4");
-    QTest::newRow("filter") << ProblemLocation{0, ProblemPart::Filter, QStringLiteral("1"), 2} << QStringLiteral("steps/id/0/filter/1/2");
-    QTest::newRow("transformer") << ProblemLocation{3, ProblemPart::Transformer, QStringLiteral("0-1")} << QStringLiteral("steps/id/3/transformer/0-1/0");
-    QTest::newRow("response") << ProblemLocation{3, ProblemPart::ResponseTransformer, QStringLiteral("0"), 1} << QStringLiteral("steps/id/3/response/0/1");
+    QTest::newRow("name") << ProblemLocation{{}, ProblemPart::Summary, u"name"_s}
+                          << u"channel/id/summary/name"_s;
+    QTest::newRow("storage") << ProblemLocation{2, ProblemPart::Storage}
+                             << u"channel/id/summary/storage"_s;
+    QTest::newRow("data types") << ProblemLocation{0, ProblemPart::DataTypes}
+                                << u"channel/id/summary/dataTypes"_s;
+    QTest::newRow("attachments") << ProblemLocation{{}, ProblemPart::Attachments}
+                                 << u"channel/id/summary/attachments"_s;
+    QTest::newRow("dependencies") << ProblemLocation{{}, ProblemPart::Dependencies}
+                                  << u"channel/id/summary/dependencies"_s;
+    QTest::newRow("source") << ProblemLocation{0, ProblemPart::Properties, u"remotePort"_s}
+                            << u"channel/id/source/remotePort"_s;
+    QTest::newRow("destination") << ProblemLocation{3, ProblemPart::Properties, u"host"_s}
+                                 << u"channel/id/destinations/3/host"_s;
+    QTest::newRow("script") << ProblemLocation{{}, ProblemPart::Scripts, u"Deploy"_s, 4}
+                            << u"channel/id/scripts/Deploy/4"_s;
+    QTest::newRow("filter") << ProblemLocation{0, ProblemPart::Filter, u"1"_s, 2}
+                            << u"steps/id/0/filter/1/2"_s;
+    QTest::newRow("transformer") << ProblemLocation{3, ProblemPart::Transformer, u"0-1"_s}
+                                 << u"steps/id/3/transformer/0-1/0"_s;
+    QTest::newRow("response") << ProblemLocation{3, ProblemPart::ResponseTransformer, u"0"_s, 1}
+                              << u"steps/id/3/response/0/1"_s;
 }
 
 void tst_Problems::eachPartHasItsPlace()
 {
     QFETCH(ProblemLocation, place);
     QFETCH(QString, expected);
-    const NavigationTarget led = ProblemList::placeOf(QStringLiteral("id"), {ProblemSeverity::Error, ProblemKind::Property, place, {}, {}});
+    const NavigationTarget led = ProblemList::placeOf(
+        u"id"_s, {ProblemSeverity::Error, ProblemKind::Property, place, {}, {}});
     QCOMPARE(led.toString(), expected);
 }
 
 void tst_Problems::aClickLeadsThere()
 {
-    const ChannelId id = save(QStringLiteral("ADT in"), [](PropertyTree &document) {
+    const ChannelId id = save(u"ADT in"_s, [](PropertyTree &document) {
         document.set("deployScript", "// first\n(");
         document.set("sourceConnector/properties/maxConnections", "many");
     });
     showPanel();
-    const QAbstractItemModelTester tester(view()->model(), QAbstractItemModelTester::FailureReportingMode::QtTest);
+    const QAbstractItemModelTester tester(view()->model(),
+                                          QAbstractItemModelTester::FailureReportingMode::QtTest);
     QTRY_COMPARE(rows().size(), 3);
-    QVERIFY(rows()[0].startsWith(QStringLiteral("ADT in | 2 errors")));
-    QVERIFY2(rows()[1].endsWith(QStringLiteral("Deploy script, line 2")), qPrintable(rows()[1]));
-    QVERIFY2(rows()[2].startsWith(QStringLiteral("It is \"many\", but it must be")), qPrintable(rows()[2]));
+    QVERIFY(rows()[0].startsWith(u"ADT in | 2 errors"_s));
+    QVERIFY2(rows()[1].endsWith(u"Deploy script, line 2"_s), qPrintable(rows()[1]));
+    QVERIFY2(rows()[2].startsWith(u"It is \"many\", but it must be"_s), qPrintable(rows()[2]));
 
     QSignalSpy places(m_panel.get(), &ProblemsPanel::navigationRequested);
     const QModelIndex channel = view()->model()->index(0, 0);
     click(view()->model()->index(0, 0, channel));
     QCOMPARE(places.count(), 1);
-    QCOMPARE(places.takeFirst()[0].value<NavigationTarget>(), (NavigationTarget::fromString(QStringLiteral("channel/%1/scripts/Deploy/2").arg(id))));
+    QCOMPARE(places.takeFirst()[0].value<NavigationTarget>(),
+             (NavigationTarget::fromString(u"channel/%1/scripts/Deploy/2"_s.arg(id))));
     view()->setFocus();
     QTest::keyClick(view(), Qt::Key_Down);
     QTest::keyClick(view(), Qt::Key_Return);
     QCOMPARE(places.count(), 1);
-    QCOMPARE(places.takeFirst()[0].value<NavigationTarget>(), (NavigationTarget::fromString(QStringLiteral("channel/%1/source/maxConnections").arg(id))));
+    QCOMPARE(places.takeFirst()[0].value<NavigationTarget>(),
+             (NavigationTarget::fromString(u"channel/%1/source/maxConnections"_s.arg(id))));
 
     click(channel); // a channel's row is only selected …
     QCOMPARE(places.count(), 0);
     QTest::keyClick(view(), Qt::Key_Enter); // … and opened by key
-    QCOMPARE(places.takeFirst()[0].value<NavigationTarget>(), (NavigationTarget::fromString(QStringLiteral("channel/%1").arg(id))));
+    QCOMPARE(places.takeFirst()[0].value<NavigationTarget>(),
+             (NavigationTarget::fromString(u"channel/%1"_s.arg(id))));
 
     click(view()->model()->index(0, 1, channel)); // the second column as well
     QCOMPARE(places.count(), 1);
     QTest::keySequence(view(), QKeySequence::Copy);
-    QVERIFY(QGuiApplication::clipboard()->text().startsWith(QStringLiteral("Deploy script, line 2\t")));
+    QVERIFY(QGuiApplication::clipboard()->text().startsWith(u"Deploy script, line 2\t"_s));
 }
 
 void tst_Problems::filterAndSeverities()
 {
-    save(QStringLiteral("Alpha"), deployScript("("));
-    save(QStringLiteral("Beta"), deployScript("toIso(1);"));
+    save(u"Alpha"_s, deployScript("("));
+    save(u"Beta"_s, deployScript("toIso(1);"));
     showPanel();
     QTRY_COMPARE(rows().size(), 4);
     const auto *severities = find<SegmentedSwitch>("problemsSeverities");
-    QTRY_COMPARE(severities->segment(0)->text(), QStringLiteral("Errors 1"));
-    QTRY_COMPARE(severities->segment(1)->text(), QStringLiteral("Warnings 1"));
+    QTRY_COMPARE(severities->segment(0)->text(), u"Errors 1"_s);
+    QTRY_COMPARE(severities->segment(1)->text(), u"Warnings 1"_s);
     QTest::mouseClick(severities->segment(1), Qt::LeftButton);
     QCOMPARE(rows().size(), 2);
-    QVERIFY(rows()[0].startsWith(QStringLiteral("Alpha")));
+    QVERIFY(rows()[0].startsWith(u"Alpha"_s));
     QTest::mouseClick(severities->segment(1), Qt::LeftButton);
 
     auto *filter = find<FilterEdit>("problemsFilter");
-    QTest::keyClicks(filter, QStringLiteral("beta toiso"));
+    QTest::keyClicks(filter, u"beta toiso"_s);
     QCOMPARE(rows().size(), 2);
-    QVERIFY(rows()[0].startsWith(QStringLiteral("Beta")));
-    QTest::keyClicks(filter, QStringLiteral(" nothing"));
+    QVERIFY(rows()[0].startsWith(u"Beta"_s));
+    QTest::keyClicks(filter, u" nothing"_s);
     QVERIFY(view()->isHidden());
     auto *link = find<LinkButton>("problemsEmptyLink");
     QVERIFY(link->isVisible());
@@ -304,7 +333,7 @@ void tst_Problems::filterAndSeverities()
 
 void tst_Problems::whatIsSelectedStaysWhileOneTypes()
 {
-    const ChannelId id = save(QStringLiteral("ADT in"), [](PropertyTree &document) {
+    const ChannelId id = save(u"ADT in"_s, [](PropertyTree &document) {
         document.set("deployScript", "(");
         document.set("undeployScript", "(");
     });
@@ -314,17 +343,20 @@ void tst_Problems::whatIsSelectedStaysWhileOneTypes()
     view()->setCurrentIndex(undeploy);
     const QPersistentModelIndex selected = undeploy;
     const auto document = m_documents->open(id);
-    QVERIFY(document->edit(QStringLiteral("Mend"), deployScript("return;")).ok());
+    QVERIFY(document->edit(u"Mend"_s, deployScript("return;")).ok());
     QTRY_COMPARE(rows().size(), 2);
     QVERIFY(selected.isValid());
-    QCOMPARE(view()->currentIndex().siblingAtColumn(1).data().toString(), QStringLiteral("Undeploy script, line 1"));
-    QVERIFY(document->edit(QStringLiteral("Mend"), [](PropertyTree &tree) { tree.set("undeployScript", "return;"); }).ok());
+    QCOMPARE(view()->currentIndex().siblingAtColumn(1).data().toString(),
+             u"Undeploy script, line 1"_s);
+    QVERIFY(
+        document->edit(u"Mend"_s, [](PropertyTree &tree) { tree.set("undeployScript", "return;"); })
+            .ok());
     QTRY_VERIFY(view()->isHidden());
 }
 
 void tst_Problems::emptyStateOffersTheNextStep()
 {
-    const ChannelId id = save(QStringLiteral("Good"));
+    const ChannelId id = save(u"Good"_s);
     QTRY_VERIFY(m_channels->find(id));
     showPanel();
     QTRY_VERIFY(m_list->isCurrent(id));
@@ -333,15 +365,16 @@ void tst_Problems::emptyStateOffersTheNextStep()
     QVERIFY(!find<QPushButton>("checkDestinations")->isEnabled());
     m_commands->setSelection({id});
     QVERIFY(find<LinkButton>("problemsEmptyLink")->isVisible());
-    QCOMPARE(find<LinkButton>("problemsEmptyLink")->text(), QStringLiteral("Check destinations of Good"));
+    QCOMPARE(find<LinkButton>("problemsEmptyLink")->text(), u"Check destinations of Good"_s);
 }
 
 void tst_Problems::destinationsAreTriedOnRequest()
 {
-    const ChannelId id = save(QStringLiteral("Sends"), [](PropertyTree &document) {
+    const ChannelId id = save(u"Sends"_s, [](PropertyTree &document) {
         PropertyTree &connector = document.child("destinationConnectors")->children[0];
         connector.set("transportName", "TCP Sender");
-        connector.child("properties")->attributes = {{"class", "com.mirth.connect.connectors.tcp.TcpDispatcherProperties"}};
+        connector.child("properties")->attributes = {
+            {"class", "com.mirth.connect.connectors.tcp.TcpDispatcherProperties"}};
         connector.set("properties/remoteAddress", "127.0.0.1");
         connector.set("properties/remotePort", "1"); // nobody listens there
     });
@@ -354,27 +387,29 @@ void tst_Problems::destinationsAreTriedOnRequest()
     QVERIFY(!find<QPushButton>("checkDestinations")->isEnabled());
     QTRY_COMPARE(kinds(id), QStringList(warning(ProblemKind::Unreachable)));
     QVERIFY(find<QPushButton>("checkDestinations")->isEnabled());
-    QVERIFY2(rows().value(1).contains(QStringLiteral("127.0.0.1:1")), qPrintable(rows().join(QLatin1Char('\n'))));
+    QVERIFY2(rows().value(1).contains(u"127.0.0.1:1"_s),
+             qPrintable(rows().join(QLatin1Char('\n'))));
     // It is of the channel as it was.
     const auto document = m_documents->open(id);
-    QVERIFY(document->edit(QStringLiteral("Rename"), [](PropertyTree &tree) { tree.set("description", "x"); }).ok());
+    QVERIFY(
+        document->edit(u"Rename"_s, [](PropertyTree &tree) { tree.set("description", "x"); }).ok());
     QCOMPARE(kinds(id), QStringList());
 }
 
 void tst_Problems::theWindowCounts()
 {
-    save(QStringLiteral("Alpha"), deployScript("("));
-    save(QStringLiteral("Beta"), deployScript("toIso(1);"));
+    save(u"Alpha"_s, deployScript("("));
+    save(u"Beta"_s, deployScript("toIso(1);"));
     MainWindow window(m_workspace->engine());
     window.show();
-    auto *count = window.findChild<QToolButton *>(QStringLiteral("statusProblems"));
-    QTRY_COMPARE(count->text(), QStringLiteral("2 problems"));
-    auto *bottom = window.findChild<BottomPanel *>(QStringLiteral("bottom"));
+    auto *count = window.findChild<QToolButton *>(u"statusProblems"_s);
+    QTRY_COMPARE(count->text(), u"2 problems"_s);
+    auto *bottom = window.findChild<BottomPanel *>(u"bottom"_s);
     QVERIFY(bottom->isFolded());
-    QTRY_COMPARE(bottom->findChild<CountBadge *>(QStringLiteral("problemErrors"))->count(), 1);
+    QTRY_COMPARE(bottom->findChild<CountBadge *>(u"problemErrors"_s)->count(), 1);
     QTest::mouseClick(count, Qt::LeftButton);
     QVERIFY(!bottom->isFolded());
-    auto *tree = window.findChild<QTreeView *>(QStringLiteral("problemsTree"));
+    auto *tree = window.findChild<QTreeView *>(u"problemsTree"_s);
     QVERIFY(tree->isVisible());
     QTest::keyClick(&window, Qt::Key_1, Qt::AltModifier);
     QVERIFY(bottom->isFolded());
@@ -394,9 +429,10 @@ void tst_Problems::look()
         QSKIP("only for looking: MILLRACE_SHOTS names a folder");
     QFETCH(bool, dark);
     const auto shoot = [&](QWidget &widget, const char *name) {
-        widget.grab().save(QDir(folder).filePath(QStringLiteral("problems-%1-%2.png").arg(QLatin1String(name), dark ? QStringLiteral("dark") : QStringLiteral("light"))));
+        widget.grab().save(QDir(folder).filePath(
+            u"problems-%1-%2.png"_s.arg(QLatin1String(name), dark ? u"dark"_s : u"light"_s)));
     };
-    save(QStringLiteral("Good"));
+    save(u"Good"_s);
     MainWindow window(m_workspace->engine());
     Theme theme(*qApp);
     theme.setChoice(dark ? ThemeChoice::Dark : ThemeChoice::Light);
@@ -405,26 +441,31 @@ void tst_Problems::look()
     QTest::keyClick(&window, Qt::Key_1, Qt::AltModifier);
     QTest::qWait(600);
     shoot(window, "empty");
-    save(QStringLiteral("ADT in"), [](PropertyTree &document) {
+    save(u"ADT in"_s, [](PropertyTree &document) {
         document.set("deployScript", "// first\n(");
         document.set("sourceConnector/properties/maxConnections", "many");
         document.set("sourceConnector/properties/sourceConnectorProperties/responseVariable", "d9");
         document.set("properties/encryptData", "true");
         document.child("destinationConnectors")->children[0].set("properties/template", "${mrm}");
     });
-    save(QStringLiteral("Results in"), deployScript("toIso(1);"));
-    save(QStringLiteral("Orders out with a name that is rather long, to see what becomes of it"), [](PropertyTree &document) {
-        document.set("properties/messageStorageMode", "RAW");
-        document.child("destinationConnectors")->children[0].set("properties/destinationConnectorProperties/queueEnabled", "true");
-        document.child("destinationConnectors")->children[0].set("properties/host", "/proc/nowhere/for/files");
-    });
+    save(u"Results in"_s, deployScript("toIso(1);"));
+    save(u"Orders out with a name that is rather long, to see what becomes of it"_s,
+         [](PropertyTree &document) {
+             document.set("properties/messageStorageMode", "RAW");
+             document.child("destinationConnectors")
+                 ->children[0]
+                 .set("properties/destinationConnectorProperties/queueEnabled", "true");
+             document.child("destinationConnectors")
+                 ->children[0]
+                 .set("properties/host", "/proc/nowhere/for/files");
+         });
     QTest::qWait(1500);
-    auto *tree = window.findChild<QTreeView *>(QStringLiteral("problemsTree"));
+    auto *tree = window.findChild<QTreeView *>(u"problemsTree"_s);
     tree->setFocus();
     tree->setCurrentIndex(tree->model()->index(1, 0, tree->model()->index(0, 0)));
     QTest::qWait(100);
     shoot(window, "typical");
-    window.findChild<QLineEdit *>(QStringLiteral("problemsFilter"))->setText(QStringLiteral("nothing like it"));
+    window.findChild<QLineEdit *>(u"problemsFilter"_s)->setText(u"nothing like it"_s);
     QTest::qWait(100);
     shoot(window, "filtered");
 }

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The form drawn from property specs: a field of every kind is edited by clicks and keys, lands in the document, and is undone.
-// spec/gui.md sections 5.4 and 5.9.
+// The form drawn from property specs: a field of every kind is edited by clicks and keys, lands in
+// the document, and is undone. spec/gui.md sections 5.4 and 5.9.
 
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/code/script_editor.h"
+#include "ui/commands/channel_template.h"
+#include "ui/core/channel_list.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/field_help.h"
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
 #include "ui/forms/template_variables.h"
-#include "ui/core/channel_list.h"
-#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "workspace_fixture.h"
 
@@ -33,7 +34,11 @@ namespace {
 
 PropertySpec spec(const char *key, PropertyKind kind, const QByteArray &defaultValue = {})
 {
-    return {.key = key, .kind = kind, .defaultValue = defaultValue, .label = QString::fromLatin1(key), .help = QStringLiteral("Help of %1.").arg(QLatin1String(key))};
+    return {.key = key,
+            .kind = kind,
+            .defaultValue = defaultValue,
+            .label = QString::fromLatin1(key),
+            .help = u"Help of %1."_s.arg(QLatin1String(key))};
 }
 
 } // namespace
@@ -43,7 +48,7 @@ class TestPropertyForm : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<test::Workspace> m_workspace;
+    std::unique_ptr<ui::test::Workspace> m_workspace;
     std::unique_ptr<Theme> m_theme;
     std::unique_ptr<ChannelList> m_channels;
     std::unique_ptr<ChannelDocuments> m_documents;
@@ -56,18 +61,22 @@ private:
     template<typename T>
     T *editor(const char *key, const QString &part = {})
     {
-        const QString name = QStringLiteral("field.") + QLatin1String(key);
+        const QString name = u"field."_s + QLatin1String(key);
         return m_form->findChild<T *>(part.isEmpty() ? name : name + QLatin1Char('.') + part);
     }
     QString problem(const char *key)
     {
-        auto *line = m_form->findChild<QWidget *>(QStringLiteral("problem.") + QLatin1String(key));
+        auto *line = m_form->findChild<QWidget *>(u"problem."_s + QLatin1String(key));
         return line->isVisible() ? line->accessibleName() : QString();
     }
     void draw(const std::vector<PropertySpec> &specs)
     {
-        m_form->show({{QStringLiteral("Settings"), FormColumn::Left, specs}},
-                     [id = m_id](PropertyTree &document) { return connectorElement(document, id)->child("properties"); }, QString::number(m_id));
+        m_form->show(
+            {{u"Settings"_s, FormColumn::Left, specs}},
+            [id = m_id](PropertyTree &document) {
+                return connectorElement(document, id)->child("properties");
+            },
+            QString::number(m_id));
         QTest::qWait(1);
     }
     static void typeOver(QLineEdit *line, const QString &text)
@@ -80,9 +89,10 @@ private:
 private Q_SLOTS:
     void init()
     {
-        m_workspace = std::make_unique<test::Workspace>();
+        m_workspace = std::make_unique<ui::test::Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
-        const auto imported = test::await(m_workspace->engine().importXml(exampleChannel(test::freePort())));
+        const auto imported = ui::test::await(
+            m_workspace->engine().importXml(exampleChannel(ui::test::freePort())));
         QVERIFY(imported.ok());
         m_channels = std::make_unique<ChannelList>(m_workspace->engine());
         m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine());
@@ -113,18 +123,18 @@ private Q_SLOTS:
         undo->setShortcut(QKeySequence::Undo);
         m_area->addAction(undo);
         draw({spec("x", PropertyKind::Text, "1"), spec("y", PropertyKind::MultiLine, "2")});
-        typeOver(editor<QLineEdit>("x"), QStringLiteral("one"));
+        typeOver(editor<QLineEdit>("x"), u"one"_s);
         auto *text = editor<QPlainTextEdit>("y");
         text->setFocus();
-        QTest::keyClicks(text, QStringLiteral("two"));
+        QTest::keyClicks(text, u"two"_s);
         QCOMPARE(m_document->undoStack()->count(), 2);
         editor<QLineEdit>("x")->setFocus(); // the last step was another's
         QTest::keyClick(editor<QLineEdit>("x"), Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(text->toPlainText(), QStringLiteral("2"));
-        QCOMPARE(editor<QLineEdit>("x")->text(), QStringLiteral("one"));
+        QCOMPARE(text->toPlainText(), u"2"_s);
+        QCOMPARE(editor<QLineEdit>("x")->text(), u"one"_s);
         text->setFocus();
         QTest::keyClick(text, Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(editor<QLineEdit>("x")->text(), QStringLiteral("1"));
+        QCOMPARE(editor<QLineEdit>("x")->text(), u"1"_s);
         QVERIFY(!m_document->isModified());
     }
 
@@ -132,13 +142,13 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("kind");
         QTest::addColumn<QString>("text");
-        QTest::newRow("text") << int(PropertyKind::Text) << QStringLiteral("some text");
-        QTest::newRow("number") << int(PropertyKind::Number) << QStringLiteral("42");
-        QTest::newRow("port") << int(PropertyKind::Port) << QStringLiteral("7001");
-        QTest::newRow("host") << int(PropertyKind::HostName) << QStringLiteral("lab.test");
-        QTest::newRow("password") << int(PropertyKind::Password) << QStringLiteral("secret");
-        QTest::newRow("folder") << int(PropertyKind::Folder) << QStringLiteral("/data/out");
-        QTest::newRow("duration") << int(PropertyKind::Duration) << QStringLiteral("5000");
+        QTest::newRow("text") << int(PropertyKind::Text) << u"some text"_s;
+        QTest::newRow("number") << int(PropertyKind::Number) << u"42"_s;
+        QTest::newRow("port") << int(PropertyKind::Port) << u"7001"_s;
+        QTest::newRow("host") << int(PropertyKind::HostName) << u"lab.test"_s;
+        QTest::newRow("password") << int(PropertyKind::Password) << u"secret"_s;
+        QTest::newRow("folder") << int(PropertyKind::Folder) << u"/data/out"_s;
+        QTest::newRow("duration") << int(PropertyKind::Duration) << u"5000"_s;
     }
     void textIsTyped()
     {
@@ -147,15 +157,15 @@ private Q_SLOTS:
         draw({spec("x", PropertyKind(kind), "1")});
         auto *line = editor<QLineEdit>("x");
         QVERIFY(line);
-        QCOMPARE(line->text(), QStringLiteral("1")); // the default, where the file has none
-        QCOMPARE(line->accessibleName(), QStringLiteral("x"));
+        QCOMPARE(line->text(), u"1"_s); // the default, where the file has none
+        QCOMPARE(line->accessibleName(), u"x"_s);
         typeOver(line, text);
         QCOMPARE(properties().value("x"), text.toUtf8());
         QCOMPARE(m_document->undoStack()->count(), 1); // all of the typing
-        QCOMPARE(m_document->undoStack()->undoText(), QStringLiteral("Change x"));
+        QCOMPARE(m_document->undoStack()->undoText(), u"Change x"_s);
         m_document->undoStack()->undo();
         QVERIFY(!properties().find("x"));
-        QCOMPARE(line->text(), QStringLiteral("1"));
+        QCOMPARE(line->text(), u"1"_s);
     }
 
     void severalLinesAreTyped()
@@ -165,34 +175,35 @@ private Q_SLOTS:
         text->setFocus();
         text->moveCursor(QTextCursor::End);
         QTest::keyClick(text, Qt::Key_Return);
-        QTest::keyClicks(text, QStringLiteral("two"));
+        QTest::keyClicks(text, u"two"_s);
         QCOMPARE(properties().value("x"), QByteArray("one\ntwo"));
         QTest::keyClick(text, Qt::Key_Tab); // leads on, it is no code editor
         QVERIFY(editor<QPlainTextEdit>("y")->hasFocus());
         m_document->undoStack()->undo();
-        QCOMPARE(text->toPlainText(), QStringLiteral("one"));
+        QCOMPARE(text->toPlainText(), u"one"_s);
     }
 
     void scriptsAreWrittenInTheirEditor()
     {
         draw({spec("own", PropertyKind::Script, "return 1;")});
-        auto *script = m_form->findChild<ScriptEditor *>(QStringLiteral("field.own"));
+        auto *script = m_form->findChild<ScriptEditor *>(u"field.own"_s);
         QVERIFY(script);
-        QCOMPARE(script->text(), QStringLiteral("return 1;"));
+        QCOMPARE(script->text(), u"return 1;"_s);
         script->goTo(1, 1);
         QVERIFY(script->hasFocus());
-        QTest::keyClicks(script->focusProxy(), QStringLiteral("x"));
+        QTest::keyClicks(script->focusProxy(), u"x"_s);
         QCOMPARE(properties().value("own"), QByteArray("xreturn 1;"));
         m_document->undoStack()->undo();
-        QCOMPARE(script->text(), QStringLiteral("return 1;"));
+        QCOMPARE(script->text(), u"return 1;"_s);
     }
 
     void flagsAndChoicesAreChosen()
     {
         PropertySpec choice = spec("choice", PropertyKind::Choice, "A");
-        choice.choices = {{"A", QStringLiteral("First")}, {"B", QStringLiteral("Second")}};
+        choice.choices = {{"A", u"First"_s}, {"B", u"Second"_s}};
         draw({spec("flag", PropertyKind::Flag, "false"), choice});
-        QTest::mouseClick(editor<QCheckBox>("flag"), Qt::LeftButton, {}, QPoint(8, editor<QCheckBox>("flag")->height() / 2));
+        QTest::mouseClick(editor<QCheckBox>("flag"), Qt::LeftButton, {},
+                          QPoint(8, editor<QCheckBox>("flag")->height() / 2));
         QCOMPARE(properties().value("flag"), QByteArray("true"));
         auto *box = editor<QComboBox>("choice");
         box->setFocus();
@@ -200,29 +211,35 @@ private Q_SLOTS:
         QCOMPARE(properties().value("choice"), QByteArray("B"));
         QCOMPARE(m_document->undoStack()->count(), 2);
         m_document->undoStack()->undo();
-        QCOMPARE(box->currentText(), QStringLiteral("First"));
+        QCOMPARE(box->currentText(), u"First"_s);
         m_document->undoStack()->undo();
         QVERIFY(!editor<QCheckBox>("flag")->isChecked());
     }
 
     void aForeignChoiceIsShownAndTold()
     {
-        QVERIFY(m_document->edit(QStringLiteral("x"), [this](PropertyTree &document) { connectorElement(document, m_id)->set("properties/choice", "FTP"); }).ok());
+        QVERIFY(m_document
+                    ->edit(u"x"_s,
+                           [this](PropertyTree &document) {
+                               connectorElement(document, m_id)->set("properties/choice", "FTP");
+                           })
+                    .ok());
         PropertySpec choice = spec("choice", PropertyKind::Choice, "A");
-        choice.choices = {{"A", QStringLiteral("First")}};
+        choice.choices = {{"A", u"First"_s}};
         draw({choice});
-        QCOMPARE(editor<QComboBox>("choice")->currentText(), QStringLiteral("FTP"));
-        QCOMPARE(problem("choice"), QStringLiteral("\"FTP\" is not supported. Choose First."));
+        QCOMPARE(editor<QComboBox>("choice")->currentText(), u"FTP"_s);
+        QCOMPARE(problem("choice"), u"\"FTP\" is not supported. Choose First."_s);
     }
 
     void encodingsAndChannelsAreChosenOrWritten()
     {
-        draw({spec("encoding", PropertyKind::Encoding, "DEFAULT_ENCODING"), spec("channel", PropertyKind::Channel, "none")});
+        draw({spec("encoding", PropertyKind::Encoding, "DEFAULT_ENCODING"),
+              spec("channel", PropertyKind::Channel, "none")});
         auto *encoding = editor<QComboBox>("encoding");
-        typeOver(encoding->lineEdit(), QStringLiteral("ISO-8859-2"));
+        typeOver(encoding->lineEdit(), u"ISO-8859-2"_s);
         QCOMPARE(properties().value("encoding"), QByteArray("ISO-8859-2"));
         auto *channel = editor<QComboBox>("channel");
-        QCOMPARE(channel->currentText(), QStringLiteral("None"));
+        QCOMPARE(channel->currentText(), u"None"_s);
         channel->setFocus();
         QTest::keyClick(channel, Qt::Key_Down);
         QCOMPARE(properties().value("channel"), m_document->id().toUtf8());
@@ -231,10 +248,10 @@ private Q_SLOTS:
 
     void listsGetRows()
     {
-        draw({spec("headers", PropertyKind::NameValues), spec("texts", PropertyKind::TextList), spec("numbers", PropertyKind::NumberList),
-              spec("jobs", PropertyKind::CronJobs)});
+        draw({spec("headers", PropertyKind::NameValues), spec("texts", PropertyKind::TextList),
+              spec("numbers", PropertyKind::NumberList), spec("jobs", PropertyKind::CronJobs)});
         const auto addRow = [this](const char *key, const QStringList &texts) {
-            QTest::mouseClick(editor<QAbstractButton>(key, QStringLiteral("add")), Qt::LeftButton);
+            QTest::mouseClick(editor<QAbstractButton>(key, u"add"_s), Qt::LeftButton);
             auto *table = editor<QTableWidget>(key);
             for (int column = 0; column < texts.size(); ++column) {
                 table->setCurrentCell(table->rowCount() - 1, column);
@@ -247,14 +264,14 @@ private Q_SLOTS:
                 QTRY_VERIFY(!table->viewport()->findChild<QLineEdit *>());
             }
         };
-        addRow("headers", {QStringLiteral("Accept"), QStringLiteral("text/plain")});
+        addRow("headers", {u"Accept"_s, u"text/plain"_s});
         QCOMPARE(properties().value("headers/entry/string"), QByteArray("Accept"));
         QCOMPARE(properties().value("headers/entry/list/string"), QByteArray("text/plain"));
-        addRow("texts", {QStringLiteral("mrn")});
+        addRow("texts", {u"mrn"_s});
         QCOMPARE(properties().value("texts/string"), QByteArray("mrn"));
-        addRow("numbers", {QStringLiteral("12")});
+        addRow("numbers", {u"12"_s});
         QCOMPARE(properties().value("numbers/int"), QByteArray("12"));
-        addRow("jobs", {QStringLiteral("0 0/5 * * * ?"), QStringLiteral("often")});
+        addRow("jobs", {u"0 0/5 * * * ?"_s, u"often"_s});
         const PropertyTree *jobs = properties().find("jobs");
         QCOMPARE(jobs->children.size(), size_t(1));
         QCOMPARE(jobs->children[0].value("expression"), QByteArray("0 0/5 * * * ?"));
@@ -271,23 +288,28 @@ private Q_SLOTS:
     void daysAreLeftOut()
     {
         draw({spec("days", PropertyKind::WeekDays)});
-        QTest::mouseClick(editor<QAbstractButton>("days", QStringLiteral("6")), Qt::LeftButton); // Saturday
+        QTest::mouseClick(editor<QAbstractButton>("days", u"6"_s),
+                          Qt::LeftButton); // Saturday
         const PropertyTree *days = properties().find("days");
         QCOMPARE(days->children.size(), size_t(8));
         QCOMPARE(days->children[7].text, QByteArray("true"));
         QCOMPARE(days->children[1].text, QByteArray("false"));
         m_document->undoStack()->undo();
-        QVERIFY(!editor<QAbstractButton>("days", QStringLiteral("6"))->isChecked());
+        QVERIFY(!editor<QAbstractButton>("days", u"6"_s)->isChecked());
     }
 
     void theQueueIsTwoFlags()
     {
         draw({spec("destinationConnectorProperties/queueEnabled", PropertyKind::Flag, "false"),
               spec("destinationConnectorProperties/sendFirst", PropertyKind::Flag, "false")});
-        QTest::mouseClick(editor<QAbstractButton>("destinationConnectorProperties/queueEnabled", QStringLiteral("always")), Qt::LeftButton);
+        QTest::mouseClick(
+            editor<QAbstractButton>("destinationConnectorProperties/queueEnabled", u"always"_s),
+            Qt::LeftButton);
         QVERIFY(properties().flag("destinationConnectorProperties/queueEnabled", false));
         QVERIFY(!properties().flag("destinationConnectorProperties/sendFirst", true));
-        QTest::mouseClick(editor<QAbstractButton>("destinationConnectorProperties/queueEnabled", QStringLiteral("onFailure")), Qt::LeftButton);
+        QTest::mouseClick(
+            editor<QAbstractButton>("destinationConnectorProperties/queueEnabled", u"onFailure"_s),
+            Qt::LeftButton);
         QVERIFY(properties().flag("destinationConnectorProperties/sendFirst", false));
     }
 
@@ -316,9 +338,9 @@ private Q_SLOTS:
         rare.rank = PropertyRank::Rare;
         draw({spec("usual", PropertyKind::Text), rare});
         QVERIFY(!editor<QLineEdit>("rare")->isVisible());
-        auto *more = m_form->findChild<QAbstractButton *>(QStringLiteral("more.Settings"));
+        auto *more = m_form->findChild<QAbstractButton *>(u"more.Settings"_s);
         QVERIFY(more->isVisible());
-        QCOMPARE(more->accessibleName(), QStringLiteral("More: rare: 7"));
+        QCOMPARE(more->accessibleName(), u"More: rare: 7"_s);
         QVERIFY(m_form->goTo("rare"));
         QVERIFY(editor<QLineEdit>("rare")->isVisible());
         QVERIFY(editor<QLineEdit>("rare")->hasFocus());
@@ -330,12 +352,12 @@ private Q_SLOTS:
         port.use = PropertyUse::Template;
         draw({port, spec("other", PropertyKind::Text)});
         auto *line = editor<QLineEdit>("port");
-        typeOver(line, QStringLiteral("70100"));
+        typeOver(line, u"70100"_s);
         QVERIFY(problem("port").isEmpty());
         QTest::keyClick(line, Qt::Key_Tab);
-        QCOMPARE(problem("port"), QStringLiteral("70100 is not a port. Use 1–65535 or a ${variable}."));
+        QCOMPARE(problem("port"), u"70100 is not a port. Use 1–65535 or a ${variable}."_s);
         QCOMPARE(line->accessibleDescription(), problem("port"));
-        typeOver(line, QStringLiteral("${port}"));
+        typeOver(line, u"${port}"_s);
         QVERIFY(problem("port").isEmpty());
         QTest::keyClick(line, Qt::Key_Tab);
         QVERIFY(problem("port").isEmpty());
@@ -344,7 +366,7 @@ private Q_SLOTS:
     void undoClearsWhatWasTold()
     {
         draw({spec("port", PropertyKind::Port, "6660"), spec("other", PropertyKind::Text)});
-        typeOver(editor<QLineEdit>("port"), QStringLiteral("0"));
+        typeOver(editor<QLineEdit>("port"), u"0"_s);
         QTest::keyClick(editor<QLineEdit>("port"), Qt::Key_Tab);
         QVERIFY(!problem("port").isEmpty());
         m_document->undoStack()->undo();
@@ -356,9 +378,9 @@ private Q_SLOTS:
     void leavingAFieldEndsItsStep()
     {
         draw({spec("x", PropertyKind::Text), spec("y", PropertyKind::Text)});
-        typeOver(editor<QLineEdit>("x"), QStringLiteral("ab"));
+        typeOver(editor<QLineEdit>("x"), u"ab"_s);
         QTest::keyClick(editor<QLineEdit>("x"), Qt::Key_Tab);
-        typeOver(editor<QLineEdit>("x"), QStringLiteral("cd"));
+        typeOver(editor<QLineEdit>("x"), u"cd"_s);
         QCOMPARE(m_document->undoStack()->count(), 2);
     }
 
@@ -371,8 +393,9 @@ private Q_SLOTS:
         help.setVariables(templateVariables(variableSources(m_document->channel())));
         QVERIFY(QTest::qWaitForWindowActive(m_area.get()));
         connect(&help, &FieldHelp::variableChosen, m_form, &PropertyForm::insertVariable);
-        auto *list = help.findChild<QListWidget *>(QStringLiteral("templateVariables"));
-        const QList<QListWidgetItem *> found = list->findItems(QStringLiteral("${mrn}"), Qt::MatchExactly); // set by the channel's step
+        auto *list = help.findChild<QListWidget *>(u"templateVariables"_s);
+        const QList<QListWidgetItem *> found = list->findItems(
+            u"${mrn}"_s, Qt::MatchExactly); // set by the channel's step
         QCOMPARE(found.size(), 1);
         editor<QPlainTextEdit>("template")->setFocus();
         Q_EMIT list->itemActivated(found.front());
@@ -388,39 +411,49 @@ private Q_SLOTS:
         text.use = PropertyUse::Template;
         draw({text});
         m_area->setFocusPolicy(Qt::NoFocus); // as what is around forms is
-        auto *help = new FieldHelp(m_area.get()); // in the same window, so that the focus could go there
+        auto *help = new FieldHelp(
+            m_area.get()); // in the same window, so that the focus could go there
         help->setVariables(templateVariables(variableSources(m_document->channel())));
         help->setGeometry(0, 0, 300, 400);
         help->show();
         QVERIFY(QTest::qWaitForWindowActive(m_area.get()));
         connect(help, &FieldHelp::variableChosen, m_form, &PropertyForm::insertVariable);
         auto *line = editor<QLineEdit>("outputPattern");
-        typeOver(line, QStringLiteral("a.txt"));
+        typeOver(line, u"a.txt"_s);
         line->setSelection(0, 1);
-        auto *list = help->findChild<QListWidget *>(QStringLiteral("templateVariables"));
-        QListWidgetItem *mrn = list->findItems(QStringLiteral("${mrn}"), Qt::MatchExactly).front();
+        auto *list = help->findChild<QListWidget *>(u"templateVariables"_s);
+        QListWidgetItem *mrn = list->findItems(u"${mrn}"_s, Qt::MatchExactly).front();
         list->scrollToItem(mrn);
         const QPoint centre = list->visualItemRect(mrn).center();
         QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, centre);
         QTest::mouseDClick(list->viewport(), Qt::LeftButton, {}, centre);
-        QCOMPARE(line->text(), QStringLiteral("${mrn}.txt"));
+        QCOMPARE(line->text(), u"${mrn}.txt"_s);
     }
 
     void helpFollowsTheFocus()
     {
-        draw({spec("path/remotePort", PropertyKind::Port, "6660"), spec("y", PropertyKind::Flag, "true")});
+        draw({spec("path/remotePort", PropertyKind::Port, "6660"),
+              spec("y", PropertyKind::Flag, "true")});
         FieldHelp help;
         connect(m_form, &PropertyForm::fieldEntered, &help, &FieldHelp::setField);
         editor<QCheckBox>("y")->setFocus();
         editor<QLineEdit>("path/remotePort")->setFocus();
-        QCOMPARE(help.text(), QStringLiteral("path/remotePort\nHelp of path/remotePort.\n6660\n1–65535\nremotePort"));
+        QCOMPARE(help.text(),
+                 u"path/remotePort\nHelp of path/remotePort.\n6660\n1–65535\nremotePort"_s);
     }
 
     void columnsComeWithTheRoom()
     {
-        m_form->show({{QStringLiteral("A"), FormColumn::Left, {spec("a", PropertyKind::Text)}}, {QStringLiteral("B"), FormColumn::Right, {spec("b", PropertyKind::Text)}}},
-                     [id = m_id](PropertyTree &document) { return connectorElement(document, id)->child("properties"); }, QStringLiteral("1"));
-        const auto topLeft = [this](const char *key) { return editor<QLineEdit>(key)->mapTo(m_form, QPoint()); };
+        m_form->show(
+            {{u"A"_s, FormColumn::Left, {spec("a", PropertyKind::Text)}},
+             {u"B"_s, FormColumn::Right, {spec("b", PropertyKind::Text)}}},
+            [id = m_id](PropertyTree &document) {
+                return connectorElement(document, id)->child("properties");
+            },
+            u"1"_s);
+        const auto topLeft = [this](const char *key) {
+            return editor<QLineEdit>(key)->mapTo(m_form, QPoint());
+        };
         QTRY_VERIFY(topLeft("b").x() > topLeft("a").x() + 200);
         QCOMPARE(topLeft("b").y(), topLeft("a").y());
         m_area->resize(500, 600);
@@ -431,15 +464,21 @@ private Q_SLOTS:
     void everyFormOfTheBuiltInConnectorsIsNamedAndReachable()
     {
         for (const ConnectorTypeInfo &type : m_workspace->engine().connectorTypes()) {
-            m_form->show(formGroups(type.properties), [id = m_id](PropertyTree &document) { return connectorElement(document, id)->child("properties"); },
-                         type.transportName);
+            m_form->show(
+                formGroups(type.properties),
+                [id = m_id](PropertyTree &document) {
+                    return connectorElement(document, id)->child("properties");
+                },
+                type.transportName);
             for (const PropertySpec &each : type.properties) {
                 if (each.key.endsWith("sendFirst"))
                     continue; // shown with the queue
                 PropertyField *field = m_form->field(each.key);
                 QVERIFY2(field, each.key.constData());
                 QVERIFY2(!field->editor()->accessibleName().isEmpty(), each.key.constData());
-                const QWidget *editor = field->editor()->focusProxy() ? field->editor()->focusProxy() : field->editor();
+                const QWidget *editor = field->editor()->focusProxy()
+                    ? field->editor()->focusProxy()
+                    : field->editor();
                 QVERIFY2(editor->focusPolicy() & Qt::TabFocus, each.key.constData());
             }
         }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The script editor as a person uses it: real keys, real drops. With MILLRACE_SHOTS=folder it leaves pictures there.
+// The script editor as a person uses it: real keys, real drops. With MILLRACE_SHOTS=folder it
+// leaves pictures there.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/code/code_area.h"
 #include "ui/code/completion_popup.h"
@@ -17,8 +19,8 @@
 #include <QListView>
 #include <QMenu>
 #include <QMimeData>
-#include <QPushButton>
 #include <QPointer>
+#include <QPushButton>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTest>
@@ -53,7 +55,10 @@ class tst_ScriptEditor : public QObject
                 QTest::keyClick(m_area, *key);
         }
     }
-    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) { QTest::keyClick(m_area, key, modifiers); }
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier)
+    {
+        QTest::keyClick(m_area, key, modifiers);
+    }
     QStringList offered() const
     {
         QStringList texts;
@@ -67,14 +72,14 @@ class tst_ScriptEditor : public QObject
     {
         const QString folder = qEnvironmentVariable("MILLRACE_SHOTS");
         if (!folder.isEmpty())
-            m_window->grab().save(QDir(folder).filePath(name + QStringLiteral(".png")));
+            m_window->grab().save(QDir(folder).filePath(name + u".png"_s));
     }
 
 private Q_SLOTS:
     void initTestCase()
     {
-        QCoreApplication::setOrganizationName(QStringLiteral("millrace-test"));
-        QCoreApplication::setApplicationName(QStringLiteral("tst_script_editor"));
+        QCoreApplication::setOrganizationName(u"millrace-test"_s);
+        QCoreApplication::setApplicationName(u"tst_script_editor"_s);
     }
     void init()
     {
@@ -86,7 +91,7 @@ private Q_SLOTS:
         layout->setContentsMargins(0, 0, 0, 0);
         m_editor = new ScriptEditor(m_window.get());
         m_editor->setContext(CodeContext::SourceFilterTransformer);
-        m_editor->setVariables({QStringLiteral("mrn"), QStringLiteral("visit")});
+        m_editor->setVariables({u"mrn"_s, u"visit"_s});
         layout->addWidget(m_editor);
         m_area = m_editor->findChild<CodeArea *>();
         m_window->resize(scaled(720, m_window.get()), scaled(480, m_window.get()));
@@ -105,12 +110,12 @@ private Q_SLOTS:
     {
         QSignalSpy edits(m_editor, &ScriptEditor::textEdited);
         QSignalSpy moves(m_editor, &ScriptEditor::cursorMoved);
-        m_editor->setText(QStringLiteral("a();"));
+        m_editor->setText(u"a();"_s);
         QCOMPARE(edits.count(), 0);
         press(Qt::Key_End);
         type("\n");
         type("b");
-        QCOMPARE(m_editor->text(), QStringLiteral("a();\nb"));
+        QCOMPARE(m_editor->text(), u"a();\nb"_s);
         QVERIFY(edits.count() >= 2);
         QTRY_VERIFY(!moves.isEmpty()); // told when it is painted
         QCOMPARE(moves.last(), (QVariantList{2, 2}));
@@ -120,9 +125,9 @@ private Q_SLOTS:
 
     void settingKeepsTheCaretByItsText()
     {
-        m_editor->setText(QStringLiteral("one\ntwo\nthree"));
+        m_editor->setText(u"one\ntwo\nthree"_s);
         m_editor->goTo(3, 3);
-        m_editor->setText(QStringLiteral("one\nand a half\ntwo\nthree"));
+        m_editor->setText(u"one\nand a half\ntwo\nthree"_s);
         QCOMPARE(m_editor->line(), 4);
         QCOMPARE(m_editor->column(), 3);
     }
@@ -134,63 +139,63 @@ private Q_SLOTS:
         undo.setShortcut(QKeySequence::Undo);
         m_window->addAction(&undo);
         QSignalSpy windowUndo(&undo, &QAction::triggered);
-        m_editor->setText(QStringLiteral("x"));
+        m_editor->setText(u"x"_s);
         press(Qt::Key_End);
         type("yz");
         press(Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(m_editor->text(), QStringLiteral("x"));
+        QCOMPARE(m_editor->text(), u"x"_s);
         QCOMPARE(windowUndo.count(), 0);
         press(Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(windowUndo.count(), 1);
-        QCOMPARE(m_editor->text(), QStringLiteral("x"));
+        QCOMPARE(m_editor->text(), u"x"_s);
     }
 
     void linesAreIndented()
     {
         type("if (a) {\nb();\n}\n");
-        QCOMPARE(m_editor->text(), QStringLiteral("if (a) {\n    b();\n}\n"));
+        QCOMPARE(m_editor->text(), u"if (a) {\n    b();\n}\n"_s);
     }
     void enterBetweenBraces()
     {
-        m_editor->setText(QStringLiteral("  f({});"));
+        m_editor->setText(u"  f({});"_s);
         m_editor->goTo(1, 6);
         press(Qt::Key_Return);
         type("x");
-        QCOMPARE(m_editor->text(), QStringLiteral("  f({\n      x\n  });"));
+        QCOMPARE(m_editor->text(), u"  f({\n      x\n  });"_s);
     }
     void tabIndents()
     {
         type("\t");
-        QCOMPARE(m_editor->text(), QStringLiteral("    "));
+        QCOMPARE(m_editor->text(), u"    "_s);
     }
 
     void comments()
     {
-        m_editor->setText(QStringLiteral("  a();\n\n    b();\nc();"));
+        m_editor->setText(u"  a();\n\n    b();\nc();"_s);
         m_editor->goTo(1);
         press(Qt::Key_Down, Qt::ShiftModifier);
         press(Qt::Key_Down, Qt::ShiftModifier);
         press(Qt::Key_Down, Qt::ShiftModifier);
         press(Qt::Key_Slash, Qt::ControlModifier);
-        QCOMPARE(m_editor->text(), QStringLiteral("  // a();\n\n  //   b();\nc();"));
+        QCOMPARE(m_editor->text(), u"  // a();\n\n  //   b();\nc();"_s);
         press(Qt::Key_Slash, Qt::ControlModifier);
-        QCOMPARE(m_editor->text(), QStringLiteral("  a();\n\n    b();\nc();"));
+        QCOMPARE(m_editor->text(), u"  a();\n\n    b();\nc();"_s);
     }
     void linesMoveAndDouble()
     {
-        m_editor->setText(QStringLiteral("a\nb\nc"));
+        m_editor->setText(u"a\nb\nc"_s);
         m_editor->goTo(2);
         press(Qt::Key_Up, Qt::AltModifier);
-        QCOMPARE(m_editor->text(), QStringLiteral("b\na\nc"));
+        QCOMPARE(m_editor->text(), u"b\na\nc"_s);
         press(Qt::Key_Down, Qt::AltModifier);
-        QCOMPARE(m_editor->text(), QStringLiteral("a\nb\nc"));
+        QCOMPARE(m_editor->text(), u"a\nb\nc"_s);
         press(Qt::Key_D, Qt::ControlModifier);
-        QCOMPARE(m_editor->text(), QStringLiteral("a\nb\nb\nc"));
+        QCOMPARE(m_editor->text(), u"a\nb\nb\nc"_s);
     }
 
     void folds()
     {
-        m_editor->setText(QStringLiteral("a();\nif (b) {\n    c();\n}\nd();"));
+        m_editor->setText(u"a();\nif (b) {\n    c();\n}\nd();"_s);
         m_editor->goTo(3);
         press(Qt::Key_BracketLeft, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(!m_area->send(CodeArea::SCI_GETLINEVISIBLE, 2));
@@ -202,27 +207,27 @@ private Q_SLOTS:
     }
     void foldsStayWhileOneFinds()
     {
-        m_editor->setText(QStringLiteral("a();\nif (b) {\n    f(1,\n      2);\n}\nd();\nd();"));
+        m_editor->setText(u"a();\nif (b) {\n    f(1,\n      2);\n}\nd();\nd();"_s);
         m_editor->goTo(2);
         press(Qt::Key_BracketLeft, Qt::ControlModifier | Qt::ShiftModifier);
         press(Qt::Key_H, Qt::ControlModifier);
         QTest::mouseClick(find<QToolButton>("findWord"), Qt::LeftButton);
-        QTest::keyClicks(find<QLineEdit>("findTerm"), QStringLiteral("d"));
+        QTest::keyClicks(find<QLineEdit>("findTerm"), u"d"_s);
         QVERIFY(!m_area->send(CodeArea::SCI_GETLINEVISIBLE, 2));
         QTest::qWait(200);
         QVERIFY(!m_area->send(CodeArea::SCI_GETLINEVISIBLE, 2));
     }
     void newLinesEndAsTheOthers()
     {
-        m_editor->setText(QStringLiteral("a();\r\nb();"));
+        m_editor->setText(u"a();\r\nb();"_s);
         m_editor->goTo(1, 5);
         press(Qt::Key_Return);
         type("x");
-        QCOMPARE(m_editor->text(), QStringLiteral("a();\r\nx\r\nb();"));
+        QCOMPARE(m_editor->text(), u"a();\r\nx\r\nb();"_s);
     }
     void goingToAFoldedLineOpensIt()
     {
-        m_editor->setText(QStringLiteral("if (b) {\n    c();\n}\n"));
+        m_editor->setText(u"if (b) {\n    c();\n}\n"_s);
         m_editor->goTo(1);
         press(Qt::Key_BracketLeft, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(!m_area->send(CodeArea::SCI_GETLINEVISIBLE, 1));
@@ -233,7 +238,7 @@ private Q_SLOTS:
     void syntaxErrorIsMarkedAndCleared()
     {
         QSignalSpy changes(m_editor, &ScriptEditor::problemsChanged);
-        m_editor->setText(QStringLiteral("var a = 1;\nvar b = ;\nvar c;"));
+        m_editor->setText(u"var a = 1;\nvar b = ;\nvar c;"_s);
         QTRY_COMPARE(m_editor->problems().size(), size_t(1));
         QCOMPARE(m_editor->problems().front().line, 2);
         QVERIFY(m_area->markersAtLine(1) & (1 << CodeArea::ErrorSymbol));
@@ -254,42 +259,46 @@ private Q_SLOTS:
     }
     void ownersProblemsStandBeside()
     {
-        m_editor->setText(QStringLiteral("var a = ;\nb();"));
-        m_editor->setProblems({{2, 0, QStringLiteral("No destination is called Archve."), CodeProblem::Severity::Warning}});
+        m_editor->setText(u"var a = ;\nb();"_s);
+        m_editor->setProblems(
+            {{2, 0, u"No destination is called Archve."_s, CodeProblem::Severity::Warning}});
         QTRY_COMPARE(m_editor->problems().size(), size_t(2));
         QVERIFY(m_area->markersAtLine(1) & (1 << CodeArea::WarningSymbol));
-        QVERIFY(find<ProblemStrip>("problemStrip")->accessibleName().startsWith(QLatin1String("1 error")));
+        QVERIFY(find<ProblemStrip>("problemStrip")
+                    ->accessibleName()
+                    .startsWith(QLatin1String("1 error")));
     }
 
     void completesWhileTyping()
     {
-        new QAbstractItemModelTester(m_editor->findChild<CompletionPopup *>()->findChild<QListView *>()->model(), this);
+        new QAbstractItemModelTester(
+            m_editor->findChild<CompletionPopup *>()->findChild<QListView *>()->model(), this);
         type("c");
         QVERIFY(!isOffering());
         type("h");
         QVERIFY(isOffering());
         type("annelM");
-        QCOMPARE(offered().value(0), QStringLiteral("channelMap"));
+        QCOMPARE(offered().value(0), u"channelMap"_s);
         press(Qt::Key_Return);
         QVERIFY(!isOffering());
-        QCOMPARE(m_editor->text(), QStringLiteral("channelMap"));
+        QCOMPARE(m_editor->text(), u"channelMap"_s);
         type(".");
         QVERIFY(isOffering());
-        QCOMPARE(offered().value(0), QStringLiteral("get(key)"));
+        QCOMPARE(offered().value(0), u"get(key)"_s);
         press(Qt::Key_Down);
         press(Qt::Key_Tab);
-        QCOMPARE(m_editor->text(), QStringLiteral("channelMap.put()"));
+        QCOMPARE(m_editor->text(), u"channelMap.put()"_s);
         QCOMPARE(m_editor->column(), 16); // between the brackets
         auto *tip = find<QLabel>("callTip");
         QVERIFY(tip->isVisible());
         QVERIFY(tip->text().contains(QLatin1String("<b>key</b>")));
         type("'");
         QVERIFY(isOffering());
-        QCOMPARE(offered(), (QStringList{QStringLiteral("mrn"), QStringLiteral("visit")}));
+        QCOMPARE(offered(), (QStringList{u"mrn"_s, u"visit"_s}));
         type("vi");
         press(Qt::Key_Return);
         type("', ");
-        QCOMPARE(m_editor->text(), QStringLiteral("channelMap.put('visit', )"));
+        QCOMPARE(m_editor->text(), u"channelMap.put('visit', )"_s);
         QVERIFY(tip->text().contains(QLatin1String("<b>value</b>")));
         press(Qt::Key_Escape);
         QVERIFY(!tip->isVisible());
@@ -301,13 +310,13 @@ private Q_SLOTS:
         press(Qt::Key_Return);
         type(".pu");
         press(Qt::Key_Return);
-        QCOMPARE(m_editor->text(), QStringLiteral("channelMap.put()"));
+        QCOMPARE(m_editor->text(), u"channelMap.put()"_s);
         type("f(1), 2);");
-        QCOMPARE(m_editor->text(), QStringLiteral("channelMap.put(f(1), 2);"));
-        m_editor->setText(QStringLiteral("g()"));
+        QCOMPARE(m_editor->text(), u"channelMap.put(f(1), 2);"_s);
+        m_editor->setText(u"g()"_s);
         m_editor->goTo(1, 3);
         type(")");
-        QCOMPARE(m_editor->text(), QStringLiteral("g())"));
+        QCOMPARE(m_editor->text(), u"g())"_s);
     }
     void completesByKey()
     {
@@ -334,7 +343,8 @@ private Q_SLOTS:
         QTRY_VERIFY(!isOffering());
     }
 
-    // The area loses the focus while the editor is destroyed, and told what was no editor any more (seen by UBSan).
+    // The area loses the focus while the editor is destroyed, and told what was no editor any more
+    // (seen by UBSan).
     void goesWhileItHasTheFocus()
     {
         QVERIFY(m_area->hasFocus());
@@ -348,20 +358,20 @@ private Q_SLOTS:
 
     void findsRoundTheEnd()
     {
-        m_editor->setText(QStringLiteral("map Map\nmapped map"));
+        m_editor->setText(u"map Map\nmapped map"_s);
         m_editor->goTo(2);
         press(Qt::Key_F, Qt::ControlModifier);
         auto *term = find<QLineEdit>("findTerm");
         QVERIFY(term->hasFocus());
-        QTest::keyClicks(term, QStringLiteral("map"));
+        QTest::keyClicks(term, u"map"_s);
         auto *count = find<QLabel>("findCount");
-        QCOMPARE(count->text(), QStringLiteral("3 of 4"));
+        QCOMPARE(count->text(), u"3 of 4"_s);
         QTest::keyClick(term, Qt::Key_Return);
-        QCOMPARE(count->text(), QStringLiteral("4 of 4"));
+        QCOMPARE(count->text(), u"4 of 4"_s);
         QTest::keyClick(term, Qt::Key_Return);
-        QCOMPARE(count->text(), QStringLiteral("1 of 4"));
+        QCOMPARE(count->text(), u"1 of 4"_s);
         QTest::keyClick(term, Qt::Key_Return, Qt::ShiftModifier);
-        QCOMPARE(count->text(), QStringLiteral("4 of 4"));
+        QCOMPARE(count->text(), u"4 of 4"_s);
         QTest::mouseClick(find<QToolButton>("findCase"), Qt::LeftButton);
         QVERIFY(count->text().endsWith(QLatin1String("of 3")));
         QTest::mouseClick(find<QToolButton>("findWord"), Qt::LeftButton);
@@ -375,37 +385,37 @@ private Q_SLOTS:
         press(Qt::Key_F, Qt::ControlModifier);
         QTest::mouseClick(find<QToolButton>("findRegex"), Qt::LeftButton);
         auto *term = find<QLineEdit>("findTerm");
-        QTest::keyClicks(term, QStringLiteral("(a"));
+        QTest::keyClicks(term, u"(a"_s);
         QVERIFY(term->property("invalid").toBool());
         QVERIFY(!find<QLabel>("findCount")->text().isEmpty());
-        QTest::keyClicks(term, QStringLiteral(")"));
-        QCOMPARE(find<QLabel>("findCount")->text(), QStringLiteral("No matches"));
+        QTest::keyClicks(term, u")"_s);
+        QCOMPARE(find<QLabel>("findCount")->text(), u"No matches"_s);
     }
     void replacesOneAndAll()
     {
-        m_editor->setText(QStringLiteral("a1 a2 a3"));
+        m_editor->setText(u"a1 a2 a3"_s);
         QSignalSpy edits(m_editor, &ScriptEditor::textEdited);
         press(Qt::Key_H, Qt::ControlModifier);
         QTest::mouseClick(find<QToolButton>("findRegex"), Qt::LeftButton);
-        QTest::keyClicks(find<QLineEdit>("findTerm"), QStringLiteral("a(\\d)"));
+        QTest::keyClicks(find<QLineEdit>("findTerm"), u"a(\\d)"_s);
         auto *with = find<QLineEdit>("replacement");
         QVERIFY(with->isVisible());
         with->setFocus();
-        QTest::keyClicks(with, QStringLiteral("$1b"));
+        QTest::keyClicks(with, u"$1b"_s);
         QTest::mouseClick(find<QPushButton>("replaceOne"), Qt::LeftButton);
-        QCOMPARE(m_editor->text(), QStringLiteral("1b a2 a3"));
+        QCOMPARE(m_editor->text(), u"1b a2 a3"_s);
         QTest::mouseClick(find<QPushButton>("replaceAll"), Qt::LeftButton);
-        QCOMPARE(m_editor->text(), QStringLiteral("1b 2b 3b"));
-        QCOMPARE(find<QLabel>("findCount")->text(), QStringLiteral("2 replaced"));
+        QCOMPARE(m_editor->text(), u"1b 2b 3b"_s);
+        QCOMPARE(find<QLabel>("findCount")->text(), u"2 replaced"_s);
         QVERIFY(edits.count() >= 2);
         QTest::keyClick(with, Qt::Key_Escape);
         press(Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(m_editor->text(), QStringLiteral("1b a2 a3"));
+        QCOMPARE(m_editor->text(), u"1b a2 a3"_s);
     }
 
     void occurrencesAreMarked()
     {
-        m_editor->setText(QStringLiteral("var given = 1;\nuse(given, givenName);"));
+        m_editor->setText(u"var given = 1;\nuse(given, givenName);"_s);
         m_editor->goTo(1, 6);
         QTRY_VERIFY(m_area->send(CodeArea::SCI_INDICATORVALUEAT, CodeArea::OccurrenceMark, 20));
         QVERIFY(m_area->send(CodeArea::SCI_INDICATORVALUEAT, CodeArea::OccurrenceMark, 5));
@@ -426,45 +436,48 @@ private Q_SLOTS:
 
     void themeIsFollowed()
     {
-        const auto color = [this](int style) { return m_area->send(CodeArea::SCI_STYLEGETFORE, style); };
+        const auto color = [this](int style) {
+            return m_area->send(CodeArea::SCI_STYLEGETFORE, style);
+        };
         const int light = color(int(ScriptStyle::Keyword));
         m_theme->setChoice(ThemeChoice::Dark);
         QTRY_VERIFY(color(int(ScriptStyle::Keyword)) != light);
         const QColor keyword = Tokens::dark()[Token::CodeKeyword];
-        QCOMPARE(color(int(ScriptStyle::Keyword)), keyword.red() | keyword.green() << 8 | keyword.blue() << 16);
+        QCOMPARE(color(int(ScriptStyle::Keyword)),
+                 keyword.red() | keyword.green() << 8 | keyword.blue() << 16);
     }
 
     void dropsInsertText()
     {
-        m_editor->setText(QStringLiteral("x = ;"));
+        m_editor->setText(u"x = ;"_s);
         QMimeData data;
-        data.setText(QStringLiteral("msg['PID']"));
+        data.setText(u"msg['PID']"_s);
         const QPoint at = m_area->pointAt(4) + QPoint(1, 4);
         QDragEnterEvent enter(at, Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
         QApplication::sendEvent(m_area->viewport(), &enter);
         QVERIFY(enter.isAccepted());
         QDropEvent drop(at, Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
         QApplication::sendEvent(m_area->viewport(), &drop);
-        QCOMPARE(m_editor->text(), QStringLiteral("x = msg['PID'];"));
+        QCOMPARE(m_editor->text(), u"x = msg['PID'];"_s);
     }
 
     void readOnlyStays()
     {
         m_editor->setReadOnly(true);
-        m_editor->setText(QStringLiteral("a();"));
+        m_editor->setText(u"a();"_s);
         QSignalSpy edits(m_editor, &ScriptEditor::textEdited);
         type("b");
         press(Qt::Key_Slash, Qt::ControlModifier);
         press(Qt::Key_D, Qt::ControlModifier);
-        m_editor->insertAtCaret(QStringLiteral("c"));
-        QCOMPARE(m_editor->text(), QStringLiteral("a();"));
+        m_editor->insertAtCaret(u"c"_s);
+        QCOMPARE(m_editor->text(), u"a();"_s);
         QCOMPARE(edits.count(), 0);
         QVERIFY(!isOffering());
     }
 
     void menuHasWhatIsPossible()
     {
-        m_editor->setText(QStringLiteral("a();"));
+        m_editor->setText(u"a();"_s);
         const std::unique_ptr<QMenu> menu(m_area->makeContextMenu());
         const auto isEnabled = [&](const char *name) {
             const QAction *action = menu->findChild<QAction *>(QLatin1String(name));
@@ -474,16 +487,17 @@ private Q_SLOTS:
         QVERIFY(isEnabled("code.comment"));
         QVERIFY(!isEnabled("code.undo"));
         QVERIFY(!isEnabled("code.copy"));
-        menu->findChild<QAction *>(QStringLiteral("code.comment"))->trigger();
-        QCOMPARE(m_editor->text(), QStringLiteral("// a();"));
+        menu->findChild<QAction *>(u"code.comment"_s)->trigger();
+        QCOMPARE(m_editor->text(), u"// a();"_s);
     }
 
     void isNamedForScreenReaders()
     {
-        QCOMPARE(m_area->accessibleName(), QStringLiteral("Script"));
-        m_editor->setLabel(QStringLiteral("Preprocessor script"));
-        QCOMPARE(m_area->accessibleName(), QStringLiteral("Preprocessor script"));
-        for (const char *name : {"findTerm", "replacement", "findCase", "findWord", "findRegex", "findNext", "findPrevious", "findClose"}) {
+        QCOMPARE(m_area->accessibleName(), u"Script"_s);
+        m_editor->setLabel(u"Preprocessor script"_s);
+        QCOMPARE(m_area->accessibleName(), u"Preprocessor script"_s);
+        for (const char *name : {"findTerm", "replacement", "findCase", "findWord", "findRegex",
+                                 "findNext", "findPrevious", "findClose"}) {
             auto *widget = find<QWidget>(name);
             QVERIFY2(widget && !widget->accessibleName().isEmpty(), name);
         }
@@ -492,7 +506,7 @@ private Q_SLOTS:
     // A text that is much too long for anybody: typing at its end costs what is seen.
     void longScript()
     {
-        m_editor->setText(QStringLiteral("if (a) { b['c'] = <d e='f'>{g}</d>; }\n").repeated(20000));
+        m_editor->setText(u"if (a) { b['c'] = <d e='f'>{g}</d>; }\n"_s.repeated(20000));
         m_editor->goTo(20000);
         type("x");
         QVERIFY(m_editor->text().size() > 700000);
@@ -509,41 +523,44 @@ private Q_SLOTS:
         if (qEnvironmentVariable("MILLRACE_SHOTS").isEmpty())
             QSKIP("only for looking: MILLRACE_SHOTS names a folder");
         QFETCH(bool, dark);
-        const QString suffix = dark ? QStringLiteral("-dark") : QStringLiteral("-light");
+        const QString suffix = dark ? u"-dark"_s : u"-light"_s;
         m_theme->setChoice(dark ? ThemeChoice::Dark : ThemeChoice::Light);
-        m_editor->setText(QStringLiteral("// Given name in mixed case; keep the rest as sent\n"
-                                         "var pid = msg['PID'];\n"
-                                         "var given = pid['PID.5']['PID.5.2'].toString();\n"
-                                         "tmp['PID']['PID.5']['PID.5.2'] = given.charAt(0) + given.substring(1).toLowerCase();\n\n"
-                                         "for each (var nk in msg..NK1) {\n"
-                                         "    if (nk['NK1.3']['NK1.3.1'] == 'EMC' && nk.@id != 0x1F) {\n"
-                                         "        channelMap.put('emergencyContact',\n"
-                                         "            nk['NK1.2']['NK1.2.1'].toString().replace(/\\s+/g, ' '));\n"
-                                         "    }\n"
-                                         "}\n\n"
-                                         "if (!$('mrn')) {\n"
-                                         "    logger.error(`No MRN in ${given}`);\n"
-                                         "}\n"
-                                         "tmp.appendChild(<ZNT kind=\"x\" id={given}><ZNT.1>{given}</ZNT.1></ZNT>);\n"));
+        m_editor->setText(
+            u"// Given name in mixed case; keep the rest as sent\n"
+            "var pid = msg['PID'];\n"
+            "var given = pid['PID.5']['PID.5.2'].toString();\n"
+            "tmp['PID']['PID.5']['PID.5.2'] = given.charAt(0) + "
+            "given.substring(1).toLowerCase();\n\n"
+            "for each (var nk in msg..NK1) {\n"
+            "    if (nk['NK1.3']['NK1.3.1'] == 'EMC' && nk.@id != 0x1F) {\n"
+            "        channelMap.put('emergencyContact',\n"
+            "            nk['NK1.2']['NK1.2.1'].toString().replace(/\\s+/g, ' '));\n"
+            "    }\n"
+            "}\n\n"
+            "if (!$('mrn')) {\n"
+            "    logger.error(`No MRN in ${given}`);\n"
+            "}\n"
+            "tmp.appendChild(<ZNT kind=\"x\" id={given}><ZNT.1>{given}</ZNT.1></ZNT>);\n"_s);
         m_editor->goTo(3, 6);
         QTest::qWait(300);
-        shoot(QStringLiteral("editor") + suffix);
+        shoot(u"editor"_s + suffix);
         m_editor->goTo(12);
         type("var x = ;\nchannelMap.p");
         QTest::qWait(600);
-        shoot(QStringLiteral("editor-error") + suffix);
+        shoot(u"editor-error"_s + suffix);
         const QString folder = qEnvironmentVariable("MILLRACE_SHOTS");
-        m_editor->findChild<CompletionPopup *>()->grab().save(QDir(folder).filePath(QStringLiteral("popup") + suffix + QStringLiteral(".png")));
+        m_editor->findChild<CompletionPopup *>()->grab().save(
+            QDir(folder).filePath(u"popup"_s + suffix + u".png"_s));
         press(Qt::Key_Return);
-        find<QLabel>("callTip")->grab().save(QDir(folder).filePath(QStringLiteral("tip") + suffix + QStringLiteral(".png")));
+        find<QLabel>("callTip")->grab().save(QDir(folder).filePath(u"tip"_s + suffix + u".png"_s));
         press(Qt::Key_Escape);
         m_editor->goTo(7);
         press(Qt::Key_BracketLeft, Qt::ControlModifier | Qt::ShiftModifier);
         press(Qt::Key_H, Qt::ControlModifier);
         QTest::mouseClick(find<QToolButton>("findWord"), Qt::LeftButton);
-        QTest::keyClicks(find<QLineEdit>("findTerm"), QStringLiteral("given"));
+        QTest::keyClicks(find<QLineEdit>("findTerm"), u"given"_s);
         QTest::qWait(100);
-        shoot(QStringLiteral("editor-find") + suffix);
+        shoot(u"editor-find"_s + suffix);
     }
 };
 

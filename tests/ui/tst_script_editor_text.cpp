@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the script editor knows without a window: colours, searches, what completes.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/code/script_completion.h"
 #include "ui/code/script_scanner.h"
@@ -14,8 +15,8 @@ using namespace millrace::ui;
 
 namespace {
 
-// A letter a character: k keyword, s string, c comment, n number, t tag, a attribute, v value, x text of XML, r regular
-// expression, . the rest.
+// A letter a character: k keyword, s string, c comment, n number, t tag, a attribute, v value, x
+// text of XML, r regular expression, . the rest.
 QString styled(const QString &script)
 {
     static const char letters[] = ".kscntavxr";
@@ -26,7 +27,7 @@ QString styled(const QString &script)
         const QByteArray bytes = line.toUtf8() + '\n';
         state = scanScriptLine(bytes, state, styles).state;
         if (qsizetype(styles.size()) != bytes.size())
-            return QStringLiteral("wrong length");
+            return u"wrong length"_s;
         if (!result.isEmpty())
             result += QLatin1Char('\n');
         for (qsizetype i = 0; i + 1 < bytes.size(); ++i)
@@ -98,12 +99,14 @@ private Q_SLOTS:
         ScriptState state;
         std::vector<ScriptStyle> styles;
         std::vector<std::pair<int, int>> levels;
-        for (const char *line : {"if (a) {\n", "  b();\n", "} else {\n", "  x = <c>\n", "  </c>;\n", "}\n"}) {
+        for (const char *line :
+             {"if (a) {\n", "  b();\n", "} else {\n", "  x = <c>\n", "  </c>;\n", "}\n"}) {
             const ScannedLine scanned = scanScriptLine(line, state, styles);
             levels.emplace_back(scanned.lowest, scanned.state.nesting);
             state = scanned.state;
         }
-        const std::vector<std::pair<int, int>> expected{{0, 1}, {1, 1}, {0, 1}, {1, 2}, {1, 1}, {0, 0}};
+        const std::vector<std::pair<int, int>> expected{{0, 1}, {1, 1}, {0, 1},
+                                                        {1, 2}, {1, 1}, {0, 0}};
         QVERIFY(levels == expected);
     }
 
@@ -112,19 +115,19 @@ private Q_SLOTS:
         QTest::addColumn<QString>("term");
         QTest::addColumn<int>("options");
         QTest::addColumn<int>("count");
-        QTest::newRow("plain") << QStringLiteral("map") << 0 << 4;
-        QTest::newRow("case") << QStringLiteral("map") << int(SearchOption::CaseSensitive) << 2;
-        QTest::newRow("words") << QStringLiteral("map") << int(SearchOption::WholeWord) << 2;
-        QTest::newRow("dollar") << QStringLiteral("$c") << int(SearchOption::WholeWord) << 1;
-        QTest::newRow("regex") << QStringLiteral("^\\w+Map") << int(SearchOption::Regex) << 1;
-        QTest::newRow("signs are themselves") << QStringLiteral("c(") << 0 << 1;
+        QTest::newRow("plain") << u"map"_s << 0 << 4;
+        QTest::newRow("case") << u"map"_s << int(SearchOption::CaseSensitive) << 2;
+        QTest::newRow("words") << u"map"_s << int(SearchOption::WholeWord) << 2;
+        QTest::newRow("dollar") << u"$c"_s << int(SearchOption::WholeWord) << 1;
+        QTest::newRow("regex") << u"^\\w+Map"_s << int(SearchOption::Regex) << 1;
+        QTest::newRow("signs are themselves") << u"c("_s << 0 << 1;
     }
     void searches()
     {
         QFETCH(QString, term);
         QFETCH(int, options);
         QFETCH(int, count);
-        const QString text = QStringLiteral("map Map mapped\nchannelMap $c('é') $co\n");
+        const QString text = u"map Map mapped\nchannelMap $c('é') $co\n"_s;
         const auto expression = searchExpression(term, SearchOptions::fromInt(options));
         QVERIFY(expression.ok());
         QCOMPARE(int(findAll(text, *expression).size()), count);
@@ -132,8 +135,8 @@ private Q_SLOTS:
 
     void placesAreBytes()
     {
-        const auto expression = searchExpression(QStringLiteral("b"), {});
-        const auto found = findAll(QStringLiteral("é b ü b"), *expression);
+        const auto expression = searchExpression(u"b"_s, {});
+        const auto found = findAll(u"é b ü b"_s, *expression);
         QCOMPARE(int(found.size()), 2);
         QCOMPARE(found[0].start, 3);
         QCOMPARE(found[1].start, 8);
@@ -141,17 +144,18 @@ private Q_SLOTS:
 
     void wrongExpression()
     {
-        const auto expression = searchExpression(QStringLiteral("(a"), SearchOption::Regex);
+        const auto expression = searchExpression(u"(a"_s, SearchOption::Regex);
         QVERIFY(!expression.ok());
         QVERIFY(!expression.error().message.isEmpty());
     }
 
     void replacements()
     {
-        const auto expression = searchExpression(QStringLiteral("(\\w+)=(\\w+)"), SearchOption::Regex);
-        const auto found = findAll(QStringLiteral("a=b"), *expression);
-        QCOMPARE(replacementFor(found[0].match, QStringLiteral("$2=$1\\n$$ $&"), SearchOption::Regex), QStringLiteral("b=a\n$ a=b"));
-        QCOMPARE(replacementFor(found[0].match, QStringLiteral("$1"), {}), QStringLiteral("$1"));
+        const auto expression = searchExpression(u"(\\w+)=(\\w+)"_s, SearchOption::Regex);
+        const auto found = findAll(u"a=b"_s, *expression);
+        QCOMPARE(replacementFor(found[0].match, u"$2=$1\\n$$ $&"_s, SearchOption::Regex),
+                 u"b=a\n$ a=b"_s);
+        QCOMPARE(replacementFor(found[0].match, u"$1"_s, {}), u"$1"_s);
     }
 
     void fuzzy()
@@ -161,8 +165,9 @@ private Q_SLOTS:
         QVERIFY(!fuzzyMatch(u"xyz", u"channelMap"));
         QVERIFY(!fuzzyMatch(u"pam", u"channelMap"));
         QVERIFY(fuzzyMatch(u"map", u"mapped")->score > fuzzyMatch(u"map", u"channelMap")->score);
-        QVERIFY(fuzzyMatch(u"map", u"channelMap")->score > fuzzyMatch(u"cmp", u"channelMap")->score);
-        QCOMPARE(fuzzyMatch(u"gCM", u"globalChannelMap")->places, (std::vector<int>{0, 6, 13}));
+        QVERIFY(fuzzyMatch(u"map", u"channelMap")->score
+                > fuzzyMatch(u"cmp", u"channelMap")->score);
+        QCOMPARE(fuzzyMatch(u"gCM", u"globalChannelMap")->positions, (std::vector<int>{0, 6, 13}));
     }
 
     void queries_data()
@@ -173,7 +178,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("prefix");
         using Kind = CompletionQuery::Kind;
         const auto row = [](const char *line, Kind kind, const char *receiver, const char *prefix) {
-            QTest::newRow(line) << QString::fromUtf8(line) << int(kind) << QString::fromUtf8(receiver) << QString::fromUtf8(prefix);
+            QTest::newRow(line) << QString::fromUtf8(line) << int(kind)
+                                << QString::fromUtf8(receiver) << QString::fromUtf8(prefix);
         };
         row("  chan", Kind::Word, "", "chan");
         row("x = ", Kind::Word, "", "");
@@ -205,20 +211,24 @@ private Q_SLOTS:
     {
         ScriptCompletion completion;
         completion.setContext(CodeContext::Deploy);
-        const auto at = [&](const char *line) { return textsOf(completion.items(completionQuery(QString::fromUtf8(line)), {})); };
+        const auto at = [&](const char *line) {
+            return textsOf(completion.items(completionQuery(QString::fromUtf8(line)), {}));
+        };
         QVERIFY(!at("ms").contains(QLatin1String("msg")));
         QVERIFY(at("glob").contains(QLatin1String("globalMap")));
         completion.setContext(CodeContext::SourceFilterTransformer);
         QVERIFY(at("ms").contains(QLatin1String("msg")));
-        QCOMPARE(at("destset").value(0), QStringLiteral("destinationSet"));
+        QCOMPARE(at("destset").value(0), u"destinationSet"_s);
     }
 
     void members()
     {
         ScriptCompletion completion;
         completion.setContext(CodeContext::SourceFilterTransformer);
-        const auto at = [&](const char *line) { return textsOf(completion.items(completionQuery(QString::fromUtf8(line)), {})); };
-        QCOMPARE(at("channelMap.").mid(0, 2), (QStringList{QStringLiteral("get"), QStringLiteral("put")}));
+        const auto at = [&](const char *line) {
+            return textsOf(completion.items(completionQuery(QString::fromUtf8(line)), {}));
+        };
+        QCOMPARE(at("channelMap.").mid(0, 2), (QStringList{u"get"_s, u"put"_s}));
         QVERIFY(at("logger.").contains(QLatin1String("info")));
         QVERIFY(at("destinationSet.rem").contains(QLatin1String("removeAllExcept")));
         QVERIFY(at("msg['PID'].app").contains(QLatin1String("appendChild")));
@@ -231,28 +241,30 @@ private Q_SLOTS:
     void keysFunctionsAndClasses()
     {
         ScriptCompletion completion;
-        completion.setVariables({QStringLiteral("mrn"), QStringLiteral("visit")});
-        completion.setFunctions({{QStringLiteral("toIso"), QStringLiteral("(date, zone)"), QStringLiteral("A date as ISO 8601.")}});
-        const auto at = [&](const char *line) { return completion.items(completionQuery(QString::fromUtf8(line)), {QStringLiteral("given")}); };
-        QCOMPARE(textsOf(at("$('")), (QStringList{QStringLiteral("mrn"), QStringLiteral("visit")}));
-        QCOMPARE(textsOf(at("$('vi")), (QStringList{QStringLiteral("visit")}));
-        QCOMPARE(textsOf(at("toIs")).value(0), QStringLiteral("toIso"));
-        QCOMPARE(textsOf(at("giv")).value(0), QStringLiteral("given"));
+        completion.setVariables({u"mrn"_s, u"visit"_s});
+        completion.setFunctions({{u"toIso"_s, u"(date, zone)"_s, u"A date as ISO 8601."_s}});
+        const auto at = [&](const char *line) {
+            return completion.items(completionQuery(QString::fromUtf8(line)), {u"given"_s});
+        };
+        QCOMPARE(textsOf(at("$('")), (QStringList{u"mrn"_s, u"visit"_s}));
+        QCOMPARE(textsOf(at("$('vi")), (QStringList{u"visit"_s}));
+        QCOMPARE(textsOf(at("toIs")).value(0), u"toIso"_s);
+        QCOMPARE(textsOf(at("giv")).value(0), u"given"_s);
         const auto classes = at("ArrayLi");
         QVERIFY(!classes.empty());
-        QCOMPARE(classes.front().insertion(), QStringLiteral("java.util.ArrayList"));
-        QCOMPARE(completion.function(QStringLiteral("toIso"))->signature, QStringLiteral("(date, zone)"));
+        QCOMPARE(classes.front().insertion(), u"java.util.ArrayList"_s);
+        QCOMPARE(completion.function(u"toIso"_s)->signature, u"(date, zone)"_s);
     }
 
     void functionsForCallTips()
     {
         ScriptCompletion completion;
         completion.setContext(CodeContext::SourceFilterTransformer);
-        QCOMPARE(completion.function(QStringLiteral("channelMap.put"))->signature, QStringLiteral("(key, value)"));
-        QCOMPARE(completion.function(QStringLiteral("DateUtil.formatDate"))->signature, QStringLiteral("(pattern, date)"));
-        QCOMPARE(completion.function(QStringLiteral("$c"))->signature, QStringLiteral("(key, value)"));
-        QVERIFY(!completion.function(QStringLiteral("nobodyKnows")));
-        QVERIFY(!completion.function(QStringLiteral("channelMap")));
+        QCOMPARE(completion.function(u"channelMap.put"_s)->signature, u"(key, value)"_s);
+        QCOMPARE(completion.function(u"DateUtil.formatDate"_s)->signature, u"(pattern, date)"_s);
+        QCOMPARE(completion.function(u"$c"_s)->signature, u"(key, value)"_s);
+        QVERIFY(!completion.function(u"nobodyKnows"_s));
+        QVERIFY(!completion.function(u"channelMap"_s));
     }
 };
 

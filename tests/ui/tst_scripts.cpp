@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The scripts of a channel and of the workspace, as a person edits them. With MILLRACE_SHOTS=folder it leaves pictures there.
-#include "tests/support/test_main.h"
+// The scripts of a channel and of the workspace, as a person edits them. With MILLRACE_SHOTS=folder
+// it leaves pictures there.
+#include "engine/base/literals.h"
 #include "engine/model/script_text.h"
+#include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/code/channel_names.h"
 #include "ui/code/code_area.h"
@@ -28,7 +30,7 @@ class tst_Scripts : public QObject
 {
     Q_OBJECT
 
-    std::unique_ptr<test::Workspace> m_workspace;
+    std::unique_ptr<ui::test::Workspace> m_workspace;
     std::unique_ptr<Theme> m_theme;
 
     std::shared_ptr<ChannelDocument> openExample(ChannelDocuments &documents)
@@ -36,7 +38,7 @@ class tst_Scripts : public QObject
         QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
         if (!file.open(QIODevice::ReadOnly))
             return {};
-        const auto imported = test::await(m_workspace->engine().importXml(file.readAll()));
+        const auto imported = ui::test::await(m_workspace->engine().importXml(file.readAll()));
         return imported ? documents.open(imported->channels.front()) : nullptr;
     }
     static void show(QWidget &widget)
@@ -56,19 +58,23 @@ class tst_Scripts : public QObject
     }
     static QString summary(QWidget &widget, int row)
     {
-        return widget.findChild<QListView *>(QStringLiteral("scriptList"))->model()->index(row, 0).data(ScriptSetModel::SummaryRole).toString();
+        return widget.findChild<QListView *>(u"scriptList"_s)
+            ->model()
+            ->index(row, 0)
+            .data(ScriptSetModel::SummaryRole)
+            .toString();
     }
     static void shoot(QWidget &widget, const char *name)
     {
         const QString folder = qEnvironmentVariable("MILLRACE_SHOTS");
         if (!folder.isEmpty())
-            widget.grab().save(QStringLiteral("%1/%2.png").arg(folder, QLatin1String(name)));
+            widget.grab().save(u"%1/%2.png"_s.arg(folder, QLatin1String(name)));
     }
 
 private Q_SLOTS:
     void init()
     {
-        m_workspace = std::make_unique<test::Workspace>();
+        m_workspace = std::make_unique<ui::test::Workspace>();
         m_theme = std::make_unique<Theme>(*qApp);
         m_theme->setChoice(ThemeChoice::Light);
     }
@@ -83,10 +89,10 @@ private Q_SLOTS:
         QTest::addColumn<QString>("script");
         QTest::addColumn<bool>("expected");
         QTest::newRow("empty") << QString() << true;
-        QTest::newRow("shipped") << QStringLiteral("// What you return goes on\nreturn message;") << true;
-        QTest::newRow("comment") << QStringLiteral("/* a\n b */ return;") << true;
-        QTest::newRow("a script") << QStringLiteral("return message + 1;") << false;
-        QTest::newRow("open comment") << QStringLiteral("/* a") << false;
+        QTest::newRow("shipped") << u"// What you return goes on\nreturn message;"_s << true;
+        QTest::newRow("comment") << u"/* a\n b */ return;"_s << true;
+        QTest::newRow("a script") << u"return message + 1;"_s << false;
+        QTest::newRow("open comment") << u"/* a"_s << false;
     }
     void noScript()
     {
@@ -100,19 +106,26 @@ private Q_SLOTS:
         ChannelDocuments documents(m_workspace->engine());
         const auto document = openExample(documents);
         QVERIFY(document);
-        QVERIFY(document->edit(QStringLiteral("x"), [](PropertyTree &tree) {
-            tree.set("deployScript", "$gc('counter', 0); globalMap.put(\"site\", 'HOSP'); $('mrn')");
-        }).ok());
+        QVERIFY(document
+                    ->edit(u"x"_s,
+                           [](PropertyTree &tree) {
+                               tree.set(
+                                   "deployScript",
+                                   "$gc('counter', 0); globalMap.put(\"site\", 'HOSP'); $('mrn')");
+                           })
+                    .ok());
         const QStringList variables = variablesOf(keyTexts(document->channel()));
         for (const char *name : {"counter", "site", "mrn"})
             QVERIFY2(variables.contains(QLatin1String(name)), name);
-        const CodeTemplate toIso{QStringLiteral("Dates / toIso"),
-                                 "/**\n * A date as ISO 8601.\n * @param date x\n */\nfunction toIso(date,  zone) { return date; }", {CodeContext::Deploy}};
+        const CodeTemplate toIso{u"Dates / toIso"_s,
+                                 "/**\n * A date as ISO 8601.\n * @param date x\n */\nfunction "
+                                 "toIso(date,  zone) { return date; }",
+                                 {CodeContext::Deploy}};
         const auto functions = functionsOf({toIso}, CodeContext::Deploy);
         QCOMPARE(functions.size(), size_t(1));
-        QCOMPARE(functions.front().name, QStringLiteral("toIso"));
-        QCOMPARE(functions.front().signature, QStringLiteral("(date, zone)"));
-        QCOMPARE(functions.front().text, QStringLiteral("A date as ISO 8601."));
+        QCOMPARE(functions.front().name, u"toIso"_s);
+        QCOMPARE(functions.front().signature, u"(date, zone)"_s);
+        QCOMPARE(functions.front().text, u"A date as ISO 8601."_s);
         QVERIFY(functionsOf({toIso}, CodeContext::Undeploy).empty());
     }
 
@@ -122,39 +135,40 @@ private Q_SLOTS:
         const auto document = openExample(documents);
         QVERIFY(document);
         ChannelScriptsView view(*document, m_workspace->engine());
-        new QAbstractItemModelTester(view.findChild<QListView *>(QStringLiteral("scriptList"))->model(), &view);
+        new QAbstractItemModelTester(view.findChild<QListView *>(u"scriptList"_s)->model(), &view);
         show(view);
         QCOMPARE(view.scriptCount(), 0);
-        QCOMPARE(summary(view, 0), QStringLiteral("No script"));
+        QCOMPARE(summary(view, 0), u"No script"_s);
 
         // Down to the postprocessor and into it, by keys.
-        auto *list = view.findChild<QListView *>(QStringLiteral("scriptList"));
+        auto *list = view.findChild<QListView *>(u"scriptList"_s);
         list->setFocus();
         QSignalSpy moves(&view, &ChannelScriptsView::moved);
         QTest::keyClick(list, Qt::Key_Down);
-        QCOMPARE(view.subpath().front(), QStringLiteral("postprocessor"));
+        QCOMPARE(view.subpath().front(), u"postprocessor"_s);
         QVERIFY(!moves.isEmpty());
         QTest::keyClick(list, Qt::Key_Return);
         QTRY_VERIFY(area(view)->hasFocus());
         QTest::keyClick(area(view), Qt::Key_A, Qt::ControlModifier);
-        QTest::keyClicks(area(view), QStringLiteral("var a = 1;"));
-        QCOMPARE(document->channel().scripts.postprocessing, QStringLiteral("var a = 1;"));
+        QTest::keyClicks(area(view), u"var a = 1;"_s);
+        QCOMPARE(document->channel().scripts.postprocessing, u"var a = 1;"_s);
         QVERIFY(document->isModified());
         QCOMPARE(document->undoStack()->count(), 1); // typing is one step
-        QCOMPARE(summary(view, 1), QStringLiteral("1 line"));
+        QCOMPARE(summary(view, 1), u"1 line"_s);
         QCOMPARE(view.scriptCount(), 1);
 
         // Another script: another step.
         QTest::keyClick(list, Qt::Key_Down);
-        QTest::keyClicks(area(view), QStringLiteral("b"));
+        QTest::keyClicks(area(view), u"b"_s);
         QCOMPARE(document->undoStack()->count(), 2);
         document->undoStack()->undo();
-        QCOMPARE(document->channel().scripts.deploy, m_workspace->engine().channelConfig(document->id())->scripts.deploy);
+        QCOMPARE(document->channel().scripts.deploy,
+                 m_workspace->engine().channelConfig(document->id())->scripts.deploy);
         document->undoStack()->undo();
         QVERIFY(!document->isModified());
-        view.goTo({QStringLiteral("postprocessor")});
-        QVERIFY(area(view)->text() != QStringLiteral("var a = 1;")); // the editor follows
-        QCOMPARE(summary(view, 1), QStringLiteral("No script"));
+        view.goTo({u"postprocessor"_s});
+        QVERIFY(area(view)->text() != u"var a = 1;"_s); // the editor follows
+        QCOMPARE(summary(view, 1), u"No script"_s);
     }
 
     void typedAndTakenBackIsUnmodified()
@@ -166,7 +180,7 @@ private Q_SLOTS:
         show(view);
         const QString before = area(view)->text();
         area(view)->setFocus();
-        QTest::keyClicks(area(view), QStringLiteral("xy"));
+        QTest::keyClicks(area(view), u"xy"_s);
         QVERIFY(document->isModified());
         QTest::keyClick(area(view), Qt::Key_Backspace);
         QTest::keyClick(area(view), Qt::Key_Backspace);
@@ -174,7 +188,8 @@ private Q_SLOTS:
         QCOMPARE(area(view)->text(), before);
     }
 
-    // The channel has one stack of steps: Ctrl+Z in a script is the window's, a pause in typing ends a step.
+    // The channel has one stack of steps: Ctrl+Z in a script is the window's, a pause in typing
+    // ends a step.
     void undoIsTheChannels()
     {
         ChannelDocuments documents(m_workspace->engine());
@@ -187,18 +202,18 @@ private Q_SLOTS:
         show(view);
         const QString before = area(view)->text();
         area(view)->setFocus();
-        QTest::keyClicks(area(view), QStringLiteral("a"));
+        QTest::keyClicks(area(view), u"a"_s);
         QTest::keyClick(area(view), Qt::Key_Return); // a new line ends one, too
-        QTest::keyClicks(area(view), QStringLiteral("b"));
+        QTest::keyClicks(area(view), u"b"_s);
         QCOMPARE(document->undoStack()->count(), 2);
         QTest::keyClick(area(view), Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(area(view)->text(), QStringLiteral("a\n") + before);
+        QCOMPARE(area(view)->text(), u"a\n"_s + before);
         QTest::keyClick(area(view), Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(area(view)->text(), before);
         QVERIFY(!document->isModified());
         document->undoStack()->redo();
         document->undoStack()->redo();
-        QCOMPARE(area(view)->text(), QStringLiteral("a\nb") + before);
+        QCOMPARE(area(view)->text(), u"a\nb"_s + before);
     }
 
     void wrongScriptIsMarkedInTheList()
@@ -209,13 +224,18 @@ private Q_SLOTS:
         ChannelScriptsView view(*document, m_workspace->engine());
         show(view);
         QSignalSpy problems(&view, &ChannelScriptsView::problemsChanged);
-        QVERIFY(document->edit(QStringLiteral("x"), [](PropertyTree &tree) { tree.set("undeployScript", "a();\nb(;"); }).ok());
+        QVERIFY(
+            document
+                ->edit(u"x"_s, [](PropertyTree &tree) { tree.set("undeployScript", "a();\nb(;"); })
+                .ok());
         QTRY_COMPARE(view.problemCount(), 1);
         QVERIFY(summary(view, 3).startsWith(QLatin1String("Line 2")));
         QVERIFY(!problems.isEmpty());
-        view.goTo({QStringLiteral("undeploy"), QStringLiteral("2"), QStringLiteral("3")});
-        QCOMPARE(view.subpath(), (QStringList{QStringLiteral("undeploy"), QStringLiteral("2"), QStringLiteral("3")}));
-        QVERIFY(document->edit(QStringLiteral("y"), [](PropertyTree &tree) { tree.set("undeployScript", "a();"); }).ok());
+        view.goTo({u"undeploy"_s, u"2"_s, u"3"_s});
+        QCOMPARE(view.subpath(), (QStringList{u"undeploy"_s, u"2"_s, u"3"_s}));
+        QVERIFY(
+            document->edit(u"y"_s, [](PropertyTree &tree) { tree.set("undeployScript", "a();"); })
+                .ok());
         QTRY_COMPARE(view.problemCount(), 0);
     }
 
@@ -225,60 +245,60 @@ private Q_SLOTS:
         show(page);
         QSignalSpy titles(&page, &Page::titleChanged);
         QVERIFY(!page.isModified());
-        page.goTo({QStringLiteral("globalScripts"), {}, {QStringLiteral("deploy")}});
+        page.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
         area(page)->setFocus();
-        QTest::keyClicks(area(page), QStringLiteral("globalMap.put('a', 1);"));
+        QTest::keyClicks(area(page), u"globalMap.put('a', 1);"_s);
         QVERIFY(page.isModified());
         QCOMPARE(titles.count(), 1);
         page.save();
         QTRY_VERIFY(!page.isModified());
-        QCOMPARE(m_workspace->engine().globalScripts().deploy, QStringLiteral("globalMap.put('a', 1);"));
+        QCOMPARE(m_workspace->engine().globalScripts().deploy, u"globalMap.put('a', 1);"_s);
         auto *bar = page.findChild<MessageBar *>();
         QCOMPARE(bar->kind(), MessageBar::Kind::Good);
 
         GlobalScriptsPage again(m_workspace->engine());
-        again.goTo({QStringLiteral("globalScripts"), {}, {QStringLiteral("deploy")}});
-        QCOMPARE(again.findChild<ScriptSet *>()->script(2), QStringLiteral("globalMap.put('a', 1);"));
+        again.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
+        QCOMPARE(again.findChild<ScriptSet *>()->script(2), u"globalMap.put('a', 1);"_s);
     }
 
     void globalScriptsThatCameElsewhereAreTaken()
     {
         GlobalScriptsPage page(m_workspace->engine());
         show(page);
-        page.goTo({QStringLiteral("globalScripts"), {}, {QStringLiteral("deploy")}});
+        page.goTo({u"globalScripts"_s, {}, {u"deploy"_s}});
         ChannelScripts imported;
-        imported.deploy = QStringLiteral("var imported;");
-        QVERIFY(test::await(m_workspace->engine().saveGlobalScripts(imported)).ok());
+        imported.deploy = u"var imported;"_s;
+        QVERIFY(ui::test::await(m_workspace->engine().saveGlobalScripts(imported)).ok());
         page.hide();
         page.show();
-        QCOMPARE(page.findChild<ScriptSet *>()->script(2), QStringLiteral("var imported;"));
+        QCOMPARE(page.findChild<ScriptSet *>()->script(2), u"var imported;"_s);
         QVERIFY(!page.isModified());
 
         area(page)->setFocus();
-        QTest::keyClicks(area(page), QStringLiteral("x"));
-        imported.deploy = QStringLiteral("var later;");
-        QVERIFY(test::await(m_workspace->engine().saveGlobalScripts(imported)).ok());
+        QTest::keyClicks(area(page), u"x"_s);
+        imported.deploy = u"var later;"_s;
+        QVERIFY(ui::test::await(m_workspace->engine().saveGlobalScripts(imported)).ok());
         page.hide();
         page.show();
         QVERIFY(page.isModified());
         auto *bar = page.findChild<MessageBar *>();
         QCOMPARE(bar->kind(), MessageBar::Kind::Warning);
-        QVERIFY(page.findChild<ScriptSet *>()->script(2).contains(QStringLiteral("imported")));
+        QVERIFY(page.findChild<ScriptSet *>()->script(2).contains(u"imported"_s));
     }
 
     void wrongGlobalScriptsAreSavedWithAWarning()
     {
         GlobalScriptsPage page(m_workspace->engine());
         show(page);
-        page.goTo({QStringLiteral("globalScripts"), {}, {QStringLiteral("preprocessor")}});
+        page.goTo({u"globalScripts"_s, {}, {u"preprocessor"_s}});
         area(page)->setFocus();
-        QTest::keyClicks(area(page), QStringLiteral("return (;"));
+        QTest::keyClicks(area(page), u"return (;"_s);
         page.save();
         QTRY_VERIFY(!page.isModified());
         auto *bar = page.findChild<MessageBar *>();
         QCOMPARE(bar->kind(), MessageBar::Kind::Warning);
         QVERIFY(bar->isVisible());
-        QTest::keyClicks(area(page), QStringLiteral("1)"));
+        QTest::keyClicks(area(page), u"1)"_s);
         QVERIFY(!bar->isVisible()); // it was about what is no longer there
     }
 
@@ -293,20 +313,27 @@ private Q_SLOTS:
         show(view);
         view.findChild<ScriptSet *>()->setFocus();
         shoot(view, "scripts-usual");
-        QVERIFY(document->edit(QStringLiteral("x"), [](PropertyTree &tree) {
-            tree.set("deployScript", "// Numbers start anew each day\nglobalChannelMap.put('counter', 0);\nvar today = DateUtil.getCurrentDate('yyyyMMdd');\n$gc('day', today);\n");
-            tree.set("undeployScript", "a();\nb(;");
-        }).ok());
-        view.goTo({QStringLiteral("deploy"), QStringLiteral("2")});
+        QVERIFY(document
+                    ->edit(u"x"_s,
+                           [](PropertyTree &tree) {
+                               tree.set(
+                                   "deployScript",
+                                   "// Numbers start anew each "
+                                   "day\nglobalChannelMap.put('counter', 0);\nvar today = "
+                                   "DateUtil.getCurrentDate('yyyyMMdd');\n$gc('day', today);\n");
+                               tree.set("undeployScript", "a();\nb(;");
+                           })
+                    .ok());
+        view.goTo({u"deploy"_s, u"2"_s});
         QTRY_COMPARE(view.problemCount(), 1);
         shoot(view, "scripts-light");
         m_theme->setChoice(ThemeChoice::Dark);
-        view.goTo({QStringLiteral("undeploy"), QStringLiteral("2")});
+        view.goTo({u"undeploy"_s, u"2"_s});
         QTest::qWait(50);
         shoot(view, "scripts-dark");
         show(page);
-        page.goTo({QStringLiteral("globalScripts"), {}, {QStringLiteral("preprocessor"), QStringLiteral("1")}});
-        QTest::keyClicks(area(page), QStringLiteral("return (;"));
+        page.goTo({u"globalScripts"_s, {}, {u"preprocessor"_s, u"1"_s}});
+        QTest::keyClicks(area(page), u"return (;"_s);
         page.save();
         QTRY_VERIFY(!page.isModified());
         QTest::qWait(100);

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The pages of the configuration map and of the settings.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/settings/configuration_model.h"
-#include "ui/settings/configuration_page.h"
-#include "ui/forms/metadata_columns.h"
-#include "ui/settings/settings_page.h"
-#include "ui/core/channel_list.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/commands/channel_template.h"
+#include "ui/core/channel_list.h"
+#include "ui/forms/metadata_columns.h"
+#include "ui/settings/configuration_model.h"
+#include "ui/settings/configuration_page.h"
+#include "ui/settings/settings_page.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
@@ -22,8 +23,8 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QSpinBox>
-#include <QTableWidget>
 #include <QTableView>
+#include <QTableWidget>
 #include <QToolButton>
 
 namespace tst_settings_pages {
@@ -58,7 +59,10 @@ private Q_SLOTS:
 
 private:
     template<typename T>
-    static T *find(const Page &page, const char *name) { return page.findChild<T *>(QLatin1String(name)); }
+    static T *find(const Page &page, const char *name)
+    {
+        return page.findChild<T *>(QLatin1String(name));
+    }
     void show(Page &page);
 
     std::unique_ptr<Theme> m_theme;
@@ -87,12 +91,13 @@ void tst_SettingsPages::show(Page &page)
 void tst_SettingsPages::modelFollowsTheMap()
 {
     ConfigurationModel model;
-    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-    model.setMap({{QStringLiteral("a"), QStringLiteral("1"), {}}, {QStringLiteral("a"), QStringLiteral("2"), {}}});
+    const QAbstractItemModelTester tester(&model,
+                                          QAbstractItemModelTester::FailureReportingMode::QtTest);
+    model.setMap({{u"a"_s, u"1"_s, {}}, {u"a"_s, u"2"_s, {}}});
     QCOMPARE(model.rowCount(), 2);
-    QVERIFY(model.index(1, 0).data(Qt::ToolTipRole).toString().contains(QStringLiteral("must be unique")));
-    model.setMap({{QStringLiteral("b"), QStringLiteral("1"), {}}});
-    QCOMPARE(model.index(0, 0).data().toString(), QStringLiteral("b"));
+    QVERIFY(model.index(1, 0).data(Qt::ToolTipRole).toString().contains(u"must be unique"_s));
+    model.setMap({{u"b"_s, u"1"_s, {}}});
+    QCOMPARE(model.index(0, 0).data().toString(), u"b"_s);
     model.setMap({});
     QCOMPARE(model.rowCount(), 0);
 }
@@ -106,62 +111,66 @@ void tst_SettingsPages::valuesAreAddedByKey()
     auto *table = find<QTableView>(page, "configurationTable");
     auto *editor = table->viewport()->findChild<QLineEdit *>();
     QVERIFY(editor);
-    QTest::keyClicks(editor, QStringLiteral("host"));
+    QTest::keyClicks(editor, u"host"_s);
     QTest::keyClick(editor, Qt::Key_Tab); // to the value, which opens too
     editor = table->viewport()->findChildren<QLineEdit *>().last();
-    QTest::keyClicks(editor, QStringLiteral("lab.test"));
+    QTest::keyClicks(editor, u"lab.test"_s);
     QVERIFY(page.isModified());
     QVERIFY(m_workspace->engine().configurationMap().empty());
     page.save(); // what is being typed counts
     QTRY_VERIFY(!page.isModified());
-    QCOMPARE(m_workspace->engine().configurationMap(), (ConfigurationMap{{QStringLiteral("host"), QStringLiteral("lab.test"), {}}}));
+    QCOMPARE(m_workspace->engine().configurationMap(),
+             (ConfigurationMap{{u"host"_s, u"lab.test"_s, {}}}));
 }
 
 void tst_SettingsPages::editsAreUndone()
 {
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{QStringLiteral("a"), QStringLiteral("1"), {}}, {QStringLiteral("b"), QStringLiteral("2"), {}}})).ok());
+    QVERIFY(await(m_workspace->engine().saveConfigurationMap(
+                      {{u"a"_s, u"1"_s, {}}, {u"b"_s, u"2"_s, {}}}))
+                .ok());
     ConfigurationPage page(m_workspace->engine());
     show(page);
     auto *table = find<QTableView>(page, "configurationTable");
     QCOMPARE(table->model()->rowCount(), 2);
-    table->model()->setData(table->model()->index(0, 1), QStringLiteral("9"));
+    table->model()->setData(table->model()->index(0, 1), u"9"_s);
     table->selectRow(1);
     QTest::mouseClick(find<QToolButton>(page, "tool.configuration.remove"), Qt::LeftButton);
     QCOMPARE(table->model()->rowCount(), 1);
-    QCOMPARE(table->model()->index(0, 1).data().toString(), QStringLiteral("9"));
+    QCOMPARE(table->model()->index(0, 1).data().toString(), u"9"_s);
     page.undoStack()->undo();
-    QCOMPARE(table->model()->index(1, 0).data().toString(), QStringLiteral("b"));
+    QCOMPARE(table->model()->index(1, 0).data().toString(), u"b"_s);
     page.undoStack()->undo();
-    QCOMPARE(table->model()->index(0, 1).data().toString(), QStringLiteral("1"));
+    QCOMPARE(table->model()->index(0, 1).data().toString(), u"1"_s);
     QVERIFY(!page.isModified());
 }
 
 void tst_SettingsPages::aClickSavesTheMap()
 {
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{QStringLiteral("a"), QStringLiteral("1"), {}}})).ok());
+    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"a"_s, u"1"_s, {}}})).ok());
     ConfigurationPage page(m_workspace->engine());
     show(page);
     auto *save = find<QToolButton>(page, "configurationSave");
     QVERIFY(!save->isEnabled());
     auto *table = find<QTableView>(page, "configurationTable");
-    table->model()->setData(table->model()->index(0, 1), QStringLiteral("9"));
+    table->model()->setData(table->model()->index(0, 1), u"9"_s);
     QTest::mouseClick(save, Qt::LeftButton);
     QTRY_VERIFY(!page.isModified() && !save->isEnabled());
-    QCOMPARE(m_workspace->engine().configurationMap().front().value, QStringLiteral("9"));
+    QCOMPARE(m_workspace->engine().configurationMap().front().value, u"9"_s);
 }
 
 void tst_SettingsPages::aKeyTwiceIsNotSaved()
 {
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{QStringLiteral("a"), {}, {}}, {QStringLiteral("b"), {}, {}}})).ok());
+    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"a"_s, {}, {}}, {u"b"_s, {}, {}}}))
+                .ok());
     ConfigurationPage page(m_workspace->engine());
     show(page);
     auto *table = find<QTableView>(page, "configurationTable");
-    table->model()->setData(table->model()->index(1, 0), QStringLiteral("a"));
+    table->model()->setData(table->model()->index(1, 0), u"a"_s);
     page.save();
     QTRY_VERIFY(page.findChild<MessageBar *>()->isVisible());
-    QVERIFY(page.findChild<MessageBar *>()->text().contains(QStringLiteral("twice")));
+    QVERIFY(page.findChild<MessageBar *>()->text().contains(u"twice"_s));
     QVERIFY(page.isModified());
-    table->model()->setData(table->model()->index(1, 0), QStringLiteral("c"));
+    table->model()->setData(table->model()->index(1, 0), u"c"_s);
     page.save();
     QTRY_VERIFY(!page.isModified());
     QVERIFY(!page.findChild<MessageBar *>()->isVisible());
@@ -171,17 +180,19 @@ void tst_SettingsPages::filesGoInAndOut()
 {
     ConfigurationPage page(m_workspace->engine());
     show(page);
-    QVERIFY(page.importFile(m_workspace->file(QStringLiteral("in.properties"), "# the lab\nhost = lab.test\n")).isEmpty());
+    QVERIFY(page.importFile(m_workspace->file(u"in.properties"_s, "# the lab\nhost = lab.test\n"))
+                .isEmpty());
     auto *table = find<QTableView>(page, "configurationTable");
-    QCOMPARE(table->model()->index(0, 2).data().toString(), QStringLiteral("the lab"));
+    QCOMPARE(table->model()->index(0, 2).data().toString(), u"the lab"_s);
     QVERIFY(page.isModified());
-    const QString out = m_workspace->file(QStringLiteral("out.properties"), {});
+    const QString out = m_workspace->file(u"out.properties"_s, {});
     QVERIFY(page.exportFile(out).isEmpty());
     QFile file(out);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), QByteArray("# the lab\nhost = lab.test\n"));
-    QVERIFY(page.importFile(m_workspace->file(QStringLiteral("bad.properties"), "x=\\uZZZZ")).contains(QStringLiteral("Line 1")));
-    QVERIFY(!page.exportFile(QStringLiteral("/nowhere/at/all")).isEmpty());
+    QVERIFY(
+        page.importFile(m_workspace->file(u"bad.properties"_s, "x=\\uZZZZ")).contains(u"Line 1"_s));
+    QVERIFY(!page.exportFile(u"/nowhere/at/all"_s).isEmpty());
 }
 
 void tst_SettingsPages::whatOthersSaveIsShown()
@@ -189,14 +200,14 @@ void tst_SettingsPages::whatOthersSaveIsShown()
     ConfigurationPage page(m_workspace->engine());
     show(page);
     auto *table = find<QTableView>(page, "configurationTable");
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{QStringLiteral("a"), {}, {}}})).ok());
+    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"a"_s, {}, {}}})).ok());
     QTRY_COMPARE(table->model()->rowCount(), 1);
     // But nothing of one's own is lost.
-    table->model()->setData(table->model()->index(0, 1), QStringLiteral("mine"));
+    table->model()->setData(table->model()->index(0, 1), u"mine"_s);
     QSignalSpy changed(&m_workspace->engine(), &Engine::workspaceChanged);
-    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{QStringLiteral("b"), {}, {}}})).ok());
+    QVERIFY(await(m_workspace->engine().saveConfigurationMap({{u"b"_s, {}, {}}})).ok());
     QTRY_VERIFY(!changed.isEmpty());
-    QCOMPARE(table->model()->index(0, 1).data().toString(), QStringLiteral("mine"));
+    QCOMPARE(table->model()->index(0, 1).data().toString(), u"mine"_s);
 }
 
 void tst_SettingsPages::settingsAreSaved()
@@ -209,7 +220,7 @@ void tst_SettingsPages::settingsAreSaved()
     auto *seconds = find<QSpinBox>(page, "scriptSeconds");
     seconds->setFocus();
     seconds->selectAll();
-    QTest::keyClicks(seconds, QStringLiteral("45"));
+    QTest::keyClicks(seconds, u"45"_s);
     QTest::keyClick(seconds, Qt::Key_Tab);
     QTest::mouseClick(find<QCheckBox>(page, "prunerEnabled"), Qt::LeftButton, {}, {8, 8});
     QVERIFY(page.isModified());
@@ -229,12 +240,12 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
     auto *columns = page.findChild<MetaDataColumnsTable *>();
     QCOMPARE(columns->columns().size(), size_t(2));
     QTest::mouseClick(find<LinkButton>(page, "addMetaDataColumn"), Qt::LeftButton);
-    QTest::keyClicks(columns->table()->viewport()->findChild<QLineEdit *>(), QStringLiteral("mrn"));
+    QTest::keyClicks(columns->table()->viewport()->findChild<QLineEdit *>(), u"mrn"_s);
     QTest::keyClick(columns->table()->viewport()->findChild<QLineEdit *>(), Qt::Key_Return);
     QTRY_COMPARE(columns->columns().size(), size_t(3));
-    columns->table()->item(2, 2)->setText(QStringLiteral("mrn"));
+    columns->table()->item(2, 2)->setText(u"mrn"_s);
     QVERIFY(page.isModified());
-    const MetaDataColumn mrn{QStringLiteral("MRN"), MetaDataColumnType::String, QStringLiteral("mrn")};
+    const MetaDataColumn mrn{u"MRN"_s, MetaDataColumnType::String, u"mrn"_s};
     QCOMPARE(columns->columns().back(), mrn);
     page.save();
     QTRY_VERIFY_WITH_TIMEOUT(!page.isModified(), 30000);
@@ -244,8 +255,9 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
     ChannelMaker maker(engine, channels);
     QSignalSpy made(&maker, &ChannelMaker::editable);
     const auto templates = channelTemplates();
-    const auto blank = std::find_if(templates.begin(), templates.end(), [](const ChannelTemplate &one) { return one.isBlank; });
-    maker.makeFromTemplate(int(blank - templates.begin()), {QStringLiteral("Fresh"), 0, {}});
+    const auto blank = std::find_if(templates.begin(), templates.end(),
+                                    [](const ChannelTemplate &one) { return one.isBlank; });
+    maker.makeFromTemplate(int(blank - templates.begin()), {u"Fresh"_s, 0, {}});
     QTRY_COMPARE_WITH_TIMEOUT(made.count(), 1, 30000);
     const auto channel = engine.channelConfig(made[0][0].toString());
     QVERIFY(channel.ok());
@@ -253,12 +265,14 @@ void tst_SettingsPages::newChannelsGetTheseColumns()
 
     // In a backup it stands where the reference has it.
     const auto backup = await(engine.exportWorkspace());
-    QVERIFY(backup.ok() && backup->contains("<defaultMetaDataColumns>") && backup->contains("<name>MRN</name>"));
+    QVERIFY(backup.ok() && backup->contains("<defaultMetaDataColumns>")
+            && backup->contains("<name>MRN</name>"));
     // None are right, too; a name twice is told.
-    columns->table()->item(2, 0)->setText(QStringLiteral("type"));
-    QVERIFY(page.findChild<ErrorLine *>(QStringLiteral("metaDataColumnsProblem"))->isVisible());
+    columns->table()->item(2, 0)->setText(u"type"_s);
+    QVERIFY(page.findChild<ErrorLine *>(u"metaDataColumnsProblem"_s)->isVisible());
     page.save();
-    QTRY_VERIFY_WITH_TIMEOUT(page.findChild<MessageBar *>()->kind() == MessageBar::Kind::Error, 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(page.findChild<MessageBar *>()->kind() == MessageBar::Kind::Error,
+                             30000);
     QCOMPARE(engine.workspaceSettings().newChannelColumns.back(), mrn);
 }
 
@@ -272,7 +286,7 @@ void tst_SettingsPages::settingsAreUndone()
     QTest::mouseClick(files, Qt::LeftButton, {}, {8, 8});
     QTest::mouseClick(find<QCheckBox>(page, "prunerArchives"), Qt::LeftButton, {}, {8, 8});
     QVERIFY(find<QLineEdit>(page, "prunerFolder")->isEnabled());
-    QTest::keyClicks(find<QLineEdit>(page, "prunerFolder"), QStringLiteral("/arch"));
+    QTest::keyClicks(find<QLineEdit>(page, "prunerFolder"), u"/arch"_s);
     QCOMPARE(page.undoStack()->count(), 3); // typing is one step
     page.undoStack()->undo();
     QCOMPARE(find<QLineEdit>(page, "prunerFolder")->text(), QString());
@@ -290,13 +304,13 @@ void tst_SettingsPages::aWrongScheduleIsToldUnderItsField()
     QTRY_VERIFY(!schedule->text().isEmpty());
     QTest::mouseClick(find<QCheckBox>(page, "prunerEnabled"), Qt::LeftButton, {}, {8, 8});
     schedule->selectAll();
-    QTest::keyClicks(schedule, QStringLiteral("every day"));
+    QTest::keyClicks(schedule, u"every day"_s);
     page.save();
     QTRY_VERIFY(find<ErrorLine>(page, "prunerProblem")->isVisible());
     QVERIFY(schedule->property("invalid").toBool());
     QVERIFY(page.isModified());
     schedule->selectAll();
-    QTest::keyClicks(schedule, QStringLiteral("0 0 3 * * ?"));
+    QTest::keyClicks(schedule, u"0 0 3 * * ?"_s);
     QVERIFY(!find<ErrorLine>(page, "prunerProblem")->isVisible()); // cleared on each key
     page.save();
     QTRY_VERIFY(!page.isModified());
@@ -341,20 +355,20 @@ void tst_SettingsPages::editsWhileTheMapIsSavedStay()
 {
     ConfigurationPage page(m_workspace->engine());
     show(page);
-    QVERIFY(page.importFile(m_workspace->file(QStringLiteral("a"), "a=1\n")).isEmpty());
-    const ConfigurationMap saved{{QStringLiteral("a"), QStringLiteral("1"), {}}};
+    QVERIFY(page.importFile(m_workspace->file(u"a"_s, "a=1\n")).isEmpty());
+    const ConfigurationMap saved{{u"a"_s, u"1"_s, {}}};
     page.save();
     page.undoStack()->undo();
-    QVERIFY(page.importFile(m_workspace->file(QStringLiteral("b"), "b=2\n")).isEmpty());
+    QVERIFY(page.importFile(m_workspace->file(u"b"_s, "b=2\n")).isEmpty());
     QTRY_COMPARE(m_workspace->engine().configurationMap(), saved);
     QVERIFY(await(m_workspace->engine().saveConfigurationMap(saved)).ok()); // behind the page's own
     QVERIFY(page.isModified());
     auto *table = find<QTableView>(page, "configurationTable");
     QCOMPARE(table->model()->rowCount(), 1);
-    QCOMPARE(table->model()->index(0, 0).data().toString(), QStringLiteral("b"));
+    QCOMPARE(table->model()->index(0, 0).data().toString(), u"b"_s);
     page.save();
     QTRY_VERIFY(!page.isModified());
-    QCOMPARE(m_workspace->engine().configurationMap(), (ConfigurationMap{{QStringLiteral("b"), QStringLiteral("2"), {}}}));
+    QCOMPARE(m_workspace->engine().configurationMap(), (ConfigurationMap{{u"b"_s, u"2"_s, {}}}));
 }
 
 void tst_SettingsPages::thePrunerRunsNow()
@@ -364,7 +378,8 @@ void tst_SettingsPages::thePrunerRunsNow()
     auto *button = find<QPushButton>(page, "pruneNow");
     QTest::mouseClick(button, Qt::LeftButton);
     QTRY_VERIFY(button->isEnabled());
-    QVERIFY2(find<QLabel>(page, "pruneReport")->text().contains(QStringLiteral("Nothing to do")), qPrintable(find<QLabel>(page, "pruneReport")->text()));
+    QVERIFY2(find<QLabel>(page, "pruneReport")->text().contains(u"Nothing to do"_s),
+             qPrintable(find<QLabel>(page, "pruneReport")->text()));
 }
 
 void tst_SettingsPages::everythingHasAName()
@@ -374,13 +389,20 @@ void tst_SettingsPages::everythingHasAName()
     QStringList nameless;
     for (const Page *page : {static_cast<Page *>(&map), static_cast<Page *>(&settings)}) {
         for (const QWidget *widget : page->findChildren<QWidget *>()) {
-            const bool isInteractive = (widget->focusPolicy() & Qt::TabFocus) && !widget->objectName().startsWith(QLatin1String("qt_"));
-            const bool isNamed = !widget->accessibleName().isEmpty() || qobject_cast<const QPushButton *>(widget);
-            if (isInteractive && (widget->objectName().isEmpty() || !isNamed) && !qobject_cast<const QLineEdit *>(widget->parentWidget()))
-                nameless << QStringLiteral("%1 '%2'").arg(QLatin1String(widget->metaObject()->className()), widget->objectName());
+            const bool isInteractive = (widget->focusPolicy() & Qt::TabFocus)
+                && !widget->objectName().startsWith(QLatin1String("qt_"));
+            const bool isNamed = !widget->accessibleName().isEmpty()
+                || qobject_cast<const QPushButton *>(widget);
+            if (isInteractive && (widget->objectName().isEmpty() || !isNamed)
+                && !qobject_cast<const QLineEdit *>(widget->parentWidget()))
+                nameless << u"%1 '%2'"_s.arg(QLatin1String(widget->metaObject()->className()),
+                                             widget->objectName());
         }
     }
-    nameless.removeIf([](const QString &name) { return name.startsWith(QLatin1String("QScrollArea")) || name.startsWith(QLatin1String("MessageBar")); });
+    nameless.removeIf([](const QString &name) {
+        return name.startsWith(QLatin1String("QScrollArea"))
+            || name.startsWith(QLatin1String("MessageBar"));
+    });
     QCOMPARE(nameless, QStringList());
 }
 
@@ -392,25 +414,29 @@ void tst_SettingsPages::looks()
         QSKIP("no folder for pictures");
     for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
         m_theme->setChoice(choice);
-        const QString suffix = choice == ThemeChoice::Light ? QStringLiteral("-light.png") : QStringLiteral("-dark.png");
+        const QString suffix = choice == ThemeChoice::Light ? u"-light.png"_s : u"-dark.png"_s;
         ConfigurationPage empty(m_workspace->engine());
         show(empty);
-        empty.grab().save(QDir(folder).filePath(QStringLiteral("map-empty") + suffix));
+        empty.grab().save(QDir(folder).filePath(u"map-empty"_s + suffix));
         ConfigurationPage map(m_workspace->engine());
         show(map);
-        map.importFile(m_workspace->file(QStringLiteral("p"), "# The laboratory's listener\nlab.host=lab.test\nlab.port=7010\n# Where results go\nresults.folder=/var/spool/results/a/very/long/path/that/goes/on/and/on/and/on/and/on/until/it/does/not/fit\n"));
+        map.importFile(m_workspace->file(
+            u"p"_s,
+            "# The laboratory's listener\nlab.host=lab.test\nlab.port=7010\n# Where results "
+            "go\nresults.folder=/var/spool/results/a/very/long/path/that/goes/on/and/on/and/on/and/"
+            "on/until/it/does/not/fit\n"));
         find<QTableView>(map, "configurationTable")->selectRow(1);
-        map.grab().save(QDir(folder).filePath(QStringLiteral("map") + suffix));
+        map.grab().save(QDir(folder).filePath(u"map"_s + suffix));
         SettingsPage settings(m_workspace->engine());
         settings.resize(900, 860);
         show(settings);
         settings.resize(900, 860);
         QTRY_VERIFY(!find<QLineEdit>(settings, "prunerSchedule")->text().isEmpty());
         find<QCheckBox>(settings, "prunerEnabled")->click();
-        find<QLineEdit>(settings, "prunerSchedule")->setText(QStringLiteral("every day"));
+        find<QLineEdit>(settings, "prunerSchedule")->setText(u"every day"_s);
         settings.save();
         QTRY_VERIFY(find<ErrorLine>(settings, "prunerProblem")->isVisible());
-        settings.grab().save(QDir(folder).filePath(QStringLiteral("settings") + suffix));
+        settings.grab().save(QDir(folder).filePath(u"settings"_s + suffix));
     }
 }
 

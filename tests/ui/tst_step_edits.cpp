@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Changes to rules and steps as functions on a channel's tree. spec/channels.md, "Steps and rules".
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
+#include "tests/support/test_main.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/step_edits.h"
 
@@ -29,7 +30,8 @@ PropertyTree step(StepKind kind, const QByteArray &name, StepPart part = StepPar
     return tree;
 }
 
-// "a b[c d[e]] f": the names in order, with what is in Iterators; with numbers where they are not those of the places.
+// "a b[c d[e]] f": the names in order, with what is in Iterators; with numbers where they are not
+// those of the places.
 QByteArray outline(const PropertyTree &document, const StepList &list, const StepPath &around = {})
 {
     QByteArray text;
@@ -70,8 +72,10 @@ PropertyTree nested()
 {
     PropertyTree document = emptyChannel();
     PropertyTree iterator = step(StepKind::Iterator, "b");
-    iterator.find("properties/children")->children = {step(StepKind::Mapper, "c"), step(StepKind::JavaScript, "d")};
-    insertSteps(document, transformer, {0}, {step(StepKind::Mapper, "a"), iterator, step(StepKind::Xslt, "e")});
+    iterator.find("properties/children")->children = {step(StepKind::Mapper, "c"),
+                                                      step(StepKind::JavaScript, "d")};
+    insertSteps(document, transformer, {0},
+                {step(StepKind::Mapper, "a"), iterator, step(StepKind::Xslt, "e")});
     return document;
 }
 
@@ -79,7 +83,8 @@ PropertyTree rules(int count)
 {
     PropertyTree document = emptyChannel();
     for (int row = 0; row < count; ++row)
-        insertSteps(document, filter, {row}, {step(StepKind::JavaScript, QByteArray(1, char('a' + row)), StepPart::Filter)});
+        insertSteps(document, filter, {row},
+                    {step(StepKind::JavaScript, QByteArray(1, char('a' + row)), StepPart::Filter)});
     return document;
 }
 
@@ -112,34 +117,36 @@ private Q_SLOTS:
         QFETCH(QString, caseName);
         const auto channel = fixture(qPrintable(caseName));
         QVERIFY2(channel.ok(), channel.ok() ? "" : qPrintable(channel.error().message));
-        const std::function<void(const PropertyTree &, StepPart)> compare = [&](const PropertyTree &list, StepPart part) {
-            for (const PropertyTree &element : list.children) {
-                QVERIFY2(stepKind(element.name) != StepKind::Unknown, element.name.constData());
-                PropertyTree made = newStep(stepKind(element.name), part);
-                QCOMPARE(made.name, element.name);
-                QCOMPARE(made.attribute("version"), element.attribute("version"));
-                const auto names = [](const PropertyTree &tree) {
-                    QByteArrayList result;
-                    for (const PropertyTree &child : tree.children) {
-                        if (child.name != "operator")
-                            result << child.name;
-                    }
-                    std::sort(result.begin(), result.end());
-                    return result;
-                };
-                QCOMPARE(names(made), names(element));
-                if (const PropertyTree *properties = element.child("properties"))
-                    QCOMPARE(names(*made.child("properties")), names(*properties));
-                if (const PropertyTree *children = stepChildren(element))
-                    compare(*children, part);
-            }
-        };
+        const std::function<void(const PropertyTree &, StepPart)> compare =
+            [&](const PropertyTree &list, StepPart part) {
+                for (const PropertyTree &element : list.children) {
+                    QVERIFY2(stepKind(element.name) != StepKind::Unknown, element.name.constData());
+                    PropertyTree made = newStep(stepKind(element.name), part);
+                    QCOMPARE(made.name, element.name);
+                    QCOMPARE(made.attribute("version"), element.attribute("version"));
+                    const auto names = [](const PropertyTree &tree) {
+                        QByteArrayList result;
+                        for (const PropertyTree &child : tree.children) {
+                            if (child.name != "operator")
+                                result << child.name;
+                        }
+                        std::sort(result.begin(), result.end());
+                        return result;
+                    };
+                    QCOMPARE(names(made), names(element));
+                    if (const PropertyTree *properties = element.child("properties"))
+                        QCOMPARE(names(*made.child("properties")), names(*properties));
+                    if (const PropertyTree *children = stepChildren(element))
+                        compare(*children, part);
+                }
+            };
         std::vector<const ConnectorConfig *> connectors{&channel->source};
         for (const ConnectorConfig &destination : channel->destinations)
             connectors.push_back(&destination);
         for (const ConnectorConfig *connector : connectors) {
             for (const StepPart part : {StepPart::Filter, StepPart::Transformer}) {
-                if (const PropertyTree *holder = stepHolder(channel->document, {connector->metaDataId, part}))
+                if (const PropertyTree *holder = stepHolder(channel->document,
+                                                            {connector->metaDataId, part}))
                     compare(*holder->child("elements"), part);
             }
         }
@@ -153,7 +160,8 @@ private Q_SLOTS:
         insertSteps(document, transformer, {2, 2}, {step(StepKind::JavaScript, "last")});
         insertSteps(document, transformer, {99}, {step(StepKind::JavaScript, "end")});
         QCOMPARE(outline(document, transformer), QByteArray("a new b[c d last] e end"));
-        QCOMPARE(stepElement(document, transformer, {2, 1})->value("sequenceNumber"), QByteArray("2-1"));
+        QCOMPARE(stepElement(document, transformer, {2, 1})->value("sequenceNumber"),
+                 QByteArray("2-1"));
     }
 
     void addingMakesTheListThatIsMissing()
@@ -162,7 +170,8 @@ private Q_SLOTS:
         document.set("sourceConnector/name", "s");
         insertSteps(document, filter, {0}, {step(StepKind::RuleBuilder, "a", StepPart::Filter)});
         QCOMPARE(outline(document, filter), QByteArray("a"));
-        insertSteps(document, {0, StepPart::ResponseTransformer}, {0}, {step(StepKind::Mapper, "a")}); // sources have none
+        insertSteps(document, {0, StepPart::ResponseTransformer}, {0},
+                    {step(StepKind::Mapper, "a")}); // sources have none
         QVERIFY(!stepHolder(document, {0, StepPart::ResponseTransformer}));
         insertSteps(document, {7, StepPart::Transformer}, {0}, {step(StepKind::Mapper, "a")});
     }
@@ -195,16 +204,26 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("to");
         QTest::addColumn<QByteArray>("expected");
         QTest::addColumn<QByteArray>("first");
-        QTest::newRow("up") << QByteArray("2") << QByteArray("0") << QByteArray("e a b[c d]") << QByteArray("0");
-        QTest::newRow("down") << QByteArray("0") << QByteArray("3") << QByteArray("b[c d] e a") << QByteArray("2");
-        QTest::newRow("to where it is") << QByteArray("1") << QByteArray("1") << QByteArray("a b[c d] e") << QByteArray("1");
-        QTest::newRow("into an Iterator") << QByteArray("0") << QByteArray("1-1") << QByteArray("b[c a d] e") << QByteArray("0-1");
-        QTest::newRow("out of an Iterator") << QByteArray("1-0") << QByteArray("3") << QByteArray("a b[d] e c") << QByteArray("3");
-        QTest::newRow("several") << QByteArray("0,2") << QByteArray("1-2") << QByteArray("b[c d a e]") << QByteArray("0-2");
-        QTest::newRow("an Iterator with its own") << QByteArray("1,1-0") << QByteArray("0") << QByteArray("b[c d] a e") << QByteArray("0");
-        QTest::newRow("an Iterator into itself") << QByteArray("1") << QByteArray("1-0") << QByteArray("a b[c d] e") << QByteArray("");
-        QTest::newRow("what is not there") << QByteArray("8") << QByteArray("0") << QByteArray("a b[c d] e") << QByteArray("");
-        QTest::newRow("to nowhere") << QByteArray("0") << QByteArray("0-0") << QByteArray("a b[c d] e") << QByteArray("");
+        QTest::newRow("up") << QByteArray("2") << QByteArray("0") << QByteArray("e a b[c d]")
+                            << QByteArray("0");
+        QTest::newRow("down") << QByteArray("0") << QByteArray("3") << QByteArray("b[c d] e a")
+                              << QByteArray("2");
+        QTest::newRow("to where it is")
+            << QByteArray("1") << QByteArray("1") << QByteArray("a b[c d] e") << QByteArray("1");
+        QTest::newRow("into an Iterator") << QByteArray("0") << QByteArray("1-1")
+                                          << QByteArray("b[c a d] e") << QByteArray("0-1");
+        QTest::newRow("out of an Iterator")
+            << QByteArray("1-0") << QByteArray("3") << QByteArray("a b[d] e c") << QByteArray("3");
+        QTest::newRow("several") << QByteArray("0,2") << QByteArray("1-2")
+                                 << QByteArray("b[c d a e]") << QByteArray("0-2");
+        QTest::newRow("an Iterator with its own") << QByteArray("1,1-0") << QByteArray("0")
+                                                  << QByteArray("b[c d] a e") << QByteArray("0");
+        QTest::newRow("an Iterator into itself")
+            << QByteArray("1") << QByteArray("1-0") << QByteArray("a b[c d] e") << QByteArray("");
+        QTest::newRow("what is not there")
+            << QByteArray("8") << QByteArray("0") << QByteArray("a b[c d] e") << QByteArray("");
+        QTest::newRow("to nowhere")
+            << QByteArray("0") << QByteArray("0-0") << QByteArray("a b[c d] e") << QByteArray("");
     }
     void moving()
     {
@@ -216,7 +235,8 @@ private Q_SLOTS:
         std::vector<StepPath> paths;
         for (const QByteArray &path : from.split(','))
             paths.push_back(stepPath(QString::fromLatin1(path)));
-        const StepPath moved = moveSteps(document, transformer, paths, stepPath(QString::fromLatin1(to)));
+        const StepPath moved = moveSteps(document, transformer, paths,
+                                         stepPath(QString::fromLatin1(to)));
         QCOMPARE(outline(document, transformer), expected);
         QCOMPARE(stepPathText(moved).toLatin1(), first);
     }
@@ -226,23 +246,27 @@ private Q_SLOTS:
         PropertyTree document = nested();
         StepPath at{2}; // e
         QByteArrayList seen;
-        for (StepPath to = adjacentStepPath(document, transformer, at, -1); !to.empty(); to = adjacentStepPath(document, transformer, at, -1)) {
+        for (StepPath to = adjacentStepPath(document, transformer, at, -1); !to.empty();
+             to = adjacentStepPath(document, transformer, at, -1)) {
             at = moveSteps(document, transformer, {at}, to);
             seen << outline(document, transformer);
         }
-        QCOMPARE(seen.join(" | "), QByteArray("a b[c d e] | a b[c e d] | a b[e c d] | a e b[c d] | e a b[c d]"));
+        QCOMPARE(seen.join(" | "),
+                 QByteArray("a b[c d e] | a b[c e d] | a b[e c d] | a e b[c d] | e a b[c d]"));
         seen.clear();
-        for (StepPath to = adjacentStepPath(document, transformer, at, 1); !to.empty(); to = adjacentStepPath(document, transformer, at, 1)) {
+        for (StepPath to = adjacentStepPath(document, transformer, at, 1); !to.empty();
+             to = adjacentStepPath(document, transformer, at, 1)) {
             at = moveSteps(document, transformer, {at}, to);
             seen << outline(document, transformer);
         }
-        QCOMPARE(seen.join(" | "), QByteArray("a e b[c d] | a b[e c d] | a b[c e d] | a b[c d e] | a b[c d] e"));
+        QCOMPARE(seen.join(" | "),
+                 QByteArray("a e b[c d] | a b[e c d] | a b[c e d] | a b[c d e] | a b[c d] e"));
     }
 
     void duplicating()
     {
         PropertyTree document = nested();
-        QCOMPARE(stepPathText(duplicateSteps(document, transformer, {{0}, {1}, {1, 0}})), QStringLiteral("2"));
+        QCOMPARE(stepPathText(duplicateSteps(document, transformer, {{0}, {1}, {1, 0}})), u"2"_s);
         QCOMPARE(outline(document, transformer), QByteArray("a b[c d] a b[c d] e"));
         QVERIFY(duplicateSteps(document, transformer, {}).empty());
     }
@@ -252,11 +276,11 @@ private Q_SLOTS:
         PropertyTree document = nested();
         setStepEnabled(document, transformer, {1, 0}, false);
         QCOMPARE(stepElement(document, transformer, {1, 0})->value("enabled"), QByteArray("false"));
-        renameStep(document, transformer, {2}, QStringLiteral("é"));
-        QCOMPARE(stepElement(document, transformer, {2})->string("name"), QStringLiteral("é"));
+        renameStep(document, transformer, {2}, u"é"_s);
+        QCOMPARE(stepElement(document, transformer, {2})->string("name"), u"é"_s);
         const PropertyTree before = document;
         setStepEnabled(document, transformer, {7}, false);
-        renameStep(document, transformer, {1, 7}, QStringLiteral("x"));
+        renameStep(document, transformer, {1, 7}, u"x"_s);
         QVERIFY(document == before);
     }
 
@@ -317,9 +341,13 @@ private Q_SLOTS:
 
     void stepsAreFoundInWhatTheReferenceExports()
     {
-        const QByteArray rule = "<com.mirth.connect.plugins.javascriptrule.JavaScriptRule version=\"4.5.2\"><name>r</name>"
-                                "<sequenceNumber>0</sequenceNumber></com.mirth.connect.plugins.javascriptrule.JavaScriptRule>";
-        for (const QByteArray &xml : {QByteArray("<filter version=\"4.5.2\"><elements>" + rule + "</elements></filter>"), QByteArray("<list>" + rule + "</list>"), rule}) {
+        const QByteArray rule = "<com.mirth.connect.plugins.javascriptrule.JavaScriptRule "
+                                "version=\"4.5.2\"><name>r</name>"
+                                "<sequenceNumber>0</sequenceNumber></"
+                                "com.mirth.connect.plugins.javascriptrule.JavaScriptRule>";
+        for (const QByteArray &xml :
+             {QByteArray("<filter version=\"4.5.2\"><elements>" + rule + "</elements></filter>"),
+              QByteArray("<list>" + rule + "</list>"), rule}) {
             const auto element = Engine::readElement(xml);
             QVERIFY2(element.ok(), xml.constData());
             const auto found = stepsIn(*element, StepPart::Filter);
@@ -327,10 +355,12 @@ private Q_SLOTS:
             QCOMPARE(found->size(), size_t(1));
             const auto refused = stepsIn(*element, StepPart::Transformer);
             QVERIFY(!refused.ok());
-            QVERIFY(refused.error().message.contains(QStringLiteral("rules")));
+            QVERIFY(refused.error().message.contains(u"rules"_s));
         }
         QVERIFY(!stepsIn(*Engine::readElement("<list/>"), StepPart::Filter).ok());
-        QVERIFY(!stepsIn(*Engine::readElement("<alertModel><name>x</name></alertModel>"), StepPart::Filter).ok());
+        QVERIFY(!stepsIn(*Engine::readElement("<alertModel><name>x</name></alertModel>"),
+                         StepPart::Filter)
+                     .ok());
     }
 
     void whatIsUnknownStays()
@@ -343,11 +373,13 @@ private Q_SLOTS:
         stepElement(document, transformer, {2, 0})->set("ours", "kept");
         moveSteps(document, transformer, {{0}}, {2, 0});
         QCOMPARE(outline(document, transformer), QByteArray("a b[foo c d] e"));
-        QCOMPARE(stepElement(document, transformer, {1, 0})->value("deep/setting"), QByteArray("1"));
+        QCOMPARE(stepElement(document, transformer, {1, 0})->value("deep/setting"),
+                 QByteArray("1"));
         QCOMPARE(stepElement(document, transformer, {1, 0})->attribute("version"), QByteArray("9"));
         QCOMPARE(stepElement(document, transformer, {1, 1})->value("ours"), QByteArray("kept"));
         setStepKind(document, transformer, {1, 0}, StepKind::Unknown);
-        QCOMPARE(stepElement(document, transformer, {1, 0})->name, QByteArray("com.example.FooStep"));
+        QCOMPARE(stepElement(document, transformer, {1, 0})->name,
+                 QByteArray("com.example.FooStep"));
     }
 
     void templatesAreReadBack()
@@ -356,8 +388,10 @@ private Q_SLOTS:
         QVERIFY(channel.ok());
         const QByteArray sample = "MSH|^~\\&|A\rPID|\xC3\xA9\r";
         const MetaDataId id = channel->destinations.back().metaDataId;
-        setMessageTemplate(channel->document, {id, StepPart::Filter}, TemplateSide::Inbound, sample);
-        setMessageTemplate(channel->document, {id, StepPart::ResponseTransformer}, TemplateSide::Outbound, "{}");
+        setMessageTemplate(channel->document, {id, StepPart::Filter}, TemplateSide::Inbound,
+                           sample);
+        setMessageTemplate(channel->document, {id, StepPart::ResponseTransformer},
+                           TemplateSide::Outbound, "{}");
         const auto again = Engine::readChannelFile(writeProperties(channel->document));
         QVERIFY(again.ok());
         QCOMPARE(again->connector(id)->transformer.inboundTemplate, sample);
@@ -370,9 +404,9 @@ private Q_SLOTS:
         const auto destination = stepKinds(StepPart::Transformer, 1);
         QCOMPARE(source.size(), destination.size() + 1); // the Destination Set Filter
         QCOMPARE(stepKinds(StepPart::Filter, 0).size(), size_t(4));
-        QCOMPARE(stepPath(QStringLiteral("3-1")), (StepPath{3, 1}));
+        QCOMPARE(stepPath(u"3-1"_s), (StepPath{3, 1}));
         QVERIFY(stepPath(QString()).empty());
-        QVERIFY(stepPath(QStringLiteral("x")).empty());
+        QVERIFY(stepPath(u"x"_s).empty());
     }
 
     // What the editor shows as generated is what the engine runs.

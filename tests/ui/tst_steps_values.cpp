@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the editor of filters and transformers says and makes of steps and samples, without widgets.
 
-#include "tests/support/test_main.h"
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
+#include "tests/support/test_main.h"
 #include "ui/document/step_edits.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/sample_tree.h"
@@ -20,7 +21,8 @@ using namespace millrace::ui;
 
 namespace {
 
-PropertyTree step(StepKind kind, StepPart part, std::initializer_list<std::pair<const char *, const char *>> settings)
+PropertyTree step(StepKind kind, StepPart part,
+                  std::initializer_list<std::pair<const char *, const char *>> settings)
 {
     PropertyTree tree = newStep(kind, part);
     for (const auto &[path, value] : settings)
@@ -49,7 +51,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("expression");
         QTest::addColumn<QString>("expected");
-        const auto row = [](const char *expression, const char *expected) { QTest::newRow(expression) << QString::fromLatin1(expression) << QString::fromLatin1(expected); };
+        const auto row = [](const char *expression, const char *expected) {
+            QTest::newRow(expression)
+                << QString::fromLatin1(expression) << QString::fromLatin1(expected);
+        };
         row("msg['PID']['PID.3']['PID.3.1'].toString()", "PID-3.1");
         row("msg[\"PID\"][\"PID.3\"]", "PID-3");
         row("tmp['MSH']['MSH.5']['MSH.5.1']", "MSH-5.1");
@@ -77,26 +82,43 @@ private Q_SLOTS:
         ChannelConfig channel;
         ConnectorConfig lab;
         lab.metaDataId = 2;
-        lab.name = QStringLiteral("Lab");
+        lab.name = u"Lab"_s;
         channel.destinations = {lab};
-        const auto mapper = step(StepKind::Mapper, StepPart::Transformer, {{"variable", "mrn"}, {"mapping", "msg['PID']['PID.3']['PID.3.1'].toString()"}, {"scope", "GLOBAL"}});
-        QCOMPARE(stepTitle(mapper), QStringLiteral("mrn"));
-        QCOMPARE(stepSummary(mapper, channel), QStringLiteral("from PID-3.1, global map"));
-        QCOMPARE(stepTitle(step(StepKind::Mapper, StepPart::Transformer, {{"name", "The MRN"}})), QStringLiteral("The MRN"));
-        const auto builder = step(StepKind::MessageBuilder, StepPart::Transformer, {{"messageSegment", "tmp['MSH']['MSH.5']['MSH.5.1']"}, {"mapping", "'LAB'"}});
-        QCOMPARE(stepTitle(builder), QStringLiteral("MSH-5.1"));
-        QCOMPARE(stepSummary(builder, channel), QStringLiteral("MSH-5.1 from 'LAB'"));
-        QCOMPARE(stepSummary(step(StepKind::JavaScript, StepPart::Transformer, {{"script", "a;\nb;\n"}}), channel), QStringLiteral("JavaScript, 2 lines"));
-        PropertyTree rule = step(StepKind::RuleBuilder, StepPart::Filter, {{"field", "msg['PID']['PID.8']['PID.8.1'].toString()"}, {"condition", "EQUALS"}});
+        const auto mapper = step(StepKind::Mapper, StepPart::Transformer,
+                                 {{"variable", "mrn"},
+                                  {"mapping", "msg['PID']['PID.3']['PID.3.1'].toString()"},
+                                  {"scope", "GLOBAL"}});
+        QCOMPARE(stepTitle(mapper), u"mrn"_s);
+        QCOMPARE(stepSummary(mapper, channel), u"from PID-3.1, global map"_s);
+        QCOMPARE(stepTitle(step(StepKind::Mapper, StepPart::Transformer, {{"name", "The MRN"}})),
+                 u"The MRN"_s);
+        const auto builder = step(
+            StepKind::MessageBuilder, StepPart::Transformer,
+            {{"messageSegment", "tmp['MSH']['MSH.5']['MSH.5.1']"}, {"mapping", "'LAB'"}});
+        QCOMPARE(stepTitle(builder), u"MSH-5.1"_s);
+        QCOMPARE(stepSummary(builder, channel), u"MSH-5.1 from 'LAB'"_s);
+        QCOMPARE(
+            stepSummary(step(StepKind::JavaScript, StepPart::Transformer, {{"script", "a;\nb;\n"}}),
+                        channel),
+            u"JavaScript, 2 lines"_s);
+        PropertyTree rule = step(
+            StepKind::RuleBuilder, StepPart::Filter,
+            {{"field", "msg['PID']['PID.8']['PID.8.1'].toString()"}, {"condition", "EQUALS"}});
         rule.child("values")->children = {{"string", {}, "'F'", {}}, {"string", {}, "'M'", {}}};
-        QCOMPARE(stepSummary(rule, channel), QStringLiteral("PID-8.1 equals 'F' or 'M'"));
-        PropertyTree set = step(StepKind::DestinationSetFilter, StepPart::Transformer, {{"field", "msg['ZZZ']"}});
+        QCOMPARE(stepSummary(rule, channel), u"PID-8.1 equals 'F' or 'M'"_s);
+        PropertyTree set = step(StepKind::DestinationSetFilter, StepPart::Transformer,
+                                {{"field", "msg['ZZZ']"}});
         set.child("metaDataIds")->children = {{"int", {}, "2", {}}, {"int", {}, "9", {}}};
-        QCOMPARE(stepSummary(set, channel), QStringLiteral("removes Lab, 9 if ZZZ exists"));
-        QCOMPARE(stepSummary(step(StepKind::Iterator, StepPart::Transformer, {{"properties/target", "msg['OBX']"}}), channel), QStringLiteral("Iterator over OBX"));
-        QCOMPARE(stepTitle(step(StepKind::ExternalScript, StepPart::Transformer, {{"scriptPath", "/x/lab.js"}})), QStringLiteral("lab.js"));
+        QCOMPARE(stepSummary(set, channel), u"removes Lab, 9 if ZZZ exists"_s);
+        QCOMPARE(stepSummary(step(StepKind::Iterator, StepPart::Transformer,
+                                  {{"properties/target", "msg['OBX']"}}),
+                             channel),
+                 u"Iterator over OBX"_s);
+        QCOMPARE(stepTitle(step(StepKind::ExternalScript, StepPart::Transformer,
+                                {{"scriptPath", "/x/lab.js"}})),
+                 u"lab.js"_s);
         PropertyTree foreign{"com.example.FooStep", {}, {}, {}};
-        QCOMPARE(stepSummary(foreign, channel), QStringLiteral("FooStep"));
+        QCOMPARE(stepSummary(foreign, channel), u"FooStep"_s);
     }
 
     void problems_data()
@@ -105,18 +127,23 @@ private Q_SLOTS:
         QTest::addColumn<QString>("path");
         QTest::addColumn<QString>("value");
         QTest::addColumn<QString>("expected"); // a part of the sentence; empty: none
-        const auto row = [](const char *name, StepKind kind, const char *path, const char *value, const char *expected) {
-            QTest::newRow(name) << int(kind) << QString::fromLatin1(path) << QString::fromLatin1(value) << QString::fromLatin1(expected);
+        const auto row = [](const char *name, StepKind kind, const char *path, const char *value,
+                            const char *expected) {
+            QTest::newRow(name) << int(kind) << QString::fromLatin1(path)
+                                << QString::fromLatin1(value) << QString::fromLatin1(expected);
         };
         row("no variable", StepKind::Mapper, "variable", "", "variable is missing");
-        row("a mapping that is none", StepKind::Mapper, "mapping", "msg['PID'", "Invalid JavaScript expression");
+        row("a mapping that is none", StepKind::Mapper, "mapping", "msg['PID'",
+            "Invalid JavaScript expression");
         row("a mapping that ends in a comment", StepKind::Mapper, "mapping", "msg // all", "");
-        row("two values", StepKind::Mapper, "defaultValue", "'a'; 'b'", "Invalid JavaScript expression");
+        row("two values", StepKind::Mapper, "defaultValue", "'a'; 'b'",
+            "Invalid JavaScript expression");
         row("an unknown scope", StepKind::Mapper, "scope", "NOWHERE", "NOWHERE");
         row("a script", StepKind::JavaScript, "script", "var a = 1;\nif (a {", "Line 2");
         row("a right script", StepKind::JavaScript, "script", "return;", "");
         row("E4X", StepKind::JavaScript, "script", "tmp.appendChild(<ZNT>{a}</ZNT>);", "");
-        row("Invalid variable name", StepKind::Iterator, "properties/indexVariable", "2i", "no name");
+        row("Invalid variable name", StepKind::Iterator, "properties/indexVariable", "2i",
+            "no name");
         row("no target", StepKind::Iterator, "properties/target", " ", "iterate on");
         row("no file", StepKind::ExternalScript, "scriptPath", "/nowhere/x.js", "/nowhere/x.js");
     }
@@ -127,7 +154,8 @@ private Q_SLOTS:
         QFETCH(QString, value);
         QFETCH(QString, expected);
         PropertyTree tree = newStep(StepKind(kind), StepPart::Transformer);
-        for (const auto &[whole, text] : {std::pair("variable", "v"), std::pair("properties/target", "msg['OBX']")}) {
+        for (const auto &[whole, text] :
+             {std::pair("variable", "v"), std::pair("properties/target", "msg['OBX']")}) {
             if (tree.find(whole))
                 tree.set(whole, text);
         }
@@ -143,32 +171,38 @@ private Q_SLOTS:
     // What is hidden is not asked for; what an Iterator holds is its own to mend.
     void problemsOfOthersDoNotCount()
     {
-        PropertyTree rule = step(StepKind::RuleBuilder, StepPart::Filter, {{"field", "msg"}, {"condition", "EXISTS"}});
+        PropertyTree rule = step(StepKind::RuleBuilder, StepPart::Filter,
+                                 {{"field", "msg"}, {"condition", "EXISTS"}});
         rule.child("values")->children = {{"string", {}, "'", {}}};
         QVERIFY(!stepProblem(rule, StepPart::Filter));
         rule.set("condition", "EQUALS");
         QVERIFY(stepProblem(rule, StepPart::Filter));
-        PropertyTree iterator = step(StepKind::Iterator, StepPart::Transformer, {{"properties/target", "msg['OBX']"}});
-        iterator.find("properties/children")->children = {step(StepKind::JavaScript, StepPart::Transformer, {{"script", "("}})};
+        PropertyTree iterator = step(StepKind::Iterator, StepPart::Transformer,
+                                     {{"properties/target", "msg['OBX']"}});
+        iterator.find("properties/children")->children = {
+            step(StepKind::JavaScript, StepPart::Transformer, {{"script", "("}})};
         QVERIFY(!stepProblem(iterator, StepPart::Transformer));
     }
 
     void hl7Samples()
     {
-        const SampleTree tree = sampleTree("<HL7Message><MSH><MSH.1>|</MSH.1><MSH.12><MSH.12.1>2.5</MSH.12.1></MSH.12></MSH>"
-                                           "<PID><PID.3><PID.3.1>1</PID.3.1><PID.3.4><PID.3.4.1>A</PID.3.4.1><PID.3.4.2>B</PID.3.4.2></PID.3.4></PID.3>"
-                                           "<PID.3><PID.3.1>2</PID.3.1></PID.3><PID.7><PID.7.1>1970</PID.7.1></PID.7></PID>"
-                                           "<OBX><OBX.1/></OBX><OBX><OBX.1/></OBX></HL7Message>");
+        const SampleTree tree = sampleTree(
+            "<HL7Message><MSH><MSH.1>|</MSH.1><MSH.12><MSH.12.1>2.5</MSH.12.1></MSH.12></MSH>"
+            "<PID><PID.3><PID.3.1>1</PID.3.1><PID.3.4><PID.3.4.1>A</PID.3.4.1><PID.3.4.2>B</"
+            "PID.3.4.2></PID.3.4></PID.3>"
+            "<PID.3><PID.3.1>2</PID.3.1></PID.3><PID.7><PID.7.1>1970</PID.7.1></PID.7></PID>"
+            "<OBX><OBX.1/></OBX><OBX><OBX.1/></OBX></HL7Message>");
         QVERIFY(tree.isXml);
         const size_t first = find(tree, "['PID']['PID.3'][0]");
         QVERIFY(first);
-        QCOMPARE(tree.nodes[first].value, QStringLiteral("1^A&B"));
-        QVERIFY2(tree.nodes[first].label.contains(QStringLiteral("Patient Identifier List")), qPrintable(tree.nodes[first].label));
+        QCOMPARE(tree.nodes[first].value, u"1^A&B"_s);
+        QVERIFY2(tree.nodes[first].label.contains(u"Patient Identifier List"_s),
+                 qPrintable(tree.nodes[first].label));
         QVERIFY(find(tree, "['PID']['PID.3'][0]['PID.3.4']['PID.3.4.2']"));
         // Of one part: one row, which means that part.
         const size_t birth = find(tree, "['PID']['PID.7']['PID.7.1']");
         QVERIFY(birth);
-        QCOMPARE(tree.nodes[birth].name, QStringLiteral("PID.7"));
+        QCOMPARE(tree.nodes[birth].name, u"PID.7"_s);
         QVERIFY(tree.nodes[birth].children.empty());
         QVERIFY(find(tree, "['PID']['PID.3'][1]['PID.3.1']"));
         QVERIFY(find(tree, "['OBX'][1]"));
@@ -177,11 +211,13 @@ private Q_SLOTS:
 
     void xmlSamples()
     {
-        const SampleTree tree = sampleTree("<?xml version=\"1.0\"?><order id=\"7\" xmlns:x=\"urn:x\"><item>a</item><item>b</item><x:note x:lang=\"en\">n</x:note>"
-                                           "<it-s>1</it-s></order>");
-        QCOMPARE(tree.nodes[find(tree, "['@id']")].value, QStringLiteral("7"));
-        QCOMPARE(tree.nodes[find(tree, "['item'][1]")].value, QStringLiteral("b"));
-        QCOMPARE(tree.nodes[find(tree, ".*::note")].value, QStringLiteral("n"));
+        const SampleTree tree = sampleTree(
+            "<?xml version=\"1.0\"?><order id=\"7\" "
+            "xmlns:x=\"urn:x\"><item>a</item><item>b</item><x:note x:lang=\"en\">n</x:note>"
+            "<it-s>1</it-s></order>");
+        QCOMPARE(tree.nodes[find(tree, "['@id']")].value, u"7"_s);
+        QCOMPARE(tree.nodes[find(tree, "['item'][1]")].value, u"b"_s);
+        QCOMPARE(tree.nodes[find(tree, ".*::note")].value, u"n"_s);
         QVERIFY(find(tree, ".*::note.@*::lang"));
         QVERIFY(find(tree, "['it-s']"));
         QVERIFY(sampleTree("MSH|^~\\&|").nodes.size() == 1);
@@ -190,12 +226,14 @@ private Q_SLOTS:
 
     void jsonSamples()
     {
-        const SampleTree tree = sampleTree("{\"z\": {\"a'b\": 1}, \"list\": [{\"k\": \"v\"}, 2], \"a\": null}");
+        const SampleTree tree = sampleTree(
+            "{\"z\": {\"a'b\": 1}, \"list\": [{\"k\": \"v\"}, 2], \"a\": null}");
         QVERIFY(!tree.isXml);
         QVERIFY(find(tree, "['z']['a\\'b']"));
-        QCOMPARE(tree.nodes[find(tree, "['list'][0]['k']")].value, QStringLiteral("v"));
-        QCOMPARE(tree.nodes[find(tree, "['list'][1]")].name, QStringLiteral("[1]"));
-        QCOMPARE(tree.nodes[tree.nodes[0].children.front()].name, QStringLiteral("z")); // in its own order
+        QCOMPARE(tree.nodes[find(tree, "['list'][0]['k']")].value, u"v"_s);
+        QCOMPARE(tree.nodes[find(tree, "['list'][1]")].name, u"[1]"_s);
+        QCOMPARE(tree.nodes[tree.nodes[0].children.front()].name,
+                 u"z"_s); // in its own order
         QVERIFY(find(sampleTree("[{\"a\": 1}]"), "[0]['a']"));
     }
 
@@ -212,47 +250,57 @@ private Q_SLOTS:
     void draggedFieldsAreJavaScript()
     {
         SampleTreeModel model;
-        const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        const QByteArray xml = "<HL7Message><PID><PID.5><PID.5.1>A</PID.5.1><PID.5.2>B</PID.5.2></PID.5></PID></HL7Message>";
+        const QAbstractItemModelTester tester(
+            &model, QAbstractItemModelTester::FailureReportingMode::QtTest);
+        const QByteArray xml = "<HL7Message><PID><PID.5><PID.5.1>A</PID.5.1><PID.5.2>B</PID.5.2></"
+                               "PID.5></PID></HL7Message>";
         model.setTree(sampleTree(xml), TemplateSide::Inbound);
         const QModelIndex pid = model.index(0, 0);
         const QModelIndex family = model.index(0, 0, model.index(0, 0, pid));
-        QCOMPARE(model.data(family, SampleTreeModel::NameRole).toString(), QStringLiteral("PID.5.1"));
+        QCOMPARE(model.data(family, SampleTreeModel::NameRole).toString(), u"PID.5.1"_s);
         std::unique_ptr<QMimeData> data(model.mimeData({family}));
-        QCOMPARE(data->text(), QStringLiteral("msg['PID']['PID.5']['PID.5.1'].toString()"));
+        QCOMPARE(data->text(), u"msg['PID']['PID.5']['PID.5.1'].toString()"_s);
         data.reset(model.mimeData({pid}));
-        QCOMPARE(data->text(), QStringLiteral("msg['PID']")); // what has parts is no text
+        QCOMPARE(data->text(), u"msg['PID']"_s); // what has parts is no text
         model.setTree(sampleTree(xml), TemplateSide::Outbound);
         data.reset(model.mimeData({model.index(0, 0, model.index(0, 0, model.index(0, 0)))}));
-        QCOMPARE(data->text(), QStringLiteral("tmp['PID']['PID.5']['PID.5.1']"));
+        QCOMPARE(data->text(), u"tmp['PID']['PID.5']['PID.5.1']"_s);
         const auto back = draggedField(*data);
         QVERIFY(back);
         QCOMPARE(back->side, TemplateSide::Outbound);
         QCOMPARE(back->path, data->text());
         model.setTree(sampleTree("{\"a\": 1}"), TemplateSide::Inbound);
         data.reset(model.mimeData({model.index(0, 0)}));
-        QCOMPARE(data->text(), QStringLiteral("msg['a']"));
+        QCOMPARE(data->text(), u"msg['a']"_s);
         QVERIFY(!draggedField(QMimeData()));
     }
 
     void draggedFieldsBecomeSteps()
     {
-        const FieldDrag field{TemplateSide::Inbound, QStringLiteral("msg['OBX'][0]['OBX.5']['OBX.5.1']"), true, true, QStringLiteral("Observation Value")};
+        const FieldDrag field{TemplateSide::Inbound, u"msg['OBX'][0]['OBX.5']['OBX.5.1']"_s, true,
+                              true, u"Observation Value"_s};
         const PropertyTree mapper = stepForField(field, StepPart::Transformer, {});
         QCOMPARE(stepKind(mapper.name), StepKind::Mapper);
-        QCOMPARE(mapper.string("variable"), QStringLiteral("observationValue"));
-        QCOMPARE(mapper.string("mapping"), field.path + QStringLiteral(".toString()"));
-        QCOMPARE(stepForField(field, StepPart::Filter, {}).string("field"), field.path + QStringLiteral(".toString()"));
+        QCOMPARE(mapper.string("variable"), u"observationValue"_s);
+        QCOMPARE(mapper.string("mapping"), field.path + u".toString()"_s);
+        QCOMPARE(stepForField(field, StepPart::Filter, {}).string("field"),
+                 field.path + u".toString()"_s);
         FieldDrag outbound = field;
         outbound.side = TemplateSide::Outbound;
-        outbound.path.replace(QStringLiteral("msg"), QStringLiteral("tmp"));
-        QCOMPARE(stepForField(outbound, StepPart::Transformer, {}).string("messageSegment"), outbound.path);
+        outbound.path.replace(u"msg"_s, u"tmp"_s);
+        QCOMPARE(stepForField(outbound, StepPart::Transformer, {}).string("messageSegment"),
+                 outbound.path);
         // Into an Iterator: its index, where its prefix is.
         PropertyTree iterator = newStep(StepKind::Iterator, StepPart::Transformer);
-        iterator.find("properties/prefixSubstitutions")->children = {{"string", {}, "msg", {}}, {"string", {}, "msg['OBX']", {}}};
-        QCOMPARE(stepForField(field, StepPart::Transformer, {&iterator}).string("mapping"), QStringLiteral("msg['OBX'][i]['OBX.5']['OBX.5.1'].toString()"));
-        QCOMPARE(variableName({TemplateSide::Inbound, QStringLiteral("msg['PID']['PID.5']['PID.5.1']"), true, true, {}}), QStringLiteral("pid5_1"));
-        QCOMPARE(variableName({TemplateSide::Inbound, QStringLiteral("msg['order']['id']"), true, true, {}}), QStringLiteral("orderId"));
+        iterator.find("properties/prefixSubstitutions")->children = {
+            {"string", {}, "msg", {}}, {"string", {}, "msg['OBX']", {}}};
+        QCOMPARE(stepForField(field, StepPart::Transformer, {&iterator}).string("mapping"),
+                 u"msg['OBX'][i]['OBX.5']['OBX.5.1'].toString()"_s);
+        QCOMPARE(variableName(
+                     {TemplateSide::Inbound, u"msg['PID']['PID.5']['PID.5.1']"_s, true, true, {}}),
+                 u"pid5_1"_s);
+        QCOMPARE(variableName({TemplateSide::Inbound, u"msg['order']['id']"_s, true, true, {}}),
+                 u"orderId"_s);
     }
 };
 

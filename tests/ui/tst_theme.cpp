@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -15,8 +16,8 @@
 #include <QImage>
 #include <QLineEdit>
 #include <QMenu>
-#include <QPainter>
 #include <QPaintEvent>
+#include <QPainter>
 #include <QPushButton>
 #include <QSettings>
 #include <QSpinBox>
@@ -62,19 +63,19 @@ void tst_Theme::editorsInCellsHaveAName()
 {
     Theme theme(*qApp);
     QTableWidget table(1, 1);
-    table.setAccessibleName(QStringLiteral("Variables"));
-    table.setItem(0, 0, new QTableWidgetItem(QStringLiteral("mrn")));
+    table.setAccessibleName(u"Variables"_s);
+    table.setItem(0, 0, new QTableWidgetItem(u"mrn"_s));
     table.show();
     table.editItem(table.item(0, 0));
     const auto *editor = table.findChild<QLineEdit *>();
     QVERIFY(editor);
-    QCOMPARE(editor->accessibleName(), QStringLiteral("Variables"));
+    QCOMPARE(editor->accessibleName(), u"Variables"_s);
 }
 
 void tst_Theme::initTestCase()
 {
-    QCoreApplication::setOrganizationName(QStringLiteral("millrace-test"));
-    QCoreApplication::setApplicationName(QStringLiteral("tst_theme"));
+    QCoreApplication::setOrganizationName(u"millrace-test"_s);
+    QCoreApplication::setApplicationName(u"tst_theme"_s);
 }
 
 // Each ink on each background it can come to stand on, in both themes.
@@ -85,10 +86,13 @@ void tst_Theme::textIsReadable_data()
     QTest::addColumn<int>("background");
     for (bool dark : {false, true}) {
         for (int ink = int(Token::Text); ink <= int(Token::CodeAttribute); ++ink) {
-            for (int background = int(Token::Window); background <= int(Token::CurrentLine); ++background)
-                QTest::addRow("%s ink %d on %d", dark ? "dark" : "light", ink, background) << dark << ink << background;
+            for (int background = int(Token::Window); background <= int(Token::CurrentLine);
+                 ++background)
+                QTest::addRow("%s ink %d on %d", dark ? "dark" : "light", ink, background)
+                    << dark << ink << background;
         }
-        QTest::addRow("%s on accent", dark ? "dark" : "light") << dark << int(Token::OnAccent) << int(Token::Accent);
+        QTest::addRow("%s on accent", dark ? "dark" : "light")
+            << dark << int(Token::OnAccent) << int(Token::Accent);
     }
 }
 
@@ -144,9 +148,9 @@ void tst_Theme::menusHaveTheirFrame()
     theme.setChoice(choice);
     const Tokens &tokens = Tokens::of(QApplication::palette());
     QMenu menu;
-    menu.addAction(QStringLiteral("Deploy"));
+    menu.addAction(u"Deploy"_s);
     QAction *separator = menu.addSeparator();
-    menu.addAction(QStringLiteral("Undeploy"));
+    menu.addAction(u"Undeploy"_s);
     const QImage image = menu.grab().toImage();
     QVERIFY(contrast(image.pixelColor(0, image.height() / 2), tokens[Token::Base]) >= 3);
     const QPoint middle = menu.actionGeometry(separator).center();
@@ -189,10 +193,10 @@ void tst_Theme::choiceIsRemembered()
 void tst_Theme::everyIconDraws()
 {
     useResources();
-    const QStringList files = QDir(QStringLiteral(":/icons")).entryList();
+    const QStringList files = QDir(u":/icons"_s).entryList();
     QVERIFY(files.size() > 40);
     for (const QString &file : files) {
-        QSvgRenderer renderer(QStringLiteral(":/icons/") + file);
+        QSvgRenderer renderer(u":/icons/"_s + file);
         QVERIFY2(renderer.isValid(), qPrintable(file));
         QImage image(16, 16, QImage::Format_ARGB32_Premultiplied);
         image.fill(Qt::transparent);
@@ -210,7 +214,7 @@ void tst_Theme::everyIconDraws()
 
 void tst_Theme::iconFollowsThePalette()
 {
-    const QIcon stop = icon(QStringLiteral("stop"));
+    const QIcon stop = icon(u"stop"_s);
     auto ink = [&] {
         const QImage image = stop.pixmap(QSize(32, 32)).toImage();
         return image.pixelColor(8, 16).rgb(); // on the left side of the square
@@ -226,14 +230,15 @@ void tst_Theme::aBarTakesTheColourOfItsNewKind()
 {
     MessageBar bar;
     bar.resize(400, 40);
-    bar.show(MessageBar::Kind::Info, QStringLiteral("Saved"));
+    bar.show(MessageBar::Kind::Info, u"Saved"_s);
     QVERIFY(QTest::qWaitForWindowExposed(&bar));
     struct PaintWatch : QObject
     {
         bool eventFilter(QObject *watched, QEvent *event) override
         {
             if (event->type() == QEvent::Paint)
-                isWhole |= static_cast<QPaintEvent *>(event)->region().contains(static_cast<QWidget *>(watched)->rect());
+                isWhole |= static_cast<QPaintEvent *>(event)->region().contains(
+                    static_cast<QWidget *>(watched)->rect());
             return false;
         }
         bool isWhole = false;
@@ -241,7 +246,7 @@ void tst_Theme::aBarTakesTheColourOfItsNewKind()
     bar.installEventFilter(&watch);
     QCoreApplication::processEvents();
     watch.isWhole = false;
-    bar.show(MessageBar::Kind::Error, QStringLiteral("Saved"));
+    bar.show(MessageBar::Kind::Error, u"Saved"_s);
     QTRY_VERIFY(watch.isWhole);
 }
 
@@ -264,9 +269,12 @@ void tst_Theme::chipUnderThePointer()
     using enum MessageStatus;
     const ChainChips chains{{Sent, Error}, {}, {Queued}};
     const QRect rect(10, 0, chainChipsWidth(chains, QFont()), 26);
-    QCOMPARE(chainChipAt(rect.topLeft() + QPoint(scaled(15, QFont()), 13), rect, chains, QFont()), std::pair(0, 0));
-    QCOMPARE(chainChipAt(rect.topLeft() + QPoint(scaled(38, QFont()), 13), rect, chains, QFont()), std::pair(0, 1));
-    QCOMPARE(chainChipAt(rect.topLeft() + QPoint(scaled(76, QFont()), 13), rect, chains, QFont()), std::pair(2, 0));
+    QCOMPARE(chainChipAt(rect.topLeft() + QPoint(scaled(15, QFont()), 13), rect, chains, QFont()),
+             std::pair(0, 0));
+    QCOMPARE(chainChipAt(rect.topLeft() + QPoint(scaled(38, QFont()), 13), rect, chains, QFont()),
+             std::pair(0, 1));
+    QCOMPARE(chainChipAt(rect.topLeft() + QPoint(scaled(76, QFont()), 13), rect, chains, QFont()),
+             std::pair(2, 0));
     QCOMPARE(chainChipAt({0, 0}, rect, chains, QFont()), std::pair(-1, -1));
 }
 
@@ -283,7 +291,7 @@ void tst_Theme::editorFontHasNoLigatures()
     };
     // "!=" drawn at once must look like "!" and "=" drawn one after the other.
     const QFont font = editorFont();
-    const QString pair = QStringLiteral("!=");
+    const QString pair = u"!="_s;
     QImage apart(200, 40, QImage::Format_ARGB32_Premultiplied);
     apart.fill(Qt::white);
     QPainter painter(&apart);
@@ -297,8 +305,8 @@ void tst_Theme::editorFontHasNoLigatures()
 void tst_Theme::lengthsFollowTheFont()
 {
     Theme theme(*qApp);
-    QPushButton small(QStringLiteral("Deploy"));
-    QPushButton large(QStringLiteral("Deploy"));
+    QPushButton small(u"Deploy"_s);
+    QPushButton large(u"Deploy"_s);
     QFont font = small.font();
     font.setPointSizeF(font.pointSizeF() * 2);
     large.setFont(font);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The files of translations/: whole, and true to the source in all that is not language. That no text of the source is missing
-// in them is checked by packaging/translations.sh --check, what the window looks like in German by tst_german.
+// The files of translations/: whole, and true to the source in all that is not language. That no
+// text of the source is missing in them is checked by packaging/translations.sh --check, what the
+// window looks like in German by tst_german.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/support/translation_file.h"
 #include "tests/ui/workspace_fixture.h"
@@ -33,7 +35,7 @@ QStringList parts(const QString &text, const QString &expression)
 
 QChar closing(const QString &text)
 {
-    static const QString signs = QStringLiteral(".…:?;, ");
+    static const QString signs = u".…:?;, "_s;
     return text.isEmpty() || !signs.contains(text.back()) ? QChar() : text.back();
 }
 
@@ -41,26 +43,27 @@ QChar closing(const QString &text)
 QString difference(const QString &source, const QString &text, bool isSingular)
 {
     if (text.isEmpty())
-        return QStringLiteral("is empty");
+        return u"is empty"_s;
     // "1 message" may do without the number.
-    const QString places = isSingular ? QStringLiteral("%\\d") : QStringLiteral("%\\d|%n");
+    const QString places = isSingular ? u"%\\d"_s : u"%\\d|%n"_s;
     if (parts(source, places) != parts(text, places))
-        return QStringLiteral("has other places for values");
-    if (parts(source, QStringLiteral("<[^>]+>|\\$\\{[^}]*\\}")) != parts(text, QStringLiteral("<[^>]+>|\\$\\{[^}]*\\}")))
-        return QStringLiteral("has other tags or variables");
+        return u"has other places for values"_s;
+    if (parts(source, u"<[^>]+>|\\$\\{[^}]*\\}"_s) != parts(text, u"<[^>]+>|\\$\\{[^}]*\\}"_s))
+        return u"has other tags or variables"_s;
     if (source.count(QLatin1Char('\n')) != text.count(QLatin1Char('\n')))
-        return QStringLiteral("has other lines");
-    if (parts(source, QStringLiteral("&\\p{L}")).size() != parts(text, QStringLiteral("&\\p{L}")).size())
-        return QStringLiteral("has a mnemonic, or none, where the source has not");
-    if (closing(source) != closing(text) || source.startsWith(QLatin1Char(' ')) != text.startsWith(QLatin1Char(' ')))
-        return QStringLiteral("begins or ends otherwise");
+        return u"has other lines"_s;
+    if (parts(source, u"&\\p{L}"_s).size() != parts(text, u"&\\p{L}"_s).size())
+        return u"has a mnemonic, or none, where the source has not"_s;
+    if (closing(source) != closing(text)
+        || source.startsWith(QLatin1Char(' ')) != text.startsWith(QLatin1Char(' ')))
+        return u"begins or ends otherwise"_s;
     return {};
 }
 
 // "*.xml" of "Channel files (*.xml);;All files (*)".
 QStringList filePatterns(const QString &text)
 {
-    return parts(text, QStringLiteral("\\(\\*[^)]*\\)"));
+    return parts(text, u"\\(\\*[^)]*\\)"_s);
 }
 
 QStringList variableSources(const Engine &engine)
@@ -103,41 +106,45 @@ private Q_SLOTS:
 void tst_Translations::isWhole_data()
 {
     QTest::addColumn<QString>("language");
-    QTest::newRow("German") << QStringLiteral("de");
-    QTest::newRow("English, plurals only") << QStringLiteral("en");
+    QTest::newRow("German") << u"de"_s;
+    QTest::newRow("English, plurals only") << u"en"_s;
 }
 
 void tst_Translations::isWhole()
 {
     QFETCH(QString, language);
-    const std::vector<Translation> all = readTranslations(sourceFile(QStringLiteral("translations/millrace_%1.ts").arg(language)));
+    const std::vector<Translation> all = readTranslations(
+        sourceFile(u"translations/millrace_%1.ts"_s.arg(language)));
     QVERIFY(!all.empty());
     QStringList flaws;
     for (const Translation &one : all) {
         if (!one.isFinished)
-            flaws << QStringLiteral("%1 “%2”: is not translated").arg(one.context, one.source);
+            flaws << u"%1 “%2”: is not translated"_s.arg(one.context, one.source);
         if (one.texts.size() != (one.isPlural ? 2 : 1))
-            flaws << QStringLiteral("%1 “%2”: has %3 forms").arg(one.context, one.source).arg(one.texts.size());
+            flaws << u"%1 “%2”: has %3 forms"_s.arg(one.context, one.source).arg(one.texts.size());
         for (const QString &text : one.texts) {
-            const QString what = difference(one.source, text, one.isPlural && &text == &one.texts.first());
+            const QString what = difference(one.source, text,
+                                            one.isPlural && &text == &one.texts.first());
             if (!what.isEmpty() || filePatterns(one.source) != filePatterns(text))
-                flaws << QStringLiteral("%1 “%2”: “%3” %4").arg(one.context, one.source, text, what);
+                flaws << u"%1 “%2”: “%3” %4"_s.arg(one.context, one.source, text, what);
         }
     }
     QVERIFY2(flaws.isEmpty(), qPrintable(QLatin1Char('\n') + flaws.join(QLatin1Char('\n'))));
 }
 
-// The engine's settings are plain text there, and lupdate reads them in a header that holds nothing else. This keeps it true;
-// MILLRACE_WRITE_TEXTS=1 writes it anew.
+// The engine's settings are plain text there, and lupdate reads them in a header that holds nothing
+// else. This keeps it true; MILLRACE_WRITE_TEXTS=1 writes it anew.
 void tst_Translations::settingsOfTheEngineAreThere()
 {
     Workspace workspace;
-    QByteArray header = "// SPDX-License-Identifier: GPL-3.0-or-later\n"
-                        "// For lupdate only: the labels and helps of the engine's settings, which are shown by specText (ui/forms/property_check.h).\n"
-                        "// Written by `MILLRACE_WRITE_TEXTS=1 tst_translations settingsOfTheEngineAreThere`.\n\n";
+    QByteArray header =
+        "// SPDX-License-Identifier: GPL-3.0-or-later\n"
+        "// For lupdate only: the labels and helps of the engine's settings, which are shown by "
+        "specText (ui/forms/property_check.h).\n"
+        "// Written by `MILLRACE_WRITE_TEXTS=1 tst_translations settingsOfTheEngineAreThere`.\n\n";
     for (const QString &text : variableSources(workspace.engine()))
         header += "QT_TRANSLATE_NOOP(\"PropertySpec\", \"" + escaped(text) + "\")\n";
-    QFile file(sourceFile(QStringLiteral("translations/property_texts.h")));
+    QFile file(sourceFile(u"translations/property_texts.h"_s));
     if (qEnvironmentVariableIsSet("MILLRACE_WRITE_TEXTS")) {
         QVERIFY(file.open(QIODevice::WriteOnly));
         QCOMPARE(file.write(header), header.size());

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The workspace tree: groups, tags, the workspace's pages; by mouse, by key and by dragging.
+#include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/commands/channel_template.h"
 #include "ui/shell/tags_dialog.h"
 #include "ui/shell/workspace_pane.h"
 #include "ui/shell/workspace_tree.h"
-#include "ui/commands/channel_template.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/filter_edit.h"
@@ -91,7 +92,8 @@ void tst_WorkspacePane::cleanup()
 
 ChannelId tst_WorkspacePane::import(const QString &name)
 {
-    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(fillTemplate(channelTemplates()[1], {name, freePort(), {}})));
+    const Result<ImportOutcome> outcome = await(m_workspace->engine().importXml(
+        fillTemplate(channelTemplates()[1], {name, freePort(), {}})));
     const ChannelId id = outcome.ok() ? outcome->channels.front() : ChannelId();
     [&] { QTRY_VERIFY(m_channels->find(id)); }(); // the engine has told of it
     return id;
@@ -100,7 +102,8 @@ ChannelId tst_WorkspacePane::import(const QString &name)
 QModelIndex tst_WorkspacePane::row(const QString &name) const
 {
     const QAbstractItemModel *model = m_pane->view()->model();
-    const QModelIndexList found = model->match(model->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchExactly | Qt::MatchRecursive);
+    const QModelIndexList found = model->match(model->index(0, 0), Qt::DisplayRole, name, 1,
+                                               Qt::MatchExactly | Qt::MatchRecursive);
     return found.isEmpty() ? QModelIndex() : found.first();
 }
 
@@ -133,53 +136,54 @@ QAction *tst_WorkspacePane::menuAction(QMenu *menu, const QString &text) const
 void tst_WorkspacePane::followsRowByRow()
 {
     WorkspaceModel model(*m_channels);
-    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
+    const QAbstractItemModelTester tester(&model,
+                                          QAbstractItemModelTester::FailureReportingMode::QtTest);
     QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
-    const ChannelId lab = import(QStringLiteral("Lab in"));
+    const ChannelId lab = import(u"Lab in"_s);
     QVERIFY(model.findChannel(lab));
-    m_channels->saveGroups({{QStringLiteral("g"), QStringLiteral("Laboratory"), {}, 1, {lab}}});
-    QCOMPARE(model.findChannel(lab)->parent(), model.findGroup(QStringLiteral("g")));
-    QCOMPARE(model.findGroup(QStringLiteral("g"))->data(WorkspaceModel::CountRole).toInt(), 1);
+    m_channels->saveGroups({{u"g"_s, u"Laboratory"_s, {}, 1, {lab}}});
+    QCOMPARE(model.findChannel(lab)->parent(), model.findGroup(u"g"_s));
+    QCOMPARE(model.findGroup(u"g"_s)->data(WorkspaceModel::CountRole).toInt(), 1);
     QVERIFY(await(m_workspace->engine().removeChannel(lab)).ok());
     QTRY_VERIFY(!model.findChannel(lab));
-    QTRY_COMPARE(model.findGroup(QStringLiteral("g"))->data(WorkspaceModel::CountRole).toInt(), 0);
+    QTRY_COMPARE(model.findGroup(u"g"_s)->data(WorkspaceModel::CountRole).toInt(), 0);
     QCOMPARE(reset.count(), 0);
 }
 
 void tst_WorkspacePane::aNewGroupIsNamedWhereItStands()
 {
     m_pane->newGroupAction()->trigger();
-    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(QStringLiteral("groupName")));
-    auto *editor = m_pane->findChild<QLineEdit *>(QStringLiteral("groupName"));
+    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
+    auto *editor = m_pane->findChild<QLineEdit *>(u"groupName"_s);
     editor->selectAll();
-    QTest::keyClicks(editor, QStringLiteral("Admissions"));
+    QTest::keyClicks(editor, u"Admissions"_s);
     QTest::keyClick(editor, Qt::Key_Return);
     QTRY_COMPARE(m_workspace->engine().channelGroups().size(), size_t(1));
-    QTRY_COMPARE(m_workspace->engine().channelGroups()[0].name, QStringLiteral("Admissions"));
+    QTRY_COMPARE(m_workspace->engine().channelGroups()[0].name, u"Admissions"_s);
     // And by F2.
-    m_pane->view()->setCurrentIndex(row(QStringLiteral("Admissions")));
+    m_pane->view()->setCurrentIndex(row(u"Admissions"_s));
     m_pane->view()->setFocus();
     QTest::keyClick(m_pane->view(), Qt::Key_F2);
-    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(QStringLiteral("groupName")));
-    editor = m_pane->findChild<QLineEdit *>(QStringLiteral("groupName"));
+    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
+    editor = m_pane->findChild<QLineEdit *>(u"groupName"_s);
     editor->selectAll();
-    QTest::keyClicks(editor, QStringLiteral("Wards"));
+    QTest::keyClicks(editor, u"Wards"_s);
     QTest::keyClick(editor, Qt::Key_Return);
-    QTRY_COMPARE(m_workspace->engine().channelGroups()[0].name, QStringLiteral("Wards"));
+    QTRY_COMPARE(m_workspace->engine().channelGroups()[0].name, u"Wards"_s);
 }
 
 // The editor stands where the name does, and nothing of the old name is seen through it.
 void tst_WorkspacePane::aNewNameStandsInPlaceOfTheOld()
 {
-    m_channels->saveGroups({{QStringLiteral("g"), QStringLiteral("Admissions and more"), {}, 1, {}}});
-    QTRY_VERIFY(row(QStringLiteral("Admissions and more")).isValid());
-    m_pane->view()->setCurrentIndex(row(QStringLiteral("Admissions and more")));
+    m_channels->saveGroups({{u"g"_s, u"Admissions and more"_s, {}, 1, {}}});
+    QTRY_VERIFY(row(u"Admissions and more"_s).isValid());
+    m_pane->view()->setCurrentIndex(row(u"Admissions and more"_s));
     m_pane->view()->setFocus();
     QTest::keyClick(m_pane->view(), Qt::Key_F2);
-    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(QStringLiteral("groupName")));
-    auto *editor = m_pane->findChild<QLineEdit *>(QStringLiteral("groupName"));
+    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
+    auto *editor = m_pane->findChild<QLineEdit *>(u"groupName"_s);
     const QRect row = m_pane->view()->visualRect(m_pane->view()->currentIndex());
-    keepScreen(*m_pane, QStringLiteral("rename"));
+    keepScreen(*m_pane, u"rename"_s);
     QVERIFY(editor->x() >= row.x() + 20); // the icon stays in sight
     QVERIFY(row.contains(editor->geometry()));
     QVERIFY(editor->width() > row.width() / 2);
@@ -199,12 +203,12 @@ void tst_WorkspacePane::withoutTagsTheDialogSaysSo()
 {
     TagsDialog dialog({});
     dialog.show();
-    const auto *empty = dialog.findChild<QLabel *>(QStringLiteral("tagsEmpty"));
-    auto *remove = dialog.findChild<LinkButton *>(QStringLiteral("tagsDelete"));
+    const auto *empty = dialog.findChild<QLabel *>(u"tagsEmpty"_s);
+    auto *remove = dialog.findChild<LinkButton *>(u"tagsDelete"_s);
     QVERIFY(empty->isVisible());
     QVERIFY(!remove->isEnabled());
-    keepScreen(dialog, QStringLiteral("tags-empty"));
-    QTest::mouseClick(dialog.findChild<LinkButton *>(QStringLiteral("tagsNew")), Qt::LeftButton);
+    keepScreen(dialog, u"tags-empty"_s);
+    QTest::mouseClick(dialog.findChild<LinkButton *>(u"tagsNew"_s), Qt::LeftButton);
     QVERIFY(!empty->isVisible());
     QTest::mouseClick(remove, Qt::LeftButton);
     QVERIFY(empty->isVisible());
@@ -213,25 +217,28 @@ void tst_WorkspacePane::withoutTagsTheDialogSaysSo()
 
 void tst_WorkspacePane::closedWhileAGroupIsNamed()
 {
-    m_channels->saveGroups({{QStringLiteral("g"), QStringLiteral("Admissions"), {}, 1, {}}});
-    QTRY_VERIFY(row(QStringLiteral("Admissions")).isValid());
-    m_pane->view()->setCurrentIndex(row(QStringLiteral("Admissions")));
+    m_channels->saveGroups({{u"g"_s, u"Admissions"_s, {}, 1, {}}});
+    QTRY_VERIFY(row(u"Admissions"_s).isValid());
+    m_pane->view()->setCurrentIndex(row(u"Admissions"_s));
     m_pane->view()->setFocus();
     QTest::keyClick(m_pane->view(), Qt::Key_F2);
-    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(QStringLiteral("groupName")));
-    QTest::keyClicks(m_pane->findChild<QLineEdit *>(QStringLiteral("groupName")), QStringLiteral("x"));
+    QTRY_VERIFY(m_pane->findChild<QLineEdit *>(u"groupName"_s));
+    QTest::keyClicks(m_pane->findChild<QLineEdit *>(u"groupName"_s), u"x"_s);
     m_pane.reset();
-    QCOMPARE(m_channels->groups().front().name, QStringLiteral("Admissions"));
+    QCOMPARE(m_channels->groups().front().name, u"Admissions"_s);
 }
 
 // Saved one after the other: the answer to the first comes when the second was shown already.
 void tst_WorkspacePane::namesDoNotGoBackWhileTheyAreSaved()
 {
-    const auto groupNamed = [](const QString &name) { return ChannelGroup{QStringLiteral("g"), name, {}, 1, {}}; };
-    m_channels->saveGroups({groupNamed(QStringLiteral("0"))});
+    const auto groupNamed = [](const QString &name) {
+        return ChannelGroup{u"g"_s, name, {}, 1, {}};
+    };
+    m_channels->saveGroups({groupNamed(u"0"_s)});
     QStringList shown;
     QObject context; // as long as the list
-    connect(m_channels.get(), &ChannelList::groupsOrTagsChanged, &context, [this, &shown] { shown << m_channels->groups().front().name; });
+    connect(m_channels.get(), &ChannelList::groupsOrTagsChanged, &context,
+            [this, &shown] { shown << m_channels->groups().front().name; });
     QStringList wanted;
     for (int number = 1; number <= 20; ++number) {
         wanted << QString::number(number);
@@ -250,50 +257,53 @@ void tst_WorkspacePane::namesDoNotGoBackWhileTheyAreSaved()
 void tst_WorkspacePane::aNameTwiceIsRefused()
 {
     QSignalSpy failed(m_channels.get(), &ChannelList::failed);
-    m_channels->saveGroups({{QStringLiteral("a"), QStringLiteral("A"), {}, 1, {}}, {QStringLiteral("b"), QStringLiteral("B"), {}, 1, {}}});
+    m_channels->saveGroups({{u"a"_s, u"A"_s, {}, 1, {}}, {u"b"_s, u"B"_s, {}, 1, {}}});
     QTRY_COMPARE(m_workspace->engine().channelGroups().size(), size_t(2));
-    m_pane->view()->model()->setData(row(QStringLiteral("B")), QStringLiteral("A"));
+    m_pane->view()->model()->setData(row(u"B"_s), u"A"_s);
     QTRY_COMPARE(failed.count(), 1);
-    QVERIFY(row(QStringLiteral("B")).isValid()); // it has its name again
+    QVERIFY(row(u"B"_s).isValid()); // it has its name again
 }
 
 void tst_WorkspacePane::channelsAreDraggedToGroups()
 {
-    const ChannelId one = import(QStringLiteral("One"));
-    const ChannelId two = import(QStringLiteral("Two"));
-    m_channels->saveGroups({{QStringLiteral("g"), QStringLiteral("Group"), {}, 1, {}}});
-    drop({one}, m_pane->view()->visualRect(row(QStringLiteral("Group"))).center());
-    QCOMPARE(parentOf(QStringLiteral("One")), QStringLiteral("Group"));
-    QVERIFY(m_pane->view()->isExpanded(row(QStringLiteral("Group"))));
-    drop({two}, m_pane->view()->visualRect(row(QStringLiteral("One"))).center()); // onto a channel: to its group
-    QCOMPARE(parentOf(QStringLiteral("Two")), QStringLiteral("Group"));
-    QTRY_VERIFY(m_workspace->engine().channelGroups().size() == 1 && m_workspace->engine().channelGroups()[0].channels.size() == 2);
+    const ChannelId one = import(u"One"_s);
+    const ChannelId two = import(u"Two"_s);
+    m_channels->saveGroups({{u"g"_s, u"Group"_s, {}, 1, {}}});
+    drop({one}, m_pane->view()->visualRect(row(u"Group"_s)).center());
+    QCOMPARE(parentOf(u"One"_s), u"Group"_s);
+    QVERIFY(m_pane->view()->isExpanded(row(u"Group"_s)));
+    drop({two}, m_pane->view()->visualRect(row(u"One"_s)).center()); // onto a channel:
+                                                                     // to its group
+    QCOMPARE(parentOf(u"Two"_s), u"Group"_s);
+    QTRY_VERIFY(m_workspace->engine().channelGroups().size() == 1
+                && m_workspace->engine().channelGroups()[0].channels.size() == 2);
     drop({one}, {20, m_pane->view()->viewport()->height() - 5}); // below all: out of its group
-    QVERIFY(parentOf(QStringLiteral("One")).isEmpty());
+    QVERIFY(parentOf(u"One"_s).isEmpty());
     QTRY_COMPARE(m_workspace->engine().channelGroups()[0].channels, std::vector<ChannelId>{two});
 }
 
 void tst_WorkspacePane::menuMovesAndTags()
 {
-    const ChannelId one = import(QStringLiteral("One"));
-    m_channels->saveGroups({{QStringLiteral("g"), QStringLiteral("Group"), {}, 1, {}}});
-    QTest::mouseClick(m_pane->view()->viewport(), Qt::LeftButton, {}, m_pane->view()->visualRect(row(QStringLiteral("One"))).center());
+    const ChannelId one = import(u"One"_s);
+    m_channels->saveGroups({{u"g"_s, u"Group"_s, {}, 1, {}}});
+    QTest::mouseClick(m_pane->view()->viewport(), Qt::LeftButton, {},
+                      m_pane->view()->visualRect(row(u"One"_s)).center());
     QMenu menu;
-    m_pane->fillMenu(&menu, row(QStringLiteral("One")));
+    m_pane->fillMenu(&menu, row(u"One"_s));
     for (int command = 0; command < ChannelCommands::commandCount; ++command)
         QVERIFY(menu.actions().contains(m_commands->action(ChannelCommands::Command(command))));
-    menuAction(&menu, QStringLiteral("Group"))->trigger();
-    QCOMPARE(parentOf(QStringLiteral("One")), QStringLiteral("Group"));
-    menuAction(&menu, QStringLiteral("New tag…"))->trigger();
-    QTRY_VERIFY(m_pane->findChild<QInputDialog *>(QStringLiteral("newTag")));
-    auto *dialog = m_pane->findChild<QInputDialog *>(QStringLiteral("newTag"));
-    dialog->setTextValue(QStringLiteral("Urgent"));
+    menuAction(&menu, u"Group"_s)->trigger();
+    QCOMPARE(parentOf(u"One"_s), u"Group"_s);
+    menuAction(&menu, u"New tag…"_s)->trigger();
+    QTRY_VERIFY(m_pane->findChild<QInputDialog *>(u"newTag"_s));
+    auto *dialog = m_pane->findChild<QInputDialog *>(u"newTag"_s);
+    dialog->setTextValue(u"Urgent"_s);
     dialog->accept();
     QTRY_COMPARE(m_workspace->engine().channelTags().size(), size_t(1));
     QVERIFY(m_workspace->engine().channelTags()[0].channels.contains(one));
     QMenu again;
-    m_pane->fillMenu(&again, row(QStringLiteral("One")));
-    QAction *tag = menuAction(&again, QStringLiteral("Urgent"));
+    m_pane->fillMenu(&again, row(u"One"_s));
+    QAction *tag = menuAction(&again, u"Urgent"_s);
     QVERIFY(tag->isChecked());
     tag->trigger();
     QTRY_VERIFY(m_workspace->engine().channelTags()[0].channels.empty());
@@ -302,37 +312,41 @@ void tst_WorkspacePane::menuMovesAndTags()
 // The dialog had put all back to what they were when it was opened.
 void tst_WorkspacePane::tagsChangedMeanwhileStay()
 {
-    const ChannelId one = import(QStringLiteral("One"));
-    const auto tag = [](const char *id, const char *name, const TagColor &colour, std::set<ChannelId> channels = {}) {
+    const ChannelId one = import(u"One"_s);
+    const auto tag = [](const char *id, const char *name, const TagColor &colour,
+                        std::set<ChannelId> channels = {}) {
         return ChannelTag{QLatin1String(id), QLatin1String(name), colour, std::move(channels)};
     };
-    m_channels->saveTags({tag("t1", "Alpha", {1, 1, 1}), tag("t2", "Beta", {2, 2, 2}), tag("t3", "Gamma", {3, 3, 3}), tag("t4", "Zeta", {4, 4, 4})});
+    m_channels->saveTags({tag("t1", "Alpha", {1, 1, 1}), tag("t2", "Beta", {2, 2, 2}),
+                          tag("t3", "Gamma", {3, 3, 3}), tag("t4", "Zeta", {4, 4, 4})});
     m_pane->editTagsAction()->trigger();
     auto *dialog = m_pane->findChild<TagsDialog *>();
-    auto *list = dialog->findChild<QListWidget *>(QStringLiteral("tagsList"));
-    auto *name = dialog->findChild<QLineEdit *>(QStringLiteral("tagName"));
-    auto *save = dialog->findChild<QPushButton *>(QStringLiteral("tagsSave"));
-    QTest::mouseClick(dialog->findChild<LinkButton *>(QStringLiteral("tagsNew")), Qt::LeftButton);
+    auto *list = dialog->findChild<QListWidget *>(u"tagsList"_s);
+    auto *name = dialog->findChild<QLineEdit *>(u"tagName"_s);
+    auto *save = dialog->findChild<QPushButton *>(u"tagsSave"_s);
+    QTest::mouseClick(dialog->findChild<LinkButton *>(u"tagsNew"_s), Qt::LeftButton);
     list->setCurrentRow(3);
-    QTest::mouseClick(dialog->findChild<LinkButton *>(QStringLiteral("tagsDelete")), Qt::LeftButton);
+    QTest::mouseClick(dialog->findChild<LinkButton *>(u"tagsDelete"_s), Qt::LeftButton);
     list->setCurrentRow(1);
     name->setFocus();
     name->selectAll();
-    QTest::keyClicks(name, QStringLiteral("Mine"));
-    // Meanwhile: a channel has Beta, Alpha has another name and colour, Gamma is gone, and there is one more.
-    m_channels->saveTags({tag("t1", "Other", {9, 9, 9}), tag("t2", "Beta", {8, 8, 8}, {one}), tag("t4", "Zeta", {4, 4, 4}), tag("t5", "Mine", {5, 5, 5})});
+    QTest::keyClicks(name, u"Mine"_s);
+    // Meanwhile: a channel has Beta, Alpha has another name and colour, Gamma is gone, and there is
+    // one more.
+    m_channels->saveTags({tag("t1", "Other", {9, 9, 9}), tag("t2", "Beta", {8, 8, 8}, {one}),
+                          tag("t4", "Zeta", {4, 4, 4}), tag("t5", "Mine", {5, 5, 5})});
     QCOMPARE(list->count(), 4);
-    QCOMPARE(list->currentItem()->text(), QStringLiteral("Mine"));
-    QCOMPARE(name->text(), QStringLiteral("Mine"));
+    QCOMPARE(list->currentItem()->text(), u"Mine"_s);
+    QCOMPARE(name->text(), u"Mine"_s);
     QVERIFY2(!save->isEnabled(), "its name is another's now");
-    QVERIFY(dialog->findChild<ErrorLine *>(QStringLiteral("tagProblem"))->isVisible());
+    QVERIFY(dialog->findChild<ErrorLine *>(u"tagProblem"_s)->isVisible());
     name->selectAll();
-    QTest::keyClicks(name, QStringLiteral("Ours"));
+    QTest::keyClicks(name, u"Ours"_s);
     QTest::mouseClick(save, Qt::LeftButton);
     const std::vector<ChannelTag> &tags = m_channels->tags();
     QCOMPARE(tags.size(), size_t(4));
     QCOMPARE(tags[0], tag("t5", "Mine", {5, 5, 5}));
-    QCOMPARE(tags[1].name, QStringLiteral("New tag"));
+    QCOMPARE(tags[1].name, u"New tag"_s);
     QCOMPARE(tags[2], tag("t1", "Other", {9, 9, 9}));
     QCOMPARE(tags[3], tag("t2", "Ours", {8, 8, 8}, {one}));
 }
@@ -340,59 +354,67 @@ void tst_WorkspacePane::tagsChangedMeanwhileStay()
 // Issue 5: the reference's colours.
 void tst_WorkspacePane::tagsHaveNamesAndColours()
 {
-    const ChannelId one = import(QStringLiteral("One"));
-    m_channels->saveTags({{QStringLiteral("t1"), QStringLiteral("Live"), {46, 125, 180}, {one}}, {QStringLiteral("t2"), QStringLiteral("Test"), {1, 2, 3}, {}}});
+    const ChannelId one = import(u"One"_s);
+    m_channels->saveTags(
+        {{u"t1"_s, u"Live"_s, {46, 125, 180}, {one}}, {u"t2"_s, u"Test"_s, {1, 2, 3}, {}}});
     m_pane->editTagsAction()->trigger();
     auto *dialog = m_pane->findChild<TagsDialog *>();
     QVERIFY(dialog && dialog->isVisible());
-    auto *list = dialog->findChild<QListWidget *>(QStringLiteral("tagsList"));
+    auto *list = dialog->findChild<QListWidget *>(u"tagsList"_s);
     QCOMPARE(list->count(), 2);
-    QCOMPARE(list->currentItem()->text(), QStringLiteral("Live"));
-    QVERIFY(dialog->findChild<QAbstractButton *>(QStringLiteral("tagColour0"))->isChecked());
-    auto *red = dialog->findChild<QAbstractButton *>(QStringLiteral("tagColour7"));
-    QCOMPARE(red->accessibleName(), QStringLiteral("Red"));
+    QCOMPARE(list->currentItem()->text(), u"Live"_s);
+    QVERIFY(dialog->findChild<QAbstractButton *>(u"tagColour0"_s)->isChecked());
+    auto *red = dialog->findChild<QAbstractButton *>(u"tagColour7"_s);
+    QCOMPARE(red->accessibleName(), u"Red"_s);
     QTest::mouseClick(red, Qt::LeftButton);
     QVERIFY(red->isChecked());
     // A name twice is told, and not saved.
-    auto *name = dialog->findChild<QLineEdit *>(QStringLiteral("tagName"));
-    auto *save = dialog->findChild<QPushButton *>(QStringLiteral("tagsSave"));
+    auto *name = dialog->findChild<QLineEdit *>(u"tagName"_s);
+    auto *save = dialog->findChild<QPushButton *>(u"tagsSave"_s);
     name->setFocus();
     name->selectAll();
-    QTest::keyClicks(name, QStringLiteral("test"));
+    QTest::keyClicks(name, u"test"_s);
     QVERIFY(!save->isEnabled());
-    QVERIFY(dialog->findChild<ErrorLine *>(QStringLiteral("tagProblem"))->isVisible());
+    QVERIFY(dialog->findChild<ErrorLine *>(u"tagProblem"_s)->isVisible());
     name->selectAll();
-    QTest::keyClicks(name, QStringLiteral("Production"));
+    QTest::keyClicks(name, u"Production"_s);
     QVERIFY(save->isEnabled());
-    QTest::mouseClick(dialog->findChild<LinkButton *>(QStringLiteral("tagsNew")), Qt::LeftButton);
+    QTest::mouseClick(dialog->findChild<LinkButton *>(u"tagsNew"_s), Qt::LeftButton);
     QCOMPARE(list->count(), 3);
-    QTest::keyClicks(name, QStringLiteral("Lab")); // its name waits, selected
-    test::keepScreen(*dialog, QStringLiteral("tags-dialog"));
+    QTest::keyClicks(name, u"Lab"_s); // its name waits, selected
+    ui::test::keepScreen(*dialog, u"tags-dialog"_s);
     list->setCurrentRow(1);
-    QTest::mouseClick(dialog->findChild<LinkButton *>(QStringLiteral("tagsDelete")), Qt::LeftButton);
+    QTest::mouseClick(dialog->findChild<LinkButton *>(u"tagsDelete"_s), Qt::LeftButton);
     QTest::mouseClick(save, Qt::LeftButton);
     const auto isThere = [](const std::vector<ChannelTag> &all) {
-        return std::any_of(all.begin(), all.end(), [](const ChannelTag &tag) { return tag.name == QLatin1String("Production"); });
+        return std::any_of(all.begin(), all.end(), [](const ChannelTag &tag) {
+            return tag.name == QLatin1String("Production");
+        });
     };
-    QTRY_VERIFY_WITH_TIMEOUT(isThere(m_workspace->engine().channelTags()) && isThere(m_channels->tags()), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        isThere(m_workspace->engine().channelTags()) && isThere(m_channels->tags()), 30000);
     const std::vector<ChannelTag> tags = m_channels->tags();
-    const auto live = std::find_if(tags.begin(), tags.end(), [](const ChannelTag &tag) { return tag.id == QLatin1String("t1"); });
+    const auto live = std::find_if(tags.begin(), tags.end(), [](const ChannelTag &tag) {
+        return tag.id == QLatin1String("t1");
+    });
     QVERIFY(live != tags.end());
-    QCOMPARE(live->name, QStringLiteral("Production"));
+    QCOMPARE(live->name, u"Production"_s);
     QCOMPARE(live->colour, (TagColor{190, 60, 50}));
     QCOMPARE(live->channels, std::set<ChannelId>{one});
-    QVERIFY(std::any_of(tags.begin(), tags.end(), [](const ChannelTag &tag) { return tag.name == QLatin1String("Lab"); }));
+    QVERIFY(std::any_of(tags.begin(), tags.end(),
+                        [](const ChannelTag &tag) { return tag.name == QLatin1String("Lab"); }));
 
     // Seen in the tree, beside the name.
-    const QImage image = m_pane->view()->viewport()->grab(m_pane->view()->visualRect(row(QStringLiteral("One")))).toImage();
+    const QImage image =
+        m_pane->view()->viewport()->grab(m_pane->view()->visualRect(row(u"One"_s))).toImage();
     int marked = 0;
     for (int y = 0; y < image.height(); ++y) {
         for (int x = 0; x < image.width(); ++x)
             marked += image.pixelColor(x, y) == QColor(190, 60, 50) ? 1 : 0;
     }
     QVERIFY2(marked > 10, qPrintable(QString::number(marked)));
-    QVERIFY(row(QStringLiteral("One")).data(Qt::ToolTipRole).toString().contains(QStringLiteral("Production")));
-    test::keepScreen(*m_pane, QStringLiteral("tree-tags"));
+    QVERIFY(row(u"One"_s).data(Qt::ToolTipRole).toString().contains(u"Production"_s));
+    ui::test::keepScreen(*m_pane, u"tree-tags"_s);
     // And kept in a backup.
     const auto backup = await(m_workspace->engine().exportWorkspace());
     QVERIFY(backup.ok() && backup->contains("<red>190</red>"));
@@ -400,65 +422,67 @@ void tst_WorkspacePane::tagsHaveNamesAndColours()
 
 void tst_WorkspacePane::aGroupIsDeletedWithoutItsChannels()
 {
-    const ChannelId one = import(QStringLiteral("One"));
-    m_channels->saveGroups({{QStringLiteral("g"), QStringLiteral("Group"), {}, 1, {one}}});
+    const ChannelId one = import(u"One"_s);
+    m_channels->saveGroups({{u"g"_s, u"Group"_s, {}, 1, {one}}});
     QMenu menu;
-    m_pane->fillMenu(&menu, row(QStringLiteral("Group")));
+    m_pane->fillMenu(&menu, row(u"Group"_s));
     QSignalSpy exports(m_pane.get(), &WorkspacePane::groupExportRequested);
-    menuAction(&menu, QStringLiteral("Export group…"))->trigger();
-    QCOMPARE(exports.first().first().toString(), QStringLiteral("g"));
-    menuAction(&menu, QStringLiteral("Delete group, keep its channels"))->trigger();
-    QVERIFY(!row(QStringLiteral("Group")).isValid());
-    QVERIFY(row(QStringLiteral("One")).isValid());
+    menuAction(&menu, u"Export group…"_s)->trigger();
+    QCOMPARE(exports.first().first().toString(), u"g"_s);
+    menuAction(&menu, u"Delete group, keep its channels"_s)->trigger();
+    QVERIFY(!row(u"Group"_s).isValid());
+    QVERIFY(row(u"One"_s).isValid());
     QTRY_VERIFY(m_workspace->engine().channelGroups().empty());
 }
 
 void tst_WorkspacePane::filterFindsNamesTagsAndGroups()
 {
-    const ChannelId one = import(QStringLiteral("One"));
-    import(QStringLiteral("Two"));
-    m_channels->saveGroups({{QStringLiteral("g"), QStringLiteral("Group"), {}, 1, {one}}});
-    m_channels->saveTags({{QStringLiteral("t"), QStringLiteral("Urgent"), {1, 2, 3, 255}, {one}}});
-    auto *filter = m_pane->findChild<FilterEdit *>(QStringLiteral("workspaceFilter"));
-    QTest::keyClicks(filter, QStringLiteral("urg"));
-    QVERIFY(row(QStringLiteral("One")).isValid());
-    QVERIFY(!row(QStringLiteral("Two")).isValid());
-    filter->setText(QStringLiteral("group"));
-    QVERIFY(row(QStringLiteral("One")).isValid());
-    QVERIFY(!row(QStringLiteral("Two")).isValid());
-    filter->setText(QStringLiteral("two"));
-    QVERIFY(!row(QStringLiteral("Group")).isValid());
-    QVERIFY(row(QStringLiteral("Two")).isValid());
+    const ChannelId one = import(u"One"_s);
+    import(u"Two"_s);
+    m_channels->saveGroups({{u"g"_s, u"Group"_s, {}, 1, {one}}});
+    m_channels->saveTags({{u"t"_s, u"Urgent"_s, {1, 2, 3, 255}, {one}}});
+    auto *filter = m_pane->findChild<FilterEdit *>(u"workspaceFilter"_s);
+    QTest::keyClicks(filter, u"urg"_s);
+    QVERIFY(row(u"One"_s).isValid());
+    QVERIFY(!row(u"Two"_s).isValid());
+    filter->setText(u"group"_s);
+    QVERIFY(row(u"One"_s).isValid());
+    QVERIFY(!row(u"Two"_s).isValid());
+    filter->setText(u"two"_s);
+    QVERIFY(!row(u"Group"_s).isValid());
+    QVERIFY(row(u"Two"_s).isValid());
 }
 
 void tst_WorkspacePane::pagesAreOpened()
 {
     QSignalSpy asked(m_pane.get(), &WorkspacePane::navigationRequested);
-    const QModelIndex map = row(QStringLiteral("Configuration map"));
+    const QModelIndex map = row(u"Configuration map"_s);
     QVERIFY(map.isValid());
     const QPoint centre = m_pane->view()->visualRect(map).center();
     QTest::mouseClick(m_pane->view()->viewport(), Qt::LeftButton, {}, centre);
     QCOMPARE(asked.count(), 1); // one click
-    QCOMPARE(asked.first().first().value<NavigationTarget>().page, QStringLiteral("configurationMap"));
-    import(QStringLiteral("A channel"));
+    QCOMPARE(asked.first().first().value<NavigationTarget>().page, u"configurationMap"_s);
+    import(u"A channel"_s);
     const QModelIndex first = m_pane->view()->model()->index(0, 0);
-    QCOMPARE(first.data().toString(), QStringLiteral("Dashboard"));
-    QTest::mouseClick(m_pane->view()->viewport(), Qt::LeftButton, {}, m_pane->view()->visualRect(first).center());
-    QCOMPARE(asked.last().first().value<NavigationTarget>().page, QStringLiteral("dashboard"));
-    m_pane->view()->setCurrentIndex(row(QStringLiteral("Settings")));
+    QCOMPARE(first.data().toString(), u"Dashboard"_s);
+    QTest::mouseClick(m_pane->view()->viewport(), Qt::LeftButton, {},
+                      m_pane->view()->visualRect(first).center());
+    QCOMPARE(asked.last().first().value<NavigationTarget>().page, u"dashboard"_s);
+    m_pane->view()->setCurrentIndex(row(u"Settings"_s));
     QTest::keyClick(m_pane->view(), Qt::Key_Return);
-    QCOMPARE(asked.last().first().value<NavigationTarget>().page, QStringLiteral("settings"));
+    QCOMPARE(asked.last().first().value<NavigationTarget>().page, u"settings"_s);
 }
 
 void tst_WorkspacePane::aGroupStandsForItsChannels()
 {
-    const ChannelId one = import(QStringLiteral("One"));
-    const ChannelId two = import(QStringLiteral("Two"));
-    m_channels->saveGroups({{QStringLiteral("g"), QStringLiteral("Group"), {}, 1, {one, two}}});
-    QTest::mouseClick(m_pane->view()->viewport(), Qt::LeftButton, {}, m_pane->view()->visualRect(row(QStringLiteral("Group"))).center());
+    const ChannelId one = import(u"One"_s);
+    const ChannelId two = import(u"Two"_s);
+    m_channels->saveGroups({{u"g"_s, u"Group"_s, {}, 1, {one, two}}});
+    QTest::mouseClick(m_pane->view()->viewport(), Qt::LeftButton, {},
+                      m_pane->view()->visualRect(row(u"Group"_s)).center());
     QCOMPARE(m_commands->selection().size(), size_t(2));
     QSignalSpy opened(m_pane.get(), &WorkspacePane::channelOpened);
-    m_pane->view()->setCurrentIndex(row(QStringLiteral("Two")));
+    m_pane->view()->setCurrentIndex(row(u"Two"_s));
     QTest::keyClick(m_pane->view(), Qt::Key_Return);
     QCOMPARE(opened.first().first().toString(), two);
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A workspace of its own for one window test: a real engine on a temporary folder, and settings that touch nobody's.
+// A workspace of its own for one window test: a real engine on a temporary folder, and settings
+// that touch nobody's.
 
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
 
@@ -29,8 +31,9 @@ public:
     // Another process on the same folder has them too.
     static void useSettings(const QString &folder)
     {
-        QCoreApplication::setOrganizationName(QStringLiteral("millrace-test"));
-        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, QDir(folder).filePath(QStringLiteral("settings")));
+        QCoreApplication::setOrganizationName(u"millrace-test"_s);
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope,
+                           QDir(folder).filePath(u"settings"_s));
     }
 
     void close() { m_engine.reset(); }
@@ -38,7 +41,7 @@ public:
     {
         close();
         EngineOptions options;
-        options.dataDir = m_dir.filePath(QStringLiteral("data"));
+        options.dataDir = m_dir.filePath(u"data"_s);
         auto opened = Engine::open(options);
         Q_ASSERT_X(opened.ok(), "workspace", opened.ok() ? "" : qPrintable(opened.error().message));
         m_engine = std::move(*opened);
@@ -48,7 +51,8 @@ public:
     QString file(const QString &name, const QByteArray &content)
     {
         QFile file(m_dir.filePath(name));
-        const bool written = file.open(QIODevice::WriteOnly) && file.write(content) == content.size();
+        const bool written = file.open(QIODevice::WriteOnly)
+            && file.write(content) == content.size();
         Q_ASSERT(written);
         Q_UNUSED(written)
         return file.fileName();
@@ -72,7 +76,7 @@ Result<T> await(QFuture<Result<T>> future)
 {
     [&] { QTRY_VERIFY_WITH_TIMEOUT(future.isFinished(), 30000); }();
     if (!future.isFinished())
-        return Error{ErrorCode::Timeout, QStringLiteral("no answer")};
+        return Error{ErrorCode::Timeout, u"no answer"_s};
     return future.result();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/attachment_settings.h"
 
+#include "engine/base/literals.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/property_field.h"
@@ -20,8 +21,8 @@ namespace {
 const QByteArray typeKey = "identity.mimetype";
 const QByteArray patternsKey = "regex.patterns";
 const QByteArray scriptKey = "javascript.script";
-const QString patternName = QStringLiteral("regex.pattern");
-const QString patternTypeName = QStringLiteral("regex.mimetype");
+const QString patternName = u"regex.pattern"_s;
+const QString patternTypeName = u"regex.mimetype"_s;
 
 struct HandlerType
 {
@@ -32,27 +33,44 @@ struct HandlerType
 
 std::vector<HandlerType> handlerTypes()
 {
-    const QString package = QStringLiteral("com.mirth.connect.server.attachments.");
-    return {{QStringLiteral("None"), AttachmentSettings::tr("None"), {}},
-            {QStringLiteral("Entire Message"), AttachmentSettings::tr("Entire message"), package + QStringLiteral("identity.IdentityAttachmentHandlerProvider")},
-            {QStringLiteral("Regex"), AttachmentSettings::tr("Regex"), package + QStringLiteral("regex.RegexAttachmentHandlerProvider")},
-            {QStringLiteral("DICOM"), AttachmentSettings::tr("DICOM"), package + QStringLiteral("dicom.DICOMAttachmentHandlerProvider")},
-            {QStringLiteral("JavaScript"), AttachmentSettings::tr("JavaScript"), package + QStringLiteral("javascript.JavaScriptAttachmentHandlerProvider")}};
+    const QString package = u"com.mirth.connect.server.attachments."_s;
+    return {{u"None"_s, AttachmentSettings::tr("None"), {}},
+            {u"Entire Message"_s, AttachmentSettings::tr("Entire message"),
+             package + u"identity.IdentityAttachmentHandlerProvider"_s},
+            {u"Regex"_s, AttachmentSettings::tr("Regex"),
+             package + u"regex.RegexAttachmentHandlerProvider"_s},
+            {u"DICOM"_s, AttachmentSettings::tr("DICOM"),
+             package + u"dicom.DICOMAttachmentHandlerProvider"_s},
+            {u"JavaScript"_s, AttachmentSettings::tr("JavaScript"),
+             package + u"javascript.JavaScriptAttachmentHandlerProvider"_s}};
 }
 
 std::vector<PropertySpec> specsOf(const QString &type)
 {
     if (type == QLatin1String("Entire Message")) {
-        return {{.key = typeKey, .defaultValue = "text/plain", .label = AttachmentSettings::tr("MIME type"),
-                 .help = AttachmentSettings::tr("The type of the attachment, such as application/pdf."), .use = PropertyUse::Template}};
+        return {
+            {.key = typeKey,
+             .defaultValue = "text/plain",
+             .label = AttachmentSettings::tr("MIME type"),
+             .help = AttachmentSettings::tr("The type of the attachment, such as application/pdf."),
+             .use = PropertyUse::Template}};
     }
     if (type == QLatin1String("Regex")) {
-        return {{.key = patternsKey, .kind = PropertyKind::NameValues, .defaultValue = {}, .label = AttachmentSettings::tr("Patterns (the first group is extracted)"),
-                 .help = AttachmentSettings::tr("A regular expression and the MIME type of the content captured by its first group.")}};
+        return {{.key = patternsKey,
+                 .kind = PropertyKind::NameValues,
+                 .defaultValue = {},
+                 .label = AttachmentSettings::tr("Patterns (the first group is extracted)"),
+                 .help = AttachmentSettings::tr("A regular expression and the MIME type of the "
+                                                "content captured by its first group.")}};
     }
     if (type == QLatin1String("JavaScript")) {
-        return {{.key = scriptKey, .kind = PropertyKind::Script, .defaultValue = {}, .label = AttachmentSettings::tr("Script"),
-                 .help = AttachmentSettings::tr("Calls addAttachment() for each attachment and returns the remaining message.")}};
+        return {
+            {.key = scriptKey,
+             .kind = PropertyKind::Script,
+             .defaultValue = {},
+             .label = AttachmentSettings::tr("Script"),
+             .help = AttachmentSettings::tr(
+                 "Calls addAttachment() for each attachment and returns the remaining message.")}};
     }
     return {};
 }
@@ -73,11 +91,18 @@ PropertyTree treeOf(const AttachmentHandlerConfig &handler)
         else
             tree.children.push_back({it.key().toUtf8(), {}, it.value().toUtf8(), {}});
     }
-    std::sort(keys.begin(), keys.end(), [](const QString &a, const QString &b) { return numberOf(a, patternName) < numberOf(b, patternName); });
+    std::sort(keys.begin(), keys.end(), [](const QString &a, const QString &b) {
+        return numberOf(a, patternName) < numberOf(b, patternName);
+    });
     for (const QString &key : keys) {
-        const QString type = handler.properties.value(patternTypeName + key.mid(patternName.size()));
+        const QString type = handler.properties.value(patternTypeName
+                                                      + key.mid(patternName.size()));
         PropertyTree values{"list", {}, {}, {{"string", {}, type.toUtf8(), {}}}};
-        patterns.children.push_back({"entry", {}, {}, {{"string", {}, handler.properties.value(key).toUtf8(), {}}, std::move(values)}});
+        patterns.children.push_back(
+            {"entry",
+             {},
+             {},
+             {{"string", {}, handler.properties.value(key).toUtf8(), {}}, std::move(values)}});
     }
     tree.children.push_back(std::move(patterns));
     return tree;
@@ -90,13 +115,17 @@ QMap<QString, QString> entriesOf(const PropertyTree &tree, QMap<QString, QString
             entries.insert(QString::fromUtf8(child.name), QString::fromUtf8(child.text));
     }
     for (const QString &name : {patternName, patternTypeName})
-        entries.removeIf([&name](QMap<QString, QString>::iterator entry) { return entry.key().startsWith(name); });
+        entries.removeIf([&name](QMap<QString, QString>::iterator entry) {
+            return entry.key().startsWith(name);
+        });
     int number = 0;
     const PropertyTree *patterns = tree.child(patternsKey);
     for (const PropertyTree &entry : patterns ? patterns->children : std::vector<PropertyTree>()) {
         for (const PropertyTree &type : entry.child("list")->children) {
-            entries.insert(patternName + QString::number(number), QString::fromUtf8(entry.value("string")));
-            entries.insert(patternTypeName + QString::number(number++), QString::fromUtf8(type.text));
+            entries.insert(patternName + QString::number(number),
+                           QString::fromUtf8(entry.value("string")));
+            entries.insert(patternTypeName + QString::number(number++),
+                           QString::fromUtf8(type.text));
         }
     }
     return entries;
@@ -104,10 +133,12 @@ QMap<QString, QString> entriesOf(const PropertyTree &tree, QMap<QString, QString
 
 } // namespace
 
-AttachmentSettings::AttachmentSettings(ChannelDocument &document, const ChannelList &channels, QWidget *parent)
-    : QWidget(parent), m_document(document), m_channels(channels), m_type(new QComboBox(this)), m_layout(new QVBoxLayout(this))
+AttachmentSettings::AttachmentSettings(ChannelDocument &document, const ChannelList &channels,
+                                       QWidget *parent)
+    : QWidget(parent), m_document(document), m_channels(channels), m_type(new QComboBox(this)),
+      m_layout(new QVBoxLayout(this))
 {
-    m_type->setObjectName(QStringLiteral("attachmentHandler"));
+    m_type->setObjectName(u"attachmentHandler"_s);
     m_type->setAccessibleName(tr("Attachments"));
     m_type->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_layout->setContentsMargins(0, 0, 0, 0);
@@ -165,15 +196,19 @@ void AttachmentSettings::chooseType(int row)
 {
     const QString name = m_type->itemData(row).toString();
     const std::vector<HandlerType> types = handlerTypes();
-    const auto type = std::find_if(types.begin(), types.end(), [&](const HandlerType &each) { return each.name == name; });
+    const auto type = std::find_if(types.begin(), types.end(),
+                                   [&](const HandlerType &each) { return each.name == name; });
     if (type == types.end() || name == m_shownType)
         return;
     AttachmentHandlerConfig handler{type->name, type->className, {}};
     for (const PropertySpec &spec : specsOf(name)) {
         if (spec.kind != PropertyKind::NameValues)
-            handler.properties.insert(QString::fromUtf8(spec.key), QString::fromUtf8(spec.defaultValue));
+            handler.properties.insert(QString::fromUtf8(spec.key),
+                                      QString::fromUtf8(spec.defaultValue));
     }
-    [[maybe_unused]] const auto done = m_document.edit(tr("Change attachment handler"), [&handler](PropertyTree &document) { setAttachmentHandler(document, handler); });
+    [[maybe_unused]] const auto done = m_document.edit(
+        tr("Change attachment handler"),
+        [&handler](PropertyTree &document) { setAttachmentHandler(document, handler); });
     Q_ASSERT(done.ok());
 }
 
@@ -184,7 +219,9 @@ void AttachmentSettings::take(const PropertyField &field)
     field.write(tree);
     handler.properties = entriesOf(tree, handler.properties);
     [[maybe_unused]] const auto done = m_document.edit(
-        tr("Change attachments"), [&handler](PropertyTree &document) { setAttachmentHandler(document, handler); }, QStringLiteral("attachments"));
+        tr("Change attachments"),
+        [&handler](PropertyTree &document) { setAttachmentHandler(document, handler); },
+        u"attachments"_s);
     Q_ASSERT(done.ok());
 }
 

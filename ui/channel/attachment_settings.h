@@ -22,7 +22,8 @@ class AttachmentSettings : public QWidget
     Q_OBJECT
 
 public:
-    AttachmentSettings(ChannelDocument &document, const ChannelList &channels, QWidget *parent = nullptr);
+    AttachmentSettings(ChannelDocument &document, const ChannelList &channels,
+                       QWidget *parent = nullptr);
 
 private:
     void syncWithDocument();

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/channel_header.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
-#include "ui/widgets/revision_text.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
@@ -38,7 +39,8 @@ protected:
         QLabel::paintEvent(event);
         QPainter painter(this);
         const int side = scaled(14, this);
-        paintChannelStateGlyph(&painter, QRect(0, (height() - side) / 2 + 1, side, side), m_state, font(), Tokens::of(palette()));
+        paintChannelStateGlyph(&painter, QRect(0, (height() - side) / 2 + 1, side, side), m_state,
+                               font(), Tokens::of(palette()));
     }
 
 private:
@@ -72,35 +74,39 @@ protected:
     void paintEvent(QPaintEvent *) override
     {
         QPainter painter(this);
-        paintIcon(&painter, rect(), QStringLiteral("channel"), Tokens::of(palette())[Token::Text]);
+        paintIcon(&painter, rect(), u"channel"_s, Tokens::of(palette())[Token::Text]);
     }
 };
 
 } // namespace
 
 ChannelHeader::ChannelHeader(QWidget *parent)
-    : QWidget(parent), m_name(new QLabel(this)), m_state(new StateLabel(this)), m_tag(new TagLabel(this)), m_running(new ElidedLabel(this)),
-      m_send(new QPushButton(tr("Send message"), this)), m_messages(new QPushButton(tr("Messages"), this)),
-      m_save(new QPushButton(tr("Save"), this)), m_deploy(new QPushButton(tr("Save and deploy"), this))
+    : QWidget(parent), m_name(new QLabel(this)), m_state(new StateLabel(this)),
+      m_tag(new TagLabel(this)), m_running(new ElidedLabel(this)),
+      m_send(new QPushButton(tr("Send message"), this)),
+      m_messages(new QPushButton(tr("Messages"), this)), m_save(new QPushButton(tr("Save"), this)),
+      m_deploy(new QPushButton(tr("Save and deploy"), this))
 {
     setFixedHeight(scaled(headerHeight, this));
     auto *glyph = new ChannelIcon(this);
     glyph->setFixedSize(scaled(16, this), scaled(16, this));
-    m_name->setObjectName(QStringLiteral("channelName"));
+    m_name->setObjectName(u"channelName"_s);
     m_name->setFont(titleFont(font()));
     m_name->setTextFormat(Qt::PlainText);
-    m_state->setObjectName(QStringLiteral("channelState"));
-    m_tag->setObjectName(QStringLiteral("revisionTag"));
+    m_state->setObjectName(u"channelState"_s);
+    m_tag->setObjectName(u"revisionTag"_s);
     m_running->setForegroundRole(QPalette::PlaceholderText);
-    m_send->setIcon(icon(QStringLiteral("send")));
-    m_messages->setIcon(icon(QStringLiteral("search")));
-    m_deploy->setIcon(icon(QStringLiteral("deploy"), Token::OnAccent));
+    m_send->setIcon(icon(u"send"_s));
+    m_messages->setIcon(icon(u"search"_s));
+    m_deploy->setIcon(icon(u"deploy"_s, Token::OnAccent));
     m_deploy->setProperty("primary", true);
-    m_send->setObjectName(QStringLiteral("editorSend"));
-    m_messages->setObjectName(QStringLiteral("editorMessages"));
-    m_save->setObjectName(QStringLiteral("editorSave"));
-    m_save->setToolTip(withKey(tr("Save the channel"), QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
-    m_deploy->setObjectName(QStringLiteral("saveAndDeploy"));
+    m_send->setObjectName(u"editorSend"_s);
+    m_messages->setObjectName(u"editorMessages"_s);
+    m_save->setObjectName(u"editorSave"_s);
+    m_save->setToolTip(
+        withKey(tr("Save the channel"),
+                QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
+    m_deploy->setObjectName(u"saveAndDeploy"_s);
     for (QPushButton *button : {m_send, m_messages, m_save, m_deploy})
         button->setAccessibleName(button->text());
     auto *layout = new QHBoxLayout(this);
@@ -148,9 +154,11 @@ void ChannelHeader::show(const QString &name, const std::optional<ChannelSnapsho
     else if (snapshot->revision != snapshot->deployedRevision)
         m_running->setText(tr("revision %1 is running").arg(snapshot->deployedRevision));
     else
-        m_running->setText(tr("%1 changed since it was deployed", "names of code templates").arg(snapshot->changedCode.join(QStringLiteral(", "))));
+        m_running->setText(tr("%1 changed since it was deployed", "names of code templates")
+                               .arg(snapshot->changedCode.join(u", "_s)));
     m_send->setEnabled(state == ChannelState::Started || state == ChannelState::Paused);
-    m_send->setToolTip(m_send->isEnabled() ? tr("Send a message to the channel") : tr("The channel is not started"));
+    m_send->setToolTip(m_send->isEnabled() ? tr("Send a message to the channel")
+                                           : tr("The channel is not started"));
 }
 
 void ChannelHeader::setBlocked(const QString &reason)
@@ -168,7 +176,7 @@ void ChannelHeader::setBusy(const QString &what)
 void ChannelHeader::updateDeploy()
 {
     m_deploy->setEnabled(m_reason.isEmpty() && m_busy.isEmpty());
-    m_deploy->setIcon(icon(QStringLiteral("deploy"), m_deploy->isEnabled() ? Token::OnAccent : Token::Disabled));
+    m_deploy->setIcon(icon(u"deploy"_s, m_deploy->isEnabled() ? Token::OnAccent : Token::Disabled));
     const QString why = !m_busy.isEmpty() ? m_busy : m_reason;
     m_deploy->setToolTip(why.isEmpty() ? tr("Save and deploy the channel") : why);
     m_deploy->setAccessibleDescription(m_deploy->toolTip());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/channel_page.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/channel/channel_header.h"
 #include "ui/channel/connector_pane.h"
@@ -8,13 +9,13 @@
 #include "ui/channel/flow_strip.h"
 #include "ui/channel/storage_view.h"
 #include "ui/channel/summary_view.h"
-#include "ui/document/channel_documents.h"
-#include "ui/forms/property_check.h"
-#include "ui/core/message_text.h"
-#include "ui/problems/problem_list.h"
-#include "ui/scripts/channel_scripts_view.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/message_text.h"
+#include "ui/document/channel_documents.h"
+#include "ui/forms/property_check.h"
+#include "ui/problems/problem_list.h"
+#include "ui/scripts/channel_scripts_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/focus_target.h"
@@ -33,12 +34,13 @@ namespace millrace::ui {
 
 namespace {
 
-const QString summaryTab = QStringLiteral("summary");
-const QString sourceTab = QStringLiteral("source");
-const QString destinationsTab = QStringLiteral("destinations");
-const QString scriptsTab = QStringLiteral("scripts");
+const QString summaryTab = u"summary"_s;
+const QString sourceTab = u"source"_s;
+const QString destinationsTab = u"destinations"_s;
+const QString scriptsTab = u"scripts"_s;
 
-const ConnectorTypeInfo *findType(const std::vector<ConnectorTypeInfo> &types, const ConnectorConfig &connector)
+const ConnectorTypeInfo *findType(const std::vector<ConnectorTypeInfo> &types,
+                                  const ConnectorConfig &connector)
 {
     const auto found = std::find_if(types.begin(), types.end(), [&](const ConnectorTypeInfo &type) {
         return type.transportName == connector.transportName && type.mode == connector.mode;
@@ -65,13 +67,16 @@ void insertIntoTabOrder(QWidget *before, QWidget *made)
 
 } // namespace
 
-ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engine, ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
+ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engine,
+                         ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
                          const QString &tab, QWidget *parent)
-    : Page(parent), m_document(std::move(document)), m_engine(engine), m_channels(channels), m_problems(problems), m_types(engine.connectorTypes()), m_header(new ChannelHeader(this)), m_bar(new MessageBar(this)),
-      m_strip(new FlowStrip(channels, this)), m_tabs(new QTabBar(this)), m_views(new QStackedWidget(this))
+    : Page(parent), m_document(std::move(document)), m_engine(engine), m_channels(channels),
+      m_problems(problems), m_types(engine.connectorTypes()), m_header(new ChannelHeader(this)),
+      m_bar(new MessageBar(this)), m_strip(new FlowStrip(channels, this)),
+      m_tabs(new QTabBar(this)), m_views(new QStackedWidget(this))
 {
-    setObjectName(QStringLiteral("channelPage"));
-    m_bar->setObjectName(QStringLiteral("editorBar"));
+    setObjectName(u"channelPage"_s);
+    m_bar->setObjectName(u"editorBar"_s);
     makeTabs();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -85,8 +90,10 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engi
     m_header->setModified(m_document->isModified());
     connect(m_header, &ChannelHeader::saveRequested, this, &ChannelPage::save);
     connect(m_header, &ChannelHeader::deployRequested, this, &ChannelPage::saveAndDeploy);
-    connect(m_header, &ChannelHeader::sendRequested, &commands, [&commands, id] { Q_EMIT commands.sendRequested(id); });
-    connect(m_header, &ChannelHeader::messagesRequested, this, [this, id] { Q_EMIT navigationRequested({QStringLiteral("messages"), id, {}}); });
+    connect(m_header, &ChannelHeader::sendRequested, &commands,
+            [&commands, id] { Q_EMIT commands.sendRequested(id); });
+    connect(m_header, &ChannelHeader::messagesRequested, this,
+            [this, id] { Q_EMIT navigationRequested({u"messages"_s, id, {}}); });
     connect(m_strip, &FlowStrip::chosen, this, &ChannelPage::goToFlowTarget);
 
     syncWithDocument();
@@ -112,11 +119,11 @@ void ChannelPage::connectParts()
             deploy();
     });
     connect(m_document.get(), &ChannelDocument::changedElsewhere, this, [this] {
-        m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."), tr("Saving overwrites those changes."),
-                    {{tr("Reload"), [this] {
-                          m_bar->dismiss();
-                          m_document->reload();
-                      }}});
+        m_bar->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
+                    tr("Saving overwrites those changes."), {{tr("Reload"), [this] {
+                                                                  m_bar->dismiss();
+                                                                  m_document->reload();
+                                                              }}});
     });
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
         m_header->setBusy({});
@@ -143,7 +150,6 @@ ChannelPage::~ChannelPage()
     delete m_views; // Destroy the editors before their document.
 }
 
-
 void ChannelPage::addTab(const QString &name, const QString &title)
 {
     const int tab = m_tabs->addTab(title);
@@ -155,7 +161,7 @@ void ChannelPage::addTab(const QString &name, const QString &title)
 
 void ChannelPage::makeTabs()
 {
-    m_tabs->setObjectName(QStringLiteral("editorTabs"));
+    m_tabs->setObjectName(u"editorTabs"_s);
     m_tabs->setAccessibleName(tr("Channel sections"));
     m_tabs->setProperty("tabEdge", Qt::BottomEdge);
     m_tabs->setDrawBase(false);
@@ -179,9 +185,9 @@ QWidget *ChannelPage::makeSummary()
 {
     m_summary = new SummaryView(*m_document, m_engine, m_channels);
     connect(m_summary->storage(), &StorageView::sentenceChanged, this, &Page::statusTextChanged);
-    connect(m_summary->storage(), &StorageView::spotRequested, this, [this](const QStringList &subpath) {
-        goTo({QStringLiteral("channel"), m_document->id(), subpath});
-    });
+    connect(
+        m_summary->storage(), &StorageView::spotRequested, this,
+        [this](const QStringList &subpath) { goTo({u"channel"_s, m_document->id(), subpath}); });
     return m_summary;
 }
 
@@ -190,7 +196,8 @@ QWidget *ChannelPage::makeSource()
     m_source = new ConnectorPane(*m_document, m_engine, m_channels);
     m_source->setConnector(sourceMetaDataId);
     m_source->setProblems(m_problems.problemsOf(m_document->id()));
-    connect(m_source, &ConnectorPane::stepsRequested, this, [this](StepsPart part) { openSteps(sourceMetaDataId, part); });
+    connect(m_source, &ConnectorPane::stepsRequested, this,
+            [this](StepsPart part) { openSteps(sourceMetaDataId, part); });
     connect(m_source, &ConnectorPane::fieldEntered, this, &Page::statusTextChanged);
     return m_source;
 }
@@ -227,7 +234,8 @@ QWidget *ChannelPage::makeScripts()
 
 void ChannelPage::openSteps(MetaDataId connector, StepsPart part)
 {
-    Q_EMIT navigationRequested({QStringLiteral("steps"), m_document->id(), {QString::number(connector), stepsPartName(part)}});
+    Q_EMIT navigationRequested(
+        {u"steps"_s, m_document->id(), {QString::number(connector), stepsPartName(part)}});
 }
 
 // Page shortcuts are window-wide, but these must apply only to the table: Delete and Alt+Down have
@@ -238,7 +246,7 @@ void ChannelPage::addDestinationCommands()
         auto *action = new QAction(tr("%1 destination").arg(command.text), this);
         if (!command.iconName.isEmpty())
             action->setIcon(icon(command.iconName));
-        action->setObjectName(QStringLiteral("page.") + command.name);
+        action->setObjectName(u"page."_s + command.name);
         connect(action, &QAction::triggered, this, [this, at = m_destinationCommands.size()] {
             m_tabs->setCurrentIndex(tabOf(destinationsTab));
             m_destinations->commands()[at]->trigger();
@@ -254,7 +262,9 @@ void ChannelPage::enableDestinationCommands()
     const int rows = int(m_document->channel().destinations.size());
     for (qsizetype at = 0; at < m_destinationCommands.size(); ++at) {
         // A table that was not shown yet begins with its first row.
-        const bool isPossible = m_destinations ? m_destinations->commands()[at]->isEnabled() : commands[size_t(at)].isPossible(rows > 0 ? 0 : -1, rows);
+        const bool isPossible = m_destinations
+            ? m_destinations->commands()[at]->isEnabled()
+            : commands[size_t(at)].isPossible(rows > 0 ? 0 : -1, rows);
         m_destinationCommands[at]->setEnabled(isPossible);
     }
 }
@@ -283,7 +293,8 @@ void ChannelPage::showTab(int tab)
         m_views->addWidget(view);
         insertIntoTabOrder(m_tabs, view);
         // Reconnect so that the page is notified after the views it queries.
-        disconnect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::syncWithDocument);
+        disconnect(m_document.get(), &ChannelDocument::changed, this,
+                   &ChannelPage::syncWithDocument);
         connect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::syncWithDocument);
     }
     m_views->setCurrentWidget(view);
@@ -291,7 +302,6 @@ void ChannelPage::showTab(int tab)
     Q_EMIT moved();
     Q_EMIT statusTextChanged();
 }
-
 
 void ChannelPage::syncWithDocument()
 {
@@ -326,12 +336,16 @@ void ChannelPage::showProblems()
         const ConnectorTypeInfo *type = findType(m_types, connector);
         if (!type)
             return;
-        for (const PropertyProblem &problem : propertyProblems(type->properties, connector.properties)) {
+        for (const PropertyProblem &problem :
+             propertyProblems(type->properties, connector.properties)) {
             faultyFields[connector.metaDataId].insert(QString::fromUtf8(problem.key));
             ++atConnectors[connector.metaDataId];
             if (blocked.isEmpty() && connector.enabled)
                 blocked = tr("The channel can be saved, but not deployed. %1: %2")
-                              .arg(connectorLabel(connector.metaDataId, connector.isSource() ? QString() : connector.name), problem.sentence);
+                              .arg(
+                                  connectorLabel(connector.metaDataId,
+                                                 connector.isSource() ? QString() : connector.name),
+                                  problem.sentence);
         }
     };
     checkFields(channel.source);
@@ -343,14 +357,18 @@ void ChannelPage::showProblems()
     for (const ChannelProblem &problem : m_problems.problemsOf(channel.id)) {
         const ProblemLocation &at = problem.place;
         const auto faulty = at.connector ? faultyFields.find(*at.connector) : faultyFields.end();
-        const bool isSaid = (at.part == ProblemPart::Storage && at.connector) // the summary counts it
-            || (at.part == ProblemPart::Properties && faulty != faultyFields.end() && (at.item.isEmpty() || faulty->second.contains(at.item)));
+        const bool isSaid = (at.part == ProblemPart::Storage
+                             && at.connector) // the summary counts it
+            || (at.part == ProblemPart::Properties && faulty != faultyFields.end()
+                && (at.item.isEmpty() || faulty->second.contains(at.item)));
         if (!problem.isError() || isSaid)
             continue;
         // Filter and transformer problems are shown at their connector.
         const NavigationTarget place = ProblemList::placeOf(channel.id, problem);
         const bool isHere = place.page == QLatin1String("channel");
-        ++atTabs[isHere ? place.subpath.front() : at.connector == sourceMetaDataId ? sourceTab : destinationsTab];
+        ++atTabs[isHere                                 ? place.subpath.front()
+                     : at.connector == sourceMetaDataId ? sourceTab
+                                                        : destinationsTab];
         if (at.connector && (!isHere || place.subpath.front() != summaryTab))
             ++atConnectors[*at.connector];
     }
@@ -367,10 +385,10 @@ void ChannelPage::showProblems()
     m_header->setBlocked(blocked.isEmpty() ? m_problems.blockedBecause(channel.id) : blocked);
 }
 
-
 NavigationTarget ChannelPage::place() const
 {
-    NavigationTarget place{QStringLiteral("channel"), m_document->id(), {m_tabNames.value(m_tabs->currentIndex())}};
+    NavigationTarget place{
+        u"channel"_s, m_document->id(), {m_tabNames.value(m_tabs->currentIndex())}};
     const QString tab = place.subpath.front();
     if (tab == destinationsTab && m_destinations->current() >= 0) {
         place.subpath += QString::number(m_destinations->current());
@@ -402,7 +420,9 @@ void ChannelPage::focusPart()
         return;
     const QWidget *last = part->focusWidget();
     QWidget *first = part->focusProxy();
-    QWidget *target = !(last && last->isVisible()) && first && first->isVisible() ? first : focusTarget(part);
+    QWidget *target = !(last && last->isVisible()) && first && first->isVisible()
+        ? first
+        : focusTarget(part);
     if (target)
         target->setFocus(Qt::OtherFocusReason);
 }
@@ -436,10 +456,11 @@ void ChannelPage::goToFlowTarget(const FlowTarget &subpath)
     case Filter:
     case Transformer: {
         const StepsPart part = subpath.part == Filter ? StepsPart::Filter : StepsPart::Transformer;
-            Q_EMIT navigationRequested({QStringLiteral("steps"), id, {QString::number(sourceMetaDataId), stepsPartName(part)}});
+        Q_EMIT navigationRequested(
+            {u"steps"_s, id, {QString::number(sourceMetaDataId), stepsPartName(part)}});
         break;
     }
-    case Post: goTo({QStringLiteral("channel"), id, {scriptsTab, QStringLiteral("postprocessor")}}); break;
+    case Post: goTo({u"channel"_s, id, {scriptsTab, u"postprocessor"_s}}); break;
     }
 }
 
@@ -463,7 +484,7 @@ QString ChannelPage::title() const
 
 QString ChannelPage::iconName() const
 {
-    return QStringLiteral("channel");
+    return u"channel"_s;
 }
 
 QString ChannelPage::statusText() const
@@ -473,9 +494,10 @@ QString ChannelPage::statusText() const
         return m_scripts->statusText();
     if (tab == summaryTab)
         return tr("Storage: %1").arg(m_summary->storage()->sentence());
-    return tab == sourceTab ? m_source->statusText() : tab == destinationsTab ? m_destinations->pane()->statusText() : QString();
+    return tab == sourceTab      ? m_source->statusText()
+        : tab == destinationsTab ? m_destinations->pane()->statusText()
+                                 : QString();
 }
-
 
 bool ChannelPage::isModified() const
 {
@@ -515,7 +537,9 @@ void ChannelPage::deploy()
         if (done)
             m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."));
         else
-            m_bar->show(MessageBar::Kind::Error, tr("The channel was saved but could not be deployed."), done.error().message);
+            m_bar->show(MessageBar::Kind::Error,
+                        tr("The channel was saved but could not be deployed."),
+                        done.error().message);
     });
 }
 

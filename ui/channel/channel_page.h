@@ -41,8 +41,9 @@ class ChannelPage : public Page
 
 public:
     /// Opens on `tab`, or on Destinations if it is empty.
-    ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engine, ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
-                const QString &tab = {}, QWidget *parent = nullptr);
+    ChannelPage(std::shared_ptr<ChannelDocument> document, Engine &engine, ChannelList &channels,
+                ChannelCommands &commands, ProblemList &problems, const QString &tab = {},
+                QWidget *parent = nullptr);
     ~ChannelPage() override;
 
     /// Creates the page for a navigation target. Returns null if the channel cannot be opened.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/chip_row.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
@@ -18,7 +19,8 @@ namespace {
 class ChipButton : public QAbstractButton
 {
 public:
-    ChipButton(const QString &text, std::optional<QColor> colour, QWidget *parent) : QAbstractButton(parent), m_colour(colour)
+    ChipButton(const QString &text, std::optional<QColor> colour, QWidget *parent)
+        : QAbstractButton(parent), m_colour(colour)
     {
         setText(text);
         setFocusPolicy(Qt::StrongFocus);
@@ -27,7 +29,9 @@ public:
     }
     QSize sizeHint() const override
     {
-        return {std::min(fontMetrics().horizontalAdvance(text()), scaled(200, this)) + scaled(m_colour ? 46 : 34, this), scaled(22, this)};
+        return {std::min(fontMetrics().horizontalAdvance(text()), scaled(200, this))
+                    + scaled(m_colour ? 46 : 34, this),
+                scaled(22, this)};
     }
 
 protected:
@@ -47,10 +51,14 @@ protected:
             painter.drawEllipse(QRectF(scaled(9, this), (height() - dot) / 2, dot, dot));
         }
         painter.setPen(tokens[Token::Text]);
-        const QRect textRect = rect().adjusted(scaled(m_colour ? 22 : 10, this), 0, -scaled(22, this), 0);
-        painter.drawText(textRect, Qt::AlignLeft | Qt::AlignVCenter, fontMetrics().elidedText(text(), Qt::ElideRight, textRect.width()));
+        const QRect textRect = rect().adjusted(scaled(m_colour ? 22 : 10, this), 0,
+                                               -scaled(22, this), 0);
+        painter.drawText(textRect, Qt::AlignLeft | Qt::AlignVCenter,
+                         fontMetrics().elidedText(text(), Qt::ElideRight, textRect.width()));
         const int side = scaled(12, this);
-        paintIcon(&painter, QRect(width() - side - scaled(7, this), (height() - side) / 2, side, side), QStringLiteral("close"), tokens[Token::Text2]);
+        paintIcon(&painter,
+                  QRect(width() - side - scaled(7, this), (height() - side) / 2, side, side),
+                  u"close"_s, tokens[Token::Text2]);
         if (hasFocus())
             paintFocusRing(&painter, rect(), tokens[Token::Accent], radius);
     }
@@ -65,7 +73,7 @@ ChipRow::ChipRow(const QString &name, FreeText freeText, QWidget *parent)
     : QWidget(parent), m_freeText(freeText), m_add(new LinkButton(tr("Add"), this))
 {
     setObjectName(name);
-    m_add->setObjectName(name + QStringLiteral(".add"));
+    m_add->setObjectName(name + u".add"_s);
     connect(m_add, &QAbstractButton::clicked, this, &ChipRow::offer);
     QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
@@ -87,7 +95,8 @@ void ChipRow::setChips(const std::vector<Chip> &chips, const std::vector<Chip> &
         button->setObjectName(objectName() + QLatin1Char('.') + chip.id);
         button->setAccessibleName(tr("Remove %1").arg(chip.text));
         button->setToolTip(button->accessibleName());
-        connect(button, &QAbstractButton::clicked, this, [this, id = chip.id] { Q_EMIT removed(id); });
+        connect(button, &QAbstractButton::clicked, this,
+                [this, id = chip.id] { Q_EMIT removed(id); });
         button->show();
         m_buttons.push_back(button);
     }
@@ -136,7 +145,7 @@ void ChipRow::offer()
     }
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->setObjectName(objectName() + QStringLiteral(".menu"));
+    menu->setObjectName(objectName() + u".menu"_s);
     for (const Chip &other : m_others)
         menu->addAction(other.text, this, [this, id = other.id] { Q_EMIT added(id); });
     if (m_freeText == FreeText::Yes) {
@@ -149,7 +158,7 @@ void ChipRow::offer()
 void ChipRow::write()
 {
     m_line = new QLineEdit(this);
-    m_line->setObjectName(objectName() + QStringLiteral(".new"));
+    m_line->setObjectName(objectName() + u".new"_s);
     m_line->setAccessibleName(tr("New entry"));
     m_line->setMaximumWidth(scaled(160, this));
     m_add->hide();

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/connector_pane.h"
 
-#include "ui/channel/data_types_dialog.h"
+#include "engine/base/literals.h"
 #include "ui/channel/connector_text.h"
+#include "ui/channel/data_types_dialog.h"
+#include "ui/core/inline_or_async.h"
+#include "ui/core/message_text.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/field_help.h"
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
-#include "ui/core/message_text.h"
-#include "ui/core/inline_or_async.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/error_line.h"
@@ -50,39 +51,44 @@ PropertySpec prefixed(PropertySpec spec, const QByteArray &prefix)
 QString stepsPartName(StepsPart part)
 {
     switch (part) {
-    case StepsPart::Filter: return QStringLiteral("filter");
-    case StepsPart::Transformer: return QStringLiteral("transformer");
-    case StepsPart::Response: return QStringLiteral("response");
+    case StepsPart::Filter: return u"filter"_s;
+    case StepsPart::Transformer: return u"transformer"_s;
+    case StepsPart::Response: return u"response"_s;
     }
     return {};
 }
 
-ConnectorPane::ConnectorPane(ChannelDocument &document, const Engine &engine, const ChannelList &channels, QWidget *parent)
-    : QWidget(parent), m_document(document), m_channels(channels), m_types(engine.connectorTypes()), m_dataTypes(engine.dataTypes()),
-      m_title(new QLabel(this)), m_type(new QComboBox(this)), m_problems(new ErrorLine(this)), m_scroll(new QScrollArea(this)),
-      m_form(new PropertyForm(document, channels)), m_unknown(new QLabel), m_help(new FieldHelp(this))
+ConnectorPane::ConnectorPane(ChannelDocument &document, const Engine &engine,
+                             const ChannelList &channels, QWidget *parent)
+    : QWidget(parent), m_document(document), m_channels(channels), m_types(engine.connectorTypes()),
+      m_dataTypes(engine.dataTypes()), m_title(new QLabel(this)), m_type(new QComboBox(this)),
+      m_problems(new ErrorLine(this)), m_scroll(new QScrollArea(this)),
+      m_form(new PropertyForm(document, channels)), m_unknown(new QLabel),
+      m_help(new FieldHelp(this))
 {
     m_title->setFont(semibold(font()));
     m_title->setTextFormat(Qt::PlainText);
-    m_type->setObjectName(QStringLiteral("connectorType"));
+    m_type->setObjectName(u"connectorType"_s);
     m_type->setAccessibleName(tr("Connector type"));
     m_type->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_problems->setObjectName(QStringLiteral("connectorProblems"));
+    m_problems->setObjectName(u"connectorProblems"_s);
     m_problems->setWordWrap(false);
     auto *header = new QHBoxLayout;
-    header->setContentsMargins(scaled(12, this), scaled(4, this), scaled(12, this), scaled(4, this));
+    header->setContentsMargins(scaled(12, this), scaled(4, this), scaled(12, this),
+                               scaled(4, this));
     header->setSpacing(scaled(8, this));
     header->addWidget(m_title);
     header->addWidget(m_type);
     header->addWidget(m_problems);
     header->addStretch();
-    const QString icons[] = {QStringLiteral("filter"), QStringLiteral("code"), QStringLiteral("reprocess")};
+    const QString icons[] = {u"filter"_s, u"code"_s, u"reprocess"_s};
     for (int at = 0; at < 3; ++at) {
         m_steps[at] = new QToolButton(this);
         m_steps[at]->setIcon(icon(icons[at]));
         m_steps[at]->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        m_steps[at]->setObjectName(QStringLiteral("steps.") + stepsPartName(StepsPart(at)));
-        connect(m_steps[at], &QToolButton::clicked, this, [this, at] { Q_EMIT stepsRequested(StepsPart(at)); });
+        m_steps[at]->setObjectName(u"steps."_s + stepsPartName(StepsPart(at)));
+        connect(m_steps[at], &QToolButton::clicked, this,
+                [this, at] { Q_EMIT stepsRequested(StepsPart(at)); });
         header->addWidget(m_steps[at]);
     }
 
@@ -112,7 +118,8 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, const Engine &engine, co
 
     connect(m_type, &QComboBox::activated, this, &ConnectorPane::changeType);
     connect(m_form, &PropertyForm::fieldEntered, this, [this](const PropertySpec &spec) {
-        m_currentKey = spec.key.startsWith(propertiesPrefix) ? spec.key.mid(propertiesPrefix.size()) : spec.key;
+        m_currentKey = spec.key.startsWith(propertiesPrefix) ? spec.key.mid(propertiesPrefix.size())
+                                                             : spec.key;
         m_help->setField(spec);
         Q_EMIT fieldEntered();
     });
@@ -130,7 +137,8 @@ ConnectorPane::Shape ConnectorPane::shape() const
     const ConnectorConfig *connector = config();
     if (!connector)
         return {};
-    return {m_id, connector->transportName, connector->isSource() ? connector->transformer.inbound.name : QString()};
+    return {m_id, connector->transportName,
+            connector->isSource() ? connector->transformer.inbound.name : QString()};
 }
 
 void ConnectorPane::setConnector(MetaDataId id)
@@ -174,9 +182,10 @@ void ConnectorPane::rebuild()
     const ConnectorConfig *connector = config();
     if (!connector)
         return;
-    const auto type = std::find_if(m_types.begin(), m_types.end(), [&](const ConnectorTypeInfo &info) {
-        return info.transportName == connector->transportName && info.mode == connector->mode;
-    });
+    const auto type = std::find_if(
+        m_types.begin(), m_types.end(), [&](const ConnectorTypeInfo &info) {
+            return info.transportName == connector->transportName && info.mode == connector->mode;
+        });
     m_type->clear();
     for (const ConnectorTypeInfo &info : m_types) {
         if (info.mode == connector->mode)
@@ -184,9 +193,10 @@ void ConnectorPane::rebuild()
     }
     const bool isKnown = type != m_types.end();
     if (!isKnown)
-        m_type->addItem(icon(QStringLiteral("plug")), connector->transportName);
+        m_type->addItem(icon(u"plug"_s), connector->transportName);
     m_type->setCurrentIndex(m_type->findText(connector->transportName));
-    m_unknown->setText(tr("The connector type %1 is not supported, so the channel can't be deployed. Its settings are preserved unless you choose another type.")
+    m_unknown->setText(tr("The connector type %1 is not supported, so the channel can't be "
+                          "deployed. Its settings are preserved unless you choose another type.")
                            .arg(connector->transportName));
     m_unknown->setVisible(!isKnown);
 
@@ -201,10 +211,13 @@ void ConnectorPane::rebuild()
     m_form->setAfterEdit([this](PropertyTree &element, const PropertySpec &spec) {
         if (spec.key != dataTypeKey)
             return;
-        if (const DataTypeDescription *dataType = findDataType(m_dataTypes, element.trimmed(dataTypeKey)))
+        if (const DataTypeDescription *dataType = findDataType(m_dataTypes,
+                                                               element.trimmed(dataTypeKey)))
             setDataType(*element.child("transformer"), DataSide::Inbound, *dataType);
     });
-    m_form->show(groups, [id = m_id](PropertyTree &document) { return connectorElement(document, id); }, QString::number(m_id));
+    m_form->show(
+        groups, [id = m_id](PropertyTree &document) { return connectorElement(document, id); },
+        QString::number(m_id));
     markFields();
     if (!groups.empty() && !groups.front().specs.empty())
         m_help->setField(groups.front().specs.front());
@@ -212,18 +225,21 @@ void ConnectorPane::rebuild()
     updateHeader();
 }
 
-FormGroup ConnectorPane::incomingGroup(const ConnectorConfig &source, const std::vector<DataTypeDescription> &dataTypes)
+FormGroup ConnectorPane::incomingGroup(const ConnectorConfig &source,
+                                       const std::vector<DataTypeDescription> &dataTypes)
 {
     FormGroup group{tr("Inbound messages"), FormColumn::Left, {}};
     PropertySpec type{.key = dataTypeKey,
                       .kind = PropertyKind::Choice,
                       .defaultValue = "HL7V2",
                       .label = tr("Data type"),
-                      .help = tr("The message format. It determines how scripts see messages and how batches are split. Its properties are on the Summary tab.")};
+                      .help = tr("The message format. It determines how scripts see messages and "
+                                 "how batches are split. Its properties are on the Summary tab.")};
     for (const DataTypeDescription &each : dataTypes)
         type.choices.push_back({each.name.toUtf8(), each.label});
     group.specs.push_back(std::move(type));
-    if (const DataTypeDescription *current = findDataType(dataTypes, source.transformer.inbound.name)) {
+    if (const DataTypeDescription *current = findDataType(dataTypes,
+                                                          source.transformer.inbound.name)) {
         for (const PropertySpec &spec : current->properties) {
             if (!spec.key.startsWith("batchProperties/"))
                 continue;
@@ -242,17 +258,20 @@ void ConnectorPane::changeType(int row)
 {
     const ConnectorConfig *connector = config();
     const QString name = m_type->itemText(row);
-    const auto type = std::find_if(m_types.begin(), m_types.end(), [&](const ConnectorTypeInfo &info) {
-        return connector && info.transportName == name && info.mode == connector->mode;
-    });
+    const auto type = std::find_if(
+        m_types.begin(), m_types.end(), [&](const ConnectorTypeInfo &info) {
+            return connector && info.transportName == name && info.mode == connector->mode;
+        });
     if (type == m_types.end() || name == connector->transportName)
         return;
-    const auto before = std::find_if(m_types.begin(), m_types.end(), [&](const ConnectorTypeInfo &info) {
-        return info.transportName == connector->transportName && info.mode == connector->mode;
-    });
-    [[maybe_unused]] const auto done = m_document.edit(tr("Change connector type to %1").arg(name), [&](PropertyTree &document) {
-        setConnectorType(document, m_id, *type, before == m_types.end() ? nullptr : &*before);
-    });
+    const auto before = std::find_if(
+        m_types.begin(), m_types.end(), [&](const ConnectorTypeInfo &info) {
+            return info.transportName == connector->transportName && info.mode == connector->mode;
+        });
+    [[maybe_unused]] const auto done = m_document.edit(
+        tr("Change connector type to %1").arg(name), [&](PropertyTree &document) {
+            setConnectorType(document, m_id, *type, before == m_types.end() ? nullptr : &*before);
+        });
     Q_ASSERT(done.ok());
 }
 
@@ -267,9 +286,11 @@ void ConnectorPane::markFields()
     std::map<QByteArray, QString> sentences;
     for (const ChannelProblem &problem : m_found) {
         const ProblemLocation &place = problem.place;
-        if (!problem.isError() || place.connector != m_id || place.part != ProblemPart::Properties || place.item.isEmpty() || problem.text.isEmpty())
+        if (!problem.isError() || place.connector != m_id || place.part != ProblemPart::Properties
+            || place.item.isEmpty() || problem.text.isEmpty())
             continue;
-        sentences.emplace(propertiesPrefix + place.item.toUtf8(), problem.text.at(0).toUpper() + problem.text.mid(1));
+        sentences.emplace(propertiesPrefix + place.item.toUtf8(),
+                          problem.text.at(0).toUpper() + problem.text.mid(1));
     }
     m_form->setExternalProblems(std::move(sentences));
 }
@@ -281,14 +302,17 @@ void ConnectorPane::updateHeader()
         return;
     m_title->setText(connectorLabel(m_id, connector->isSource() ? QString() : connector->name));
     const int problems = int(propertyProblems(m_specs, connector->properties).size());
-    m_problems->setText(problems == 1 ? tr("1 field needs attention") : tr("%n fields need attention", nullptr, problems));
+    m_problems->setText(problems == 1 ? tr("1 field needs attention")
+                                      : tr("%n fields need attention", nullptr, problems));
     m_problems->setVisible(problems > 0);
-    const int counts[] = {int(connector->filter.rules.size()), int(connector->transformer.steps.size()),
-                          connector->responseTransformer ? int(connector->responseTransformer->steps.size()) : 0};
+    const int counts[] = {
+        int(connector->filter.rules.size()), int(connector->transformer.steps.size()),
+        connector->responseTransformer ? int(connector->responseTransformer->steps.size()) : 0};
     const QString texts[] = {tr("Filter"), tr("Transformer"), tr("Response")};
     for (int at = 0; at < 3; ++at) {
-        m_steps[at]->setText(counts[at] ? QStringLiteral("%1  %2").arg(texts[at]).arg(counts[at]) : texts[at]);
-        m_steps[at]->setAccessibleName(tr("%1 of %2, %3").arg(texts[at], m_title->text()).arg(counts[at]));
+        m_steps[at]->setText(counts[at] ? u"%1  %2"_s.arg(texts[at]).arg(counts[at]) : texts[at]);
+        m_steps[at]->setAccessibleName(
+            tr("%1 of %2, %3").arg(texts[at], m_title->text()).arg(counts[at]));
     }
     updateVariables();
 }
@@ -300,11 +324,12 @@ void ConnectorPane::updateVariables()
     if (texts == m_variableSources)
         return;
     m_variableSources = texts;
-    runInlineOrAsync(this, texts.bytes(), [texts] { return templateVariables(texts); },
-               [this, round = ++m_variablesRound](const std::vector<TemplateVariable> &variables) {
-                   if (round == m_variablesRound)
-                       m_help->setVariables(variables);
-               });
+    runInlineOrAsync(
+        this, texts.bytes(), [texts] { return templateVariables(texts); },
+        [this, round = ++m_variablesRound](const std::vector<TemplateVariable> &variables) {
+            if (round == m_variablesRound)
+                m_help->setVariables(variables);
+        });
 }
 
 bool ConnectorPane::goTo(const QByteArray &key)
@@ -329,11 +354,14 @@ QString ConnectorPane::statusText() const
     if (!connector)
         return {};
     for (const PropertyProblem &problem : propertyProblems(m_specs, connector->properties)) {
-        const auto spec = std::find_if(m_specs.begin(), m_specs.end(), [&](const PropertySpec &each) { return each.key == problem.key; });
+        const auto spec = std::find_if(
+            m_specs.begin(), m_specs.end(),
+            [&](const PropertySpec &each) { return each.key == problem.key; });
         return tr("%1 · %2: %3").arg(m_title->text(), specText(spec->label), problem.sentence);
     }
     const PropertyField *field = m_form->currentField();
-    return field ? tr("%1 · %2").arg(m_title->text(), specText(field->spec().label)) : m_title->text();
+    return field ? tr("%1 · %2").arg(m_title->text(), specText(field->spec().label))
+                 : m_title->text();
 }
 
 void ConnectorPane::resizeEvent(QResizeEvent *event)

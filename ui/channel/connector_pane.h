@@ -37,7 +37,8 @@ class ConnectorPane : public QWidget
     Q_OBJECT
 
 public:
-    ConnectorPane(ChannelDocument &document, const Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
+    ConnectorPane(ChannelDocument &document, const Engine &engine, const ChannelList &channels,
+                  QWidget *parent = nullptr);
 
     /// Shows connector `id`, or nothing for -1.
     void setConnector(MetaDataId id);
@@ -79,7 +80,8 @@ private:
     void updateVariables();
     void changeType(int row);
     void markFields();
-    static FormGroup incomingGroup(const ConnectorConfig &source, const std::vector<DataTypeDescription> &dataTypes);
+    static FormGroup incomingGroup(const ConnectorConfig &source,
+                                   const std::vector<DataTypeDescription> &dataTypes);
 
     ChannelDocument &m_document;
     const ChannelList &m_channels;

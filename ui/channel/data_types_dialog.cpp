@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/data_types_dialog.h"
 
+#include "engine/base/literals.h"
+#include "ui/core/message_text.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/property_form.h"
-#include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 
 #include <QDialogButtonBox>
@@ -30,17 +31,20 @@ QString typeLabel(const std::vector<DataTypeDescription> &types, const QString &
 QString dataTypesText(const ChannelConfig &channel, const std::vector<DataTypeDescription> &types)
 {
     const TransformerConfig &transformer = channel.source.transformer;
-    return QStringLiteral("%1 → %2").arg(typeLabel(types, transformer.inbound.name), typeLabel(types, transformer.outbound.name));
+    return u"%1 → %2"_s.arg(typeLabel(types, transformer.inbound.name),
+                            typeLabel(types, transformer.outbound.name));
 }
 
-DataTypesDialog::DataTypesDialog(ChannelDocument &document, const Engine &engine, const ChannelList &channels, QWidget *parent)
-    : QDialog(parent), m_document(document), m_types(engine.dataTypes()), m_list(new QListWidget(this)), m_form(new PropertyForm(document, channels))
+DataTypesDialog::DataTypesDialog(ChannelDocument &document, const Engine &engine,
+                                 const ChannelList &channels, QWidget *parent)
+    : QDialog(parent), m_document(document), m_types(engine.dataTypes()),
+      m_list(new QListWidget(this)), m_form(new PropertyForm(document, channels))
 {
-    setObjectName(QStringLiteral("dataTypesDialog"));
+    setObjectName(u"dataTypesDialog"_s);
     setWindowTitle(tr("Data types of %1").arg(document.channel().name));
     setAttribute(Qt::WA_DeleteOnClose);
     resize(scaled(920, this), scaled(600, this));
-    m_list->setObjectName(QStringLiteral("dataTypeList"));
+    m_list->setObjectName(u"dataTypeList"_s);
     m_list->setAccessibleName(tr("Location"));
     m_list->setFixedWidth(scaled(280, this));
     m_list->setSpacing(scaled(2, this));
@@ -83,8 +87,12 @@ QString DataTypesDialog::typeName(const Spot &subpath) const
     switch (subpath.part) {
     case Part::In: return connector->transformer.inbound.name;
     case Part::Out: return connector->transformer.outbound.name;
-    case Part::ResponseIn: return connector->responseTransformer ? connector->responseTransformer->inbound.name : QString();
-    case Part::ResponseOut: return connector->responseTransformer ? connector->responseTransformer->outbound.name : QString();
+    case Part::ResponseIn:
+        return connector->responseTransformer ? connector->responseTransformer->inbound.name
+                                              : QString();
+    case Part::ResponseOut:
+        return connector->responseTransformer ? connector->responseTransformer->outbound.name
+                                              : QString();
     }
     return {};
 }
@@ -93,9 +101,12 @@ void DataTypesDialog::fill()
 {
     std::vector<Spot> spots{{sourceMetaDataId, Part::In}, {sourceMetaDataId, Part::Out}};
     for (const ConnectorConfig &destination : m_document.channel().destinations) {
-        spots.insert(spots.end(), {{destination.metaDataId, Part::In}, {destination.metaDataId, Part::Out}});
+        spots.insert(spots.end(),
+                     {{destination.metaDataId, Part::In}, {destination.metaDataId, Part::Out}});
         if (destination.responseTransformer)
-            spots.insert(spots.end(), {{destination.metaDataId, Part::ResponseIn}, {destination.metaDataId, Part::ResponseOut}});
+            spots.insert(spots.end(),
+                         {{destination.metaDataId, Part::ResponseIn},
+                          {destination.metaDataId, Part::ResponseOut}});
     }
     const bool isSame = spots == m_spots;
     if (!isSame) {
@@ -108,8 +119,10 @@ void DataTypesDialog::fill()
     const QString parts[] = {tr("in"), tr("out"), tr("response in"), tr("response out")};
     for (size_t at = 0; at < m_spots.size(); ++at) {
         const ConnectorConfig *connector = m_document.channel().connector(m_spots[at].connector);
-        const QString name = connectorLabel(m_spots[at].connector, connector->isSource() ? QString() : connector->name);
-        m_list->item(int(at))->setText(QStringLiteral("%1 · %2: %3").arg(name, parts[int(m_spots[at].part)], typeLabel(m_types, typeName(m_spots[at]))));
+        const QString name = connectorLabel(m_spots[at].connector,
+                                            connector->isSource() ? QString() : connector->name);
+        m_list->item(int(at))->setText(u"%1 · %2: %3"_s.arg(
+            name, parts[int(m_spots[at].part)], typeLabel(m_types, typeName(m_spots[at]))));
     }
     if (!isSame && !m_spots.empty())
         m_list->setCurrentRow(0);
@@ -121,20 +134,25 @@ void DataTypesDialog::syncWithDocument()
     if (typeName(m_shown) == m_shownType || m_isShowing)
         return;
     m_isShowing = true; // Deferred, because the form is still handling the edit.
-    QMetaObject::invokeMethod(this, [this] {
-        m_isShowing = false;
-        showSpot();
-    }, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(
+        this,
+        [this] {
+            m_isShowing = false;
+            showSpot();
+        },
+        Qt::QueuedConnection);
 }
 
 // Batch and acknowledgment properties apply only to inbound messages, and validation only to
 // responses.
-std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &type, const Spot &subpath) const
+std::vector<PropertySpec> DataTypesDialog::relevant(const DataTypeDescription &type,
+                                                    const Spot &subpath) const
 {
     const bool isIncoming = subpath.connector == sourceMetaDataId && subpath.part == Part::In;
     std::vector<PropertySpec> specs;
     for (const PropertySpec &spec : type.properties) {
-        const bool isOfIncoming = spec.key.startsWith("batchProperties/") || spec.key.startsWith("responseGenerationProperties/");
+        const bool isOfIncoming = spec.key.startsWith("batchProperties/")
+            || spec.key.startsWith("responseGenerationProperties/");
         const bool isOfResponse = spec.key.startsWith("responseValidationProperties/");
         if ((isOfIncoming && !isIncoming) || (isOfResponse && subpath.part != Part::ResponseIn))
             continue;
@@ -175,9 +193,10 @@ void DataTypesDialog::showSpot()
         groups,
         [id = m_shown.connector, isResponse](PropertyTree &document) -> PropertyTree * {
             PropertyTree *connector = connectorElement(document, id);
-            return connector ? connector->child(isResponse ? "responseTransformer" : "transformer") : nullptr;
+            return connector ? connector->child(isResponse ? "responseTransformer" : "transformer")
+                             : nullptr;
         },
-        QStringLiteral("types:%1:%2").arg(m_shown.connector).arg(int(m_shown.part)));
+        u"types:%1:%2"_s.arg(m_shown.connector).arg(int(m_shown.part)));
 }
 
 } // namespace millrace::ui

@@ -25,7 +25,8 @@ class DataTypesDialog : public QDialog
     Q_OBJECT
 
 public:
-    DataTypesDialog(ChannelDocument &document, const Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
+    DataTypesDialog(ChannelDocument &document, const Engine &engine, const ChannelList &channels,
+                    QWidget *parent = nullptr);
 
 private:
     enum class Part { In, Out, ResponseIn, ResponseOut };
@@ -53,9 +54,12 @@ private:
 };
 
 /// Returns the entry of `types` named `name`, or null.
-inline const DataTypeDescription *findDataType(const std::vector<DataTypeDescription> &types, const QString &name)
+inline const DataTypeDescription *findDataType(const std::vector<DataTypeDescription> &types,
+                                               const QString &name)
 {
-    const auto found = std::find_if(types.begin(), types.end(), [&](const DataTypeDescription &type) { return type.name == name; });
+    const auto found = std::find_if(
+        types.begin(), types.end(),
+        [&](const DataTypeDescription &type) { return type.name == name; });
     return found == types.end() ? nullptr : &*found;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/destination_table.h"
 
+#include "engine/base/literals.h"
 #include "ui/channel/destination_table_model.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -35,7 +36,8 @@ class ChainDelegate : public TextDelegate
 public:
     using TextDelegate::TextDelegate;
 
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
     {
         TextDelegate::paint(painter, option, index); // the background; there is no text
         const Tokens &tokens = Tokens::of(option.palette);
@@ -47,8 +49,10 @@ public:
         if (begins) {
             painter->setFont(font);
             painter->setPen(tokens[Token::Text2]);
-            painter->drawText(QRect(cell.left() + scaled(8, font), cell.top(), scaled(20, font), cell.height()), Qt::AlignVCenter | Qt::AlignLeft,
-                              QString::number(index.data(DestinationTableModel::ChainRole).toInt()));
+            painter->drawText(
+                QRect(cell.left() + scaled(8, font), cell.top(), scaled(20, font), cell.height()),
+                Qt::AlignVCenter | Qt::AlignLeft,
+                QString::number(index.data(DestinationTableModel::ChainRole).toInt()));
         }
         // The chain's bracket has corners in its first and last rows.
         const bool isAlone = begins && ends;
@@ -68,18 +72,24 @@ public:
             QStyleOptionButton box;
             box.rect = tickIn(cell, font);
             box.palette = option.palette;
-            box.state = QStyle::State_Enabled | (waits.toBool() ? QStyle::State_On : QStyle::State_Off);
-            QApplication::style()->drawPrimitive(QStyle::PE_IndicatorCheckBox, &box, painter, option.widget);
+            box.state = QStyle::State_Enabled
+                | (waits.toBool() ? QStyle::State_On : QStyle::State_Off);
+            QApplication::style()->drawPrimitive(QStyle::PE_IndicatorCheckBox, &box, painter,
+                                                 option.widget);
         }
         painter->restore();
     }
 
-    bool editorEvent(QEvent *event, QAbstractItemModel *model, const QStyleOptionViewItem &option, const QModelIndex &index) override
+    bool editorEvent(QEvent *event, QAbstractItemModel *model, const QStyleOptionViewItem &option,
+                     const QModelIndex &index) override
     {
         const QVariant waits = index.data(DestinationTableModel::WaitsRole);
         if (event->type() == QEvent::MouseButtonRelease && waits.isValid()) {
             const auto *mouse = static_cast<QMouseEvent *>(event);
-            if (mouse->button() == Qt::LeftButton && tickIn(option.rect, option.font).adjusted(-4, -4, 4, 4).contains(mouse->position().toPoint())) {
+            if (mouse->button() == Qt::LeftButton
+                && tickIn(option.rect, option.font)
+                       .adjusted(-4, -4, 4, 4)
+                       .contains(mouse->position().toPoint())) {
                 static_cast<DestinationTableModel *>(model)->setWaits(index.row(), !waits.toBool());
                 return true;
             }
@@ -94,16 +104,19 @@ class NameDelegate : public TextDelegate
 public:
     using TextDelegate::TextDelegate;
 
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
     {
         TextDelegate::paint(painter, option, index);
         if (index.data(DestinationTableModel::ProblemsRole).toInt() == 0)
             return;
         const int side = scaled(16, option.font);
-        const int left = std::min(option.rect.left() + scaled(14, option.font) + QFontMetrics(option.font).horizontalAdvance(index.data().toString()),
-                                  option.rect.right() - side - 2);
-        paintIcon(painter, QRect(left, option.rect.center().y() - side / 2 + 1, side, side), QStringLiteral("error"),
-                  Tokens::of(option.palette)[Token::Error]);
+        const int left = std::min(
+            option.rect.left() + scaled(14, option.font)
+                + QFontMetrics(option.font).horizontalAdvance(index.data().toString()),
+            option.rect.right() - side - 2);
+        paintIcon(painter, QRect(left, option.rect.center().y() - side / 2 + 1, side, side),
+                  u"error"_s, Tokens::of(option.palette)[Token::Error]);
     }
 };
 
@@ -124,9 +137,10 @@ public:
 
 } // namespace
 
-DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent) : QTableView(parent), m_model(model)
+DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent)
+    : QTableView(parent), m_model(model)
 {
-    setObjectName(QStringLiteral("destinationTable"));
+    setObjectName(u"destinationTable"_s);
     setAccessibleName(tr("Destinations"));
     setFrameShape(QFrame::NoFrame);
     setShowGrid(false);
@@ -145,8 +159,10 @@ DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     horizontalHeader()->setMinimumSectionSize(scaled(32, this));
-    const std::pair<Column, double> widths[] = {{Column::Chain, 92}, {Column::On, 40}, {Column::Id, 44}, {Column::Name, 150}, {Column::Type, 124},
-                                                {Column::Queue, 92}, {Column::Filter, 84}, {Column::Transformer, 96}, {Column::Response, 136}};
+    const std::pair<Column, double> widths[] = {
+        {Column::Chain, 92},  {Column::On, 40},          {Column::Id, 44},
+        {Column::Name, 150},  {Column::Type, 124},       {Column::Queue, 92},
+        {Column::Filter, 84}, {Column::Transformer, 96}, {Column::Response, 136}};
     for (const auto &[column, width] : widths)
         setColumnWidth(column, titledColumnWidth(width, horizontalHeader(), column));
     horizontalHeader()->setSectionResizeMode(Column::Endpoint, QHeaderView::Stretch);
@@ -167,7 +183,9 @@ void DestinationTable::initViewItemOption(QStyleOptionViewItem *option) const
 QRect DestinationTable::tickRect(int row) const
 {
     const QModelIndex index = m_model.index(row, Column::Chain);
-    return index.data(DestinationTableModel::WaitsRole).isValid() ? tickIn(visualRect(index), font()) : QRect();
+    return index.data(DestinationTableModel::WaitsRole).isValid()
+        ? tickIn(visualRect(index), font())
+        : QRect();
 }
 
 int DestinationTable::gapAt(int y) const
@@ -194,7 +212,8 @@ void DestinationTable::mouseMoveEvent(QMouseEvent *event)
     if (!isDragging) {
         QTableView::mouseMoveEvent(event);
         const QModelIndex index = indexAt(at);
-        viewport()->setCursor(index.data(LinkRole).toBool() ? Qt::PointingHandCursor : Qt::ArrowCursor);
+        viewport()->setCursor(index.data(LinkRole).toBool() ? Qt::PointingHandCursor
+                                                            : Qt::ArrowCursor);
         return;
     }
     viewport()->setCursor(Qt::ClosedHandCursor);
@@ -257,8 +276,10 @@ void DestinationTable::paintEvent(QPaintEvent *event)
         return;
     QPainter painter(viewport());
     const int rows = m_model.rowCount();
-    const int y = m_gap < rows ? rowViewportPosition(m_gap) : rowViewportPosition(rows - 1) + QTableView::rowHeight(rows - 1);
-    painter.fillRect(QRect(0, std::max(0, y - 1), viewport()->width(), 2), Tokens::of(palette())[Token::Accent]);
+    const int y = m_gap < rows ? rowViewportPosition(m_gap)
+                               : rowViewportPosition(rows - 1) + QTableView::rowHeight(rows - 1);
+    painter.fillRect(QRect(0, std::max(0, y - 1), viewport()->width(), 2),
+                     Tokens::of(palette())[Token::Accent]);
 }
 
 } // namespace millrace::ui

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/destination_table_model.h"
 
+#include "engine/base/literals.h"
 #include "ui/channel/connector_text.h"
-#include "ui/document/channel_edits.h"
 #include "ui/core/channel_list.h"
+#include "ui/document/channel_edits.h"
 
 #include <algorithm>
 
 namespace millrace::ui {
 
-DestinationTableModel::DestinationTableModel(ChannelDocument &document, const ChannelList &channels, QObject *parent)
+DestinationTableModel::DestinationTableModel(ChannelDocument &document, const ChannelList &channels,
+                                             QObject *parent)
     : QAbstractTableModel(parent), m_document(document), m_channels(channels)
 {
     syncWithDocument();
@@ -45,7 +47,9 @@ void DestinationTableModel::syncWithDocument()
     std::vector<MetaDataId> ids;
     for (const ConnectorConfig &destination : m_document.channel().destinations)
         ids.push_back(destination.metaDataId);
-    const auto has = [](const std::vector<MetaDataId> &list, MetaDataId id) { return std::find(list.begin(), list.end(), id) != list.end(); };
+    const auto has = [](const std::vector<MetaDataId> &list, MetaDataId id) {
+        return std::find(list.begin(), list.end(), id) != list.end();
+    };
     for (int row = int(m_ids.size()) - 1; row >= 0; --row) {
         if (has(ids, m_ids[size_t(row)]))
             continue;
@@ -90,15 +94,16 @@ QVariant DestinationTableModel::headerData(int section, Qt::Orientation orientat
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    const QString titles[] = {tr("Chain · wait"), tr("On"), tr("ID"), tr("Name"), tr("Type"),
-                              tr("Endpoint"), tr("Queue"), tr("Filter"), tr("Transformer"), tr("Response")};
+    const QString titles[] = {tr("Chain · wait"), tr("On"),       tr("ID"),    tr("Name"),
+                              tr("Type"),         tr("Endpoint"), tr("Queue"), tr("Filter"),
+                              tr("Transformer"),  tr("Response")};
     return section < columnCountValue ? titles[section] : QString();
 }
 
 QString DestinationTableModel::text(const ConnectorConfig &destination, int column) const
 {
     switch (column) {
-    case Id: return QStringLiteral("D%1").arg(destination.metaDataId);
+    case Id: return u"D%1"_s.arg(destination.metaDataId);
     case Name: return destination.name;
     case Type: return destination.transportName;
     case Endpoint: return endpointText(destination, m_channels);
@@ -119,17 +124,21 @@ QVariant DestinationTableModel::chainData(int row, int role) const
     switch (role) {
     case ChainRole: return chain;
     case BeginsChainRole: return begins;
-    case EndsChainRole: return size_t(row) + 1 == m_chains.size() || m_chains[size_t(row) + 1] != chain;
+    case EndsChainRole:
+        return size_t(row) + 1 == m_chains.size() || m_chains[size_t(row) + 1] != chain;
     case WaitsRole: return row == 0 ? QVariant() : QVariant(!begins);
     case Qt::AccessibleTextRole:
-        return begins ? tr("Chain %1").arg(chain) : tr("Chain %1, waits for previous destination").arg(chain);
+        return begins ? tr("Chain %1").arg(chain)
+                      : tr("Chain %1, waits for previous destination").arg(chain);
     default: return {};
     }
 }
 
 QVariant DestinationTableModel::data(const QModelIndex &index, int role) const
 {
-    const ConnectorConfig *destination = index.isValid() ? m_document.channel().connector(idAt(index.row())) : nullptr;
+    const ConnectorConfig *destination = index.isValid()
+        ? m_document.channel().connector(idAt(index.row()))
+        : nullptr;
     if (!destination)
         return {};
     const int column = index.column();
@@ -141,10 +150,14 @@ QVariant DestinationTableModel::data(const QModelIndex &index, int role) const
     case Qt::EditRole:
     case Qt::AccessibleTextRole:
         if (column == On)
-            return role == Qt::AccessibleTextRole ? QVariant(destination->enabled ? tr("on") : tr("off")) : QVariant();
+            return role == Qt::AccessibleTextRole
+                ? QVariant(destination->enabled ? tr("on") : tr("off"))
+                : QVariant();
         return text(*destination, column);
     case Qt::ToolTipRole: return isLink ? tr("Open") : text(*destination, column);
-    case Qt::CheckStateRole: return column == On ? QVariant(destination->enabled ? Qt::Checked : Qt::Unchecked) : QVariant();
+    case Qt::CheckStateRole:
+        return column == On ? QVariant(destination->enabled ? Qt::Checked : Qt::Unchecked)
+                            : QVariant();
     case TextColorTokenRole: {
         const bool isQuiet = !destination->enabled || column == Id || column == Endpoint;
         return int(isQuiet ? Token::Text2 : Token::Text);
@@ -190,19 +203,23 @@ bool DestinationTableModel::setData(const QModelIndex &index, const QVariant &va
 
 void DestinationTableModel::setEnabled(int row, bool enabled)
 {
-    [[maybe_unused]] const auto done = m_document.edit(enabled ? tr("Enable destination") : tr("Disable destination"), [id = idAt(row), enabled](PropertyTree &document) {
-        if (PropertyTree *element = connectorElement(document, id))
-            element->set("enabled", enabled ? "true" : "false");
-    });
+    [[maybe_unused]] const auto done = m_document.edit(
+        enabled ? tr("Enable destination") : tr("Disable destination"),
+        [id = idAt(row), enabled](PropertyTree &document) {
+            if (PropertyTree *element = connectorElement(document, id))
+                element->set("enabled", enabled ? "true" : "false");
+        });
     Q_ASSERT(done.ok());
 }
 
 void DestinationTableModel::setWaits(int row, bool waits)
 {
-    [[maybe_unused]] const auto done = m_document.edit(waits ? tr("Wait for previous destination") : tr("Start a new chain"), [id = idAt(row), waits](PropertyTree &document) {
-        if (PropertyTree *element = connectorElement(document, id))
-            element->set("waitForPrevious", waits ? "true" : "false");
-    });
+    [[maybe_unused]] const auto done = m_document.edit(
+        waits ? tr("Wait for previous destination") : tr("Start a new chain"),
+        [id = idAt(row), waits](PropertyTree &document) {
+            if (PropertyTree *element = connectorElement(document, id))
+                element->set("waitForPrevious", waits ? "true" : "false");
+        });
     Q_ASSERT(done.ok());
 }
 

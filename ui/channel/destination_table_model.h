@@ -20,15 +20,30 @@ class DestinationTableModel : public QAbstractTableModel
     Q_OBJECT
 
 public:
-    enum Column { Chain, On, Id, Name, Type, Endpoint, Queue, Filter, Transformer, Response, columnCountValue };
+    enum Column {
+        Chain,
+        On,
+        Id,
+        Name,
+        Type,
+        Endpoint,
+        Queue,
+        Filter,
+        Transformer,
+        Response,
+        columnCountValue
+    };
     /// Roles for painting the chain column and problem markers.
-    enum Role { ChainRole = Qt::UserRole + 200, ///< int, starting at 1.
-                BeginsChainRole, ///< bool: first in its chain.
-                EndsChainRole, ///< bool: last in its chain.
-                WaitsRole, ///< bool: waits for the previous one. Invalid in row 0.
-                ProblemsRole };
+    enum Role {
+        ChainRole = Qt::UserRole + 200, ///< int, starting at 1.
+        BeginsChainRole, ///< bool: first in its chain.
+        EndsChainRole, ///< bool: last in its chain.
+        WaitsRole, ///< bool: waits for the previous one. Invalid in row 0.
+        ProblemsRole
+    };
 
-    DestinationTableModel(ChannelDocument &document, const ChannelList &channels, QObject *parent = nullptr);
+    DestinationTableModel(ChannelDocument &document, const ChannelList &channels,
+                          QObject *parent = nullptr);
 
     /// Returns the destination in `row`, or -1 if out of range.
     MetaDataId idAt(int row) const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/destinations_view.h"
 
+#include "engine/base/literals.h"
 #include "ui/channel/connector_text.h"
 #include "ui/channel/destination_table.h"
 #include "ui/channel/destination_table_model.h"
@@ -28,20 +29,29 @@ constexpr int fewestTableRows = 4;
 constexpr int mostTableRows = 8;
 } // namespace
 
-DestinationsView::DestinationsView(ChannelDocument &document, const Engine &engine, const ChannelList &channels, QWidget *parent)
-    : QWidget(parent), m_document(document), m_types(engine.connectorTypes()), m_model(new DestinationTableModel(document, channels, this)),
-      m_table(new DestinationTable(*m_model)), m_pane(new ConnectorPane(document, engine, channels)), m_rows(new QSplitter(Qt::Vertical, this)),
-      m_empty(new QWidget(this)), m_addMenu(new QMenu(tr("Add destination"), this))
+DestinationsView::DestinationsView(ChannelDocument &document, const Engine &engine,
+                                   const ChannelList &channels, QWidget *parent)
+    : QWidget(parent), m_document(document), m_types(engine.connectorTypes()),
+      m_model(new DestinationTableModel(document, channels, this)),
+      m_table(new DestinationTable(*m_model)),
+      m_pane(new ConnectorPane(document, engine, channels)),
+      m_rows(new QSplitter(Qt::Vertical, this)), m_empty(new QWidget(this)),
+      m_addMenu(new QMenu(tr("Add destination"), this))
 {
     makeCommands();
     fillAddMenu();
     auto *emptyLayout = new QVBoxLayout(m_empty);
-    emptyLayout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this), scaled(16, this));
-    auto *why = new QLabel(tr("This channel has no destinations yet. It receives and stores messages but does not send them."), m_empty);
+    emptyLayout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
+                                    scaled(16, this));
+    auto *why = new QLabel(tr("This channel has no destinations yet. It receives and stores "
+                              "messages but does not send them."),
+                           m_empty);
     why->setWordWrap(true);
     auto *addFirst = new LinkButton(tr("Add a destination"), m_empty);
-    addFirst->setObjectName(QStringLiteral("addFirstDestination"));
-    connect(addFirst, &QAbstractButton::clicked, this, [this, addFirst] { m_addMenu->popup(addFirst->mapToGlobal(QPoint(0, addFirst->height()))); });
+    addFirst->setObjectName(u"addFirstDestination"_s);
+    connect(addFirst, &QAbstractButton::clicked, this, [this, addFirst] {
+        m_addMenu->popup(addFirst->mapToGlobal(QPoint(0, addFirst->height())));
+    });
     emptyLayout->addWidget(why);
     emptyLayout->addWidget(addFirst);
     emptyLayout->addStretch();
@@ -59,18 +69,21 @@ DestinationsView::DestinationsView(ChannelDocument &document, const Engine &engi
     m_table->setMinimumHeight(scaled(28 * 3, this));
     setFocusProxy(m_table); // not the buttons above it
 
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &DestinationsView::currentRowChanged);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            &DestinationsView::currentRowChanged);
     connect(m_table, &DestinationTable::moveRequested, this, &DestinationsView::moveRow);
     connect(m_table, &DestinationTable::linkActivated, this, [this](const QModelIndex &index) {
         const StepsPart part = index.column() == DestinationTableModel::Filter ? StepsPart::Filter
-            : index.column() == DestinationTableModel::Transformer             ? StepsPart::Transformer
-                                                                               : StepsPart::Response;
-            Q_EMIT stepsRequested(m_model->idAt(index.row()), part);
+            : index.column() == DestinationTableModel::Transformer ? StepsPart::Transformer
+                                                                   : StepsPart::Response;
+        Q_EMIT stepsRequested(m_model->idAt(index.row()), part);
     });
-    connect(m_pane, &ConnectorPane::stepsRequested, this, [this](StepsPart part) { Q_EMIT stepsRequested(current(), part); });
-    connect(m_model, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &, int first) {
-        m_table->setCurrentIndex(m_model->index(first, DestinationTableModel::Name));
-    });
+    connect(m_pane, &ConnectorPane::stepsRequested, this,
+            [this](StepsPart part) { Q_EMIT stepsRequested(current(), part); });
+    connect(m_model, &QAbstractItemModel::rowsInserted, this,
+            [this](const QModelIndex &, int first) {
+                m_table->setCurrentIndex(m_model->index(first, DestinationTableModel::Name));
+            });
     connect(&document, &ChannelDocument::changed, this, &DestinationsView::update);
     if (m_model->rowCount() > 0)
         m_table->setCurrentIndex(m_model->index(0, DestinationTableModel::Name));
@@ -85,24 +98,29 @@ std::vector<DestinationCommand> destinationCommands()
     const auto isNotFirst = [](int row, int) { return row > 0; };
     const auto isNotLast = [](int row, int rows) { return row >= 0 && row + 1 < rows; };
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
-    return {{QStringLiteral("duplicateDestination"), DestinationsView::tr("Duplicate"), QStringLiteral("copy"), key("Ctrl+D"), isAny},
-            {QStringLiteral("renameDestination"), DestinationsView::tr("Rename"), {}, key("F2"), isAny},
-            {QStringLiteral("deleteDestination"), DestinationsView::tr("Delete"), QStringLiteral("trash"), key("Del"), isAny},
-            {QStringLiteral("moveDestinationUp"), DestinationsView::tr("Move up"), QStringLiteral("chevron-up"), key("Alt+Up"), isNotFirst},
-            {QStringLiteral("moveDestinationDown"), DestinationsView::tr("Move down"), QStringLiteral("chevron-down"), key("Alt+Down"), isNotLast}};
+    return {{u"duplicateDestination"_s, DestinationsView::tr("Duplicate"), u"copy"_s, key("Ctrl+D"),
+             isAny},
+            {u"renameDestination"_s, DestinationsView::tr("Rename"), {}, key("F2"), isAny},
+            {u"deleteDestination"_s, DestinationsView::tr("Delete"), u"trash"_s, key("Del"), isAny},
+            {u"moveDestinationUp"_s, DestinationsView::tr("Move up"), u"chevron-up"_s,
+             key("Alt+Up"), isNotFirst},
+            {u"moveDestinationDown"_s, DestinationsView::tr("Move down"), u"chevron-down"_s,
+             key("Alt+Down"), isNotLast}};
 }
 
 void DestinationsView::makeCommands()
 {
-    void (DestinationsView::*const runs[])() = {&DestinationsView::duplicate, &DestinationsView::rename, &DestinationsView::remove,
-                                                &DestinationsView::moveUp, &DestinationsView::moveDown};
+    void (DestinationsView::*const runs[])() = {
+        &DestinationsView::duplicate, &DestinationsView::rename, &DestinationsView::remove,
+        &DestinationsView::moveUp, &DestinationsView::moveDown};
     for (const DestinationCommand &command : destinationCommands()) {
         auto *action = new QAction(command.text, this);
         if (!command.iconName.isEmpty())
             action->setIcon(icon(command.iconName));
         action->setObjectName(command.name);
         action->setShortcut(command.key);
-        action->setShortcutContext(Qt::WidgetShortcut); // in the form, Delete and Alt+↓ mean something else
+        action->setShortcutContext(
+            Qt::WidgetShortcut); // in the form, Delete and Alt+↓ mean something else
         action->setToolTip(withKey(command.text, command.key.toString(QKeySequence::NativeText)));
         connect(action, &QAction::triggered, this, runs[m_commands.size()]);
         m_table->addAction(action);
@@ -118,10 +136,10 @@ QWidget *DestinationsView::makeToolRow()
     layout->setContentsMargins(scaled(8, this), scaled(4, this), scaled(12, this), scaled(4, this));
     layout->setSpacing(scaled(4, this));
     auto *add = new QToolButton(row);
-    add->setObjectName(QStringLiteral("addDestination"));
+    add->setObjectName(u"addDestination"_s);
     add->setText(tr("Add destination"));
     add->setAccessibleName(add->text());
-    add->setIcon(icon(QStringLiteral("plus")));
+    add->setIcon(icon(u"plus"_s));
     add->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     add->setMenu(m_addMenu);
     add->setPopupMode(QToolButton::InstantPopup);
@@ -130,7 +148,7 @@ QWidget *DestinationsView::makeToolRow()
         if (action->icon().isNull())
             continue; // Renaming is done in the row.
         auto *button = new QToolButton(row);
-        button->setObjectName(action->objectName() + QStringLiteral("Button"));
+        button->setObjectName(action->objectName() + u"Button"_s);
         button->setDefaultAction(action);
         button->setAccessibleName(action->text());
         const bool isUp = action->objectName() == QLatin1String("moveDestinationUp");
@@ -157,10 +175,11 @@ QWidget *DestinationsView::makeToolRow()
 
 void DestinationsView::fillAddMenu()
 {
-    m_addMenu->setObjectName(QStringLiteral("addDestinationMenu"));
+    m_addMenu->setObjectName(u"addDestinationMenu"_s);
     for (const ConnectorTypeInfo &type : m_types) {
         if (type.mode == ConnectorMode::Destination)
-            m_addMenu->addAction(icon(connectorIcon(type.transportName)), type.transportName, this, [this, &type] { add(type); });
+            m_addMenu->addAction(icon(connectorIcon(type.transportName)), type.transportName, this,
+                                 [this, &type] { add(type); });
     }
 }
 
@@ -174,7 +193,8 @@ void DestinationsView::add(const ConnectorTypeInfo &type)
 {
     MetaDataId id = -1;
     const QString name = freeDestinationName(m_document.channel(), tr("Destination"));
-    edit(tr("Add destination"), [&](PropertyTree &document) { id = addDestination(document, name, type); });
+    edit(tr("Add destination"),
+         [&](PropertyTree &document) { id = addDestination(document, name, type); });
     select(id);
     m_pane->focusForm();
 }
@@ -186,7 +206,9 @@ void DestinationsView::duplicate()
         return;
     MetaDataId id = -1;
     const QString name = freeDestinationName(m_document.channel(), original->name);
-    edit(tr("Duplicate destination"), [&](PropertyTree &document) { id = cloneDestination(document, original->metaDataId, name); });
+    edit(tr("Duplicate destination"), [&](PropertyTree &document) {
+        id = cloneDestination(document, original->metaDataId, name);
+    });
     select(id);
 }
 
@@ -194,7 +216,8 @@ void DestinationsView::remove()
 {
     const MetaDataId id = current();
     if (id >= 0)
-        edit(tr("Delete destination"), [id](PropertyTree &document) { removeDestination(document, id); });
+        edit(tr("Delete destination"),
+             [id](PropertyTree &document) { removeDestination(document, id); });
 }
 
 void DestinationsView::rename()
@@ -214,7 +237,8 @@ void DestinationsView::move(int step)
 void DestinationsView::moveRow(int from, int to)
 {
     const MetaDataId id = m_model->idAt(from);
-    edit(tr("Move destination"), [id, to](PropertyTree &document) { moveDestination(document, id, to); });
+    edit(tr("Move destination"),
+         [id, to](PropertyTree &document) { moveDestination(document, id, to); });
     select(id);
 }
 

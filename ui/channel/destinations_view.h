@@ -37,7 +37,8 @@ class DestinationsView : public QWidget
     Q_OBJECT
 
 public:
-    DestinationsView(ChannelDocument &document, const Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
+    DestinationsView(ChannelDocument &document, const Engine &engine, const ChannelList &channels,
+                     QWidget *parent = nullptr);
 
     /// Returns the current destination, or -1.
     MetaDataId current() const;

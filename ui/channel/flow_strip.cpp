@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/flow_strip.h"
 
+#include "engine/base/literals.h"
 #include "ui/channel/connector_text.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
@@ -29,7 +30,10 @@ class FlowMark : public QWidget
 {
 public:
     enum class Kind { Arrow, SideBySide };
-    FlowMark(Kind kind, QWidget *parent) : QWidget(parent), m_kind(kind) { setFixedWidth(scaled(kind == Kind::Arrow ? 20 : 16, this)); }
+    FlowMark(Kind kind, QWidget *parent) : QWidget(parent), m_kind(kind)
+    {
+        setFixedWidth(scaled(kind == Kind::Arrow ? 20 : 16, this));
+    }
 
 protected:
     void paintEvent(QPaintEvent *) override
@@ -47,7 +51,9 @@ protected:
         const double head = scaled(4, this);
         const double right = width() - 2.0;
         painter.drawLine(QPointF(2, middle.y()), QPointF(right, middle.y()));
-        painter.drawPolyline(QPolygonF{{right - head, middle.y() - head}, {right, middle.y()}, {right - head, middle.y() + head}});
+        painter.drawPolyline(QPolygonF{{right - head, middle.y() - head},
+                                       {right, middle.y()},
+                                       {right - head, middle.y() + head}});
     }
 
 private:
@@ -58,7 +64,8 @@ private:
 class ChainFrame : public QWidget
 {
 public:
-    ChainFrame(int number, QWidget *parent) : QWidget(parent), m_text(QCoreApplication::translate("FlowStrip", "chain %1").arg(number))
+    ChainFrame(int number, QWidget *parent)
+        : QWidget(parent), m_text(QCoreApplication::translate("FlowStrip", "chain %1").arg(number))
     {
         setAccessibleName(m_text);
         auto *layout = new QHBoxLayout(this);
@@ -76,13 +83,17 @@ protected:
         const Tokens &tokens = Tokens::of(palette());
         const int node = scaled(nodeHeight, this);
         const int padding = scaled(6, this);
-        const QRectF frame = QRectF(0, (height() - node) / 2.0 - padding, width(), node + 2 * padding).adjusted(0.5, 0.5, -0.5, -0.5);
+        const QRectF frame = QRectF(0, (height() - node) / 2.0 - padding, width(),
+                                    node + 2 * padding)
+                                 .adjusted(0.5, 0.5, -0.5, -0.5);
         painter.setPen(tokens[Token::Line]);
         painter.setBrush(tokens[Token::Window]);
         painter.drawRoundedRect(frame, 4, 4);
         painter.setFont(counterFont(font()));
-        const QSize text(painter.fontMetrics().horizontalAdvance(m_text) + scaled(8, this), painter.fontMetrics().height());
-        const QRectF label(frame.left() + scaled(8, this), frame.top() - text.height() / 2.0, text.width(), text.height());
+        const QSize text(painter.fontMetrics().horizontalAdvance(m_text) + scaled(8, this),
+                         painter.fontMetrics().height());
+        const QRectF label(frame.left() + scaled(8, this), frame.top() - text.height() / 2.0,
+                           text.width(), text.height());
         painter.fillRect(label, tokens[Token::Alternate]);
         painter.setPen(tokens[Token::Text2]);
         painter.drawText(label, Qt::AlignCenter, m_text);
@@ -94,14 +105,13 @@ private:
 
 } // namespace
 
-
 FlowNode::FlowNode(FlowTarget subpath, QWidget *parent) : QAbstractButton(parent), m_spot(subpath)
 {
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     const char *names[] = {"source", "filter", "transformer", "destination", "post"};
-    QString name = QStringLiteral("flow.") + QLatin1String(names[int(subpath.part)]);
+    QString name = u"flow."_s + QLatin1String(names[int(subpath.part)]);
     if (subpath.part == FlowTarget::Part::Destination)
         name += QLatin1Char('.') + QString::number(subpath.metaDataId);
     setObjectName(name);
@@ -114,7 +124,7 @@ void FlowNode::setTexts(const QString &iconName, const QString &title, const QSt
     m_iconName = iconName;
     m_title = title;
     m_detail = detail;
-    setToolTip(QStringLiteral("%1\n%2").arg(title, detail));
+    setToolTip(u"%1\n%2"_s.arg(title, detail));
     describe();
     updateGeometry();
     update();
@@ -150,14 +160,16 @@ void FlowNode::describe()
         parts += m_problems == 1 ? tr("1 problem") : tr("%n problems", nullptr, m_problems);
     if (m_isCurrent)
         parts += tr("shown below");
-    setAccessibleName(parts.join(QStringLiteral(", ")));
+    setAccessibleName(parts.join(u", "_s));
 }
 
 QSize FlowNode::sizeHint() const
 {
     const QFontMetrics small(secondaryFont(font()));
-    const int text = std::max(std::min(fontMetrics().horizontalAdvance(m_title), scaled(mostTitle, this)),
-                              std::min(small.horizontalAdvance(m_detail), scaled(mostTitle, this))) + 2;
+    const int text =
+        std::max(std::min(fontMetrics().horizontalAdvance(m_title), scaled(mostTitle, this)),
+                 std::min(small.horizontalAdvance(m_detail), scaled(mostTitle, this)))
+        + 2;
     return {text + scaled(iconSide + 5 + 2 * 12, this), scaled(nodeHeight + dotSide, this)};
 }
 
@@ -172,22 +184,29 @@ void FlowNode::paintEvent(QPaintEvent *)
     if (!m_isActive)
         border.setDashPattern({3, 2});
     painter.setPen(border);
-    painter.setBrush(tokens[m_isCurrent ? Token::Selection : underMouse() ? Token::Faint : Token::Base]);
+    painter.setBrush(tokens[m_isCurrent        ? Token::Selection
+                                : underMouse() ? Token::Faint
+                                               : Token::Base]);
     painter.drawRoundedRect(QRectF(box).adjusted(0.75, 0.75, -0.75, -0.75), 4, 4);
 
     const int padding = scaled(10, this);
     const int side = scaled(iconSide, this);
     const Token ink = m_isActive ? Token::Text : Token::Text2;
-    const QRect upper(box.left() + padding, box.top() + scaled(4, this), box.width() - 2 * padding, box.height() / 2 - scaled(4, this));
-    paintIcon(&painter, QRect(upper.left(), upper.center().y() - side / 2 + 1, side, side), m_iconName, tokens[ink]);
+    const QRect upper(box.left() + padding, box.top() + scaled(4, this), box.width() - 2 * padding,
+                      box.height() / 2 - scaled(4, this));
+    paintIcon(&painter, QRect(upper.left(), upper.center().y() - side / 2 + 1, side, side),
+              m_iconName, tokens[ink]);
     const QRect title = upper.adjusted(side + scaled(5, this), 0, 0, 0);
     painter.setFont(font());
     painter.setPen(tokens[ink]);
-    painter.drawText(title, Qt::AlignLeft | Qt::AlignVCenter, fontMetrics().elidedText(m_title, Qt::ElideRight, title.width()));
-    const QRect lower(title.left(), box.center().y(), title.width(), box.height() / 2 - scaled(3, this));
+    painter.drawText(title, Qt::AlignLeft | Qt::AlignVCenter,
+                     fontMetrics().elidedText(m_title, Qt::ElideRight, title.width()));
+    const QRect lower(title.left(), box.center().y(), title.width(),
+                      box.height() / 2 - scaled(3, this));
     painter.setFont(secondaryFont(font()));
     painter.setPen(tokens[Token::Text2]);
-    painter.drawText(lower, Qt::AlignLeft | Qt::AlignVCenter, painter.fontMetrics().elidedText(m_detail, Qt::ElideMiddle, lower.width()));
+    painter.drawText(lower, Qt::AlignLeft | Qt::AlignVCenter,
+                     painter.fontMetrics().elidedText(m_detail, Qt::ElideMiddle, lower.width()));
 
     if (m_problems > 0) {
         const double dot = scaled(dotSide - 2, this);
@@ -199,10 +218,10 @@ void FlowNode::paintEvent(QPaintEvent *)
         paintFocusRing(&painter, box, tokens[Token::Accent], 4);
 }
 
-
-FlowStrip::FlowStrip(const ChannelList &channels, QWidget *parent) : QScrollArea(parent), m_channels(channels)
+FlowStrip::FlowStrip(const ChannelList &channels, QWidget *parent)
+    : QScrollArea(parent), m_channels(channels)
 {
-    setObjectName(QStringLiteral("flowStrip"));
+    setObjectName(u"flowStrip"_s);
     setAccessibleName(tr("Channel flow"));
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::NoFocus);
@@ -231,7 +250,8 @@ FlowNode *FlowStrip::addNode(QHBoxLayout *layout, const FlowTarget &subpath, QWi
     auto *node = new FlowNode(subpath, parent);
     layout->addWidget(node);
     m_nodes.push_back(node);
-    connect(node, &QAbstractButton::clicked, this, [this, node] { Q_EMIT chosen(node->subpath()); });
+    connect(node, &QAbstractButton::clicked, this,
+            [this, node] { Q_EMIT chosen(node->subpath()); });
     return node;
 }
 
@@ -246,7 +266,8 @@ void FlowStrip::rebuild(const ChannelConfig &)
     auto *content = new QWidget;
     content->setBackgroundRole(QPalette::AlternateBase);
     auto *layout = new QHBoxLayout(content);
-    layout->setContentsMargins(scaled(12, this), scaled(frameTop, this), scaled(12, this), scaled(frameTop, this));
+    layout->setContentsMargins(scaled(12, this), scaled(frameTop, this), scaled(12, this),
+                               scaled(frameTop, this));
     layout->setSpacing(scaled(2, this));
     using enum FlowTarget::Part;
     addNode(layout, {Source}, content);
@@ -288,29 +309,37 @@ void FlowStrip::update(const ChannelConfig &channel)
     for (FlowNode *node : m_nodes) {
         switch (node->subpath().part) {
         case Source:
-            node->setTexts(connectorIcon(channel.source.transportName), tr("Source"), channel.source.transportName);
-            if (const QString endpoint = endpointText(channel.source, m_channels); !endpoint.isEmpty())
-                node->setToolTip(QStringLiteral("%1\n%2").arg(channel.source.transportName, endpoint));
+            node->setTexts(connectorIcon(channel.source.transportName), tr("Source"),
+                           channel.source.transportName);
+            if (const QString endpoint = endpointText(channel.source, m_channels);
+                !endpoint.isEmpty())
+                node->setToolTip(u"%1\n%2"_s.arg(channel.source.transportName, endpoint));
             break;
         case Filter: {
             const int count = int(channel.source.filter.rules.size());
-            node->setTexts(QStringLiteral("filter"), tr("Filter"), count == 0 ? tr("no rules") : ruleCountText(count));
+            node->setTexts(u"filter"_s, tr("Filter"),
+                           count == 0 ? tr("no rules") : ruleCountText(count));
             break;
         }
         case Transformer: {
             const int count = int(channel.source.transformer.steps.size());
-            node->setTexts(QStringLiteral("code"), tr("Transformer"), count == 0 ? tr("no steps") : stepCountText(count));
+            node->setTexts(u"code"_s, tr("Transformer"),
+                           count == 0 ? tr("no steps") : stepCountText(count));
             break;
         }
         case Destination:
-            if (const ConnectorConfig *destination = channel.connector(node->subpath().metaDataId)) {
-                node->setTexts(connectorIcon(destination->transportName), connectorLabel(destination->metaDataId, destination->name),
+            if (const ConnectorConfig *destination = channel.connector(
+                    node->subpath().metaDataId)) {
+                node->setTexts(connectorIcon(destination->transportName),
+                               connectorLabel(destination->metaDataId, destination->name),
                                destination->enabled ? destination->transportName : tr("disabled"));
                 node->setActive(destination->enabled);
             }
             break;
         case Post:
-            node->setTexts(QStringLiteral("lines"), tr("Post"), channel.scripts.postprocessing.trimmed().isEmpty() ? tr("no script") : tr("script"));
+            node->setTexts(u"lines"_s, tr("Post"),
+                           channel.scripts.postprocessing.trimmed().isEmpty() ? tr("no script")
+                                                                              : tr("script"));
             break;
         }
     }
@@ -334,7 +363,8 @@ void FlowStrip::applyState()
 {
     for (FlowNode *node : m_nodes) {
         node->setCurrent(m_current && node->subpath() == *m_current);
-        const bool isConnector = node->subpath().part == FlowTarget::Part::Source || node->subpath().part == FlowTarget::Part::Destination;
+        const bool isConnector = node->subpath().part == FlowTarget::Part::Source
+            || node->subpath().part == FlowTarget::Part::Destination;
         const auto found = m_problems.find(node->subpath().metaDataId);
         node->setProblems(isConnector && found != m_problems.end() ? found->second : 0);
     }
@@ -342,7 +372,9 @@ void FlowStrip::applyState()
 
 FlowNode *FlowStrip::node(const FlowTarget &subpath) const
 {
-    const auto found = std::find_if(m_nodes.begin(), m_nodes.end(), [&](const FlowNode *node) { return node->subpath() == subpath; });
+    const auto found = std::find_if(m_nodes.begin(), m_nodes.end(), [&](const FlowNode *node) {
+        return node->subpath() == subpath;
+    });
     return found == m_nodes.end() ? nullptr : *found;
 }
 

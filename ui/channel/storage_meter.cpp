@@ -10,7 +10,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr int sampleCount = 20;
-constexpr double rowBytes = 90;         // of a message's or connector's row with its index entries
+constexpr double rowBytes = 90; // of a message's or connector's row with its index entries
 constexpr double typicalMessage = 1500; // where there is no message to measure
 constexpr qint64 millisPerDay = 24 * 60 * 60 * 1000;
 
@@ -60,23 +60,32 @@ std::array<double, storageRowCount> messageBytes(const Message &message)
     for (const ConnectorMessage &connector : message.connectorMessages) {
         const bool isSource = connector.isSource();
         if (isSource) {
-            add(StorageRow::Raw, bytesOf(connector.raw)); // a destination's raw is the source's encoded, kept once
+            add(StorageRow::Raw,
+                bytesOf(connector.raw)); // a destination's raw is the source's encoded, kept once
             add(StorageRow::ProcessedRaw, bytesOf(connector.processedRaw));
             add(StorageRow::SourceMap, bytesOf(connector.sourceMap));
         }
         add(StorageRow::Transformed, bytesOf(connector.transformed));
-        add(isSource ? StorageRow::SourceEncoded : StorageRow::DestinationContents, bytesOf(connector.encoded));
+        add(isSource ? StorageRow::SourceEncoded : StorageRow::DestinationContents,
+            bytesOf(connector.encoded));
         add(StorageRow::DestinationContents, bytesOf(connector.sent) + bytesOf(connector.response));
-        add(StorageRow::ResponseContents, bytesOf(connector.responseTransformed) + bytesOf(connector.processedResponse));
-        add(StorageRow::Maps, bytesOf(connector.connectorMap) + bytesOf(connector.channelMap) + bytesOf(connector.responseMap));
-        add(StorageRow::Metadata, rowBytes + bytesOf(connector.metaData) + double(connector.processingError.size() + connector.postprocessorError.size() + connector.responseError.size()));
+        add(StorageRow::ResponseContents,
+            bytesOf(connector.responseTransformed) + bytesOf(connector.processedResponse));
+        add(StorageRow::Maps,
+            bytesOf(connector.connectorMap) + bytesOf(connector.channelMap)
+                + bytesOf(connector.responseMap));
+        add(StorageRow::Metadata,
+            rowBytes + bytesOf(connector.metaData)
+                + double(connector.processingError.size() + connector.postprocessorError.size()
+                         + connector.responseError.size()));
     }
     for (const AttachmentInfo &attachment : message.attachments)
         add(StorageRow::Attachments, double(attachment.size));
     return bytes;
 }
 
-StorageMeter::StorageMeter(Engine &engine, ChannelId id, QObject *parent) : QObject(parent), m_engine(engine), m_id(std::move(id))
+StorageMeter::StorageMeter(Engine &engine, ChannelId id, QObject *parent)
+    : QObject(parent), m_engine(engine), m_id(std::move(id))
 {
     finish(); // an estimate until more is known
 }
@@ -98,7 +107,9 @@ void StorageMeter::measure()
             m_perDay = 0;
             if (page && !page->messages.empty()) {
                 const auto &messages = page->messages;
-                const double days = double(messages.front().receivedDate - messages.back().receivedDate) / double(millisPerDay);
+                const double days = double(messages.front().receivedDate
+                                           - messages.back().receivedDate)
+                    / double(millisPerDay);
                 if (days >= 1)
                     m_perDay = double(messages.size()) / days;
                 for (size_t at = 0; at < std::min<size_t>(messages.size(), sampleCount); ++at)
@@ -142,7 +153,8 @@ void StorageMeter::finish()
     m_cost = {};
     m_cost.measuredMessages = m_count;
     m_cost.messagesPerDay = m_perDay;
-    const double known = std::max(m_sums[size_t(StorageRow::Raw)], m_sums[size_t(StorageRow::SourceEncoded)]);
+    const double known = std::max(m_sums[size_t(StorageRow::Raw)],
+                                  m_sums[size_t(StorageRow::SourceEncoded)]);
     const double raw = m_count > 0 && known > 0 ? known / m_count : typicalMessage;
     for (int row = 0; row < storageRowCount; ++row) {
         const double measured = m_count > 0 ? m_sums[size_t(row)] / m_count : 0;

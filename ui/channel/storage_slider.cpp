@@ -12,7 +12,8 @@
 
 namespace millrace::ui {
 
-StopSlider::StopSlider(int stops, QWidget *parent) : QSlider(Qt::Horizontal, parent), m_positions(size_t(stops), 0)
+StopSlider::StopSlider(int stops, QWidget *parent)
+    : QSlider(Qt::Horizontal, parent), m_positions(size_t(stops), 0)
 {
     setRange(0, stops - 1);
     setPageStep(1);

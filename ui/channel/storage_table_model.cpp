@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/storage_table_model.h"
 
+#include "engine/base/literals.h"
 #include "ui/widgets/text.h"
 
 #include <algorithm>
@@ -22,9 +23,12 @@ QString rowTitle(StorageRow row)
     case StorageRow::Raw: return StorageTableModel::tr("Raw message");
     case StorageRow::ProcessedRaw: return StorageTableModel::tr("Processed raw");
     case StorageRow::Transformed: return StorageTableModel::tr("Transformed: source, destinations");
-    case StorageRow::SourceEncoded: return StorageTableModel::tr("Encoded source = destination raw");
-    case StorageRow::DestinationContents: return StorageTableModel::tr("Encoded, sent, response, reply");
-    case StorageRow::ResponseContents: return StorageTableModel::tr("Transformed, processed response");
+    case StorageRow::SourceEncoded:
+        return StorageTableModel::tr("Encoded source = destination raw");
+    case StorageRow::DestinationContents:
+        return StorageTableModel::tr("Encoded, sent, response, reply");
+    case StorageRow::ResponseContents:
+        return StorageTableModel::tr("Transformed, processed response");
     case StorageRow::SourceMap: return StorageTableModel::tr("Maps at receipt");
     case StorageRow::Maps: return StorageTableModel::tr("Channel, connector, response maps");
     case StorageRow::Metadata: return StorageTableModel::tr("Status, errors, metadata columns");
@@ -48,22 +52,33 @@ Cell cellOf(StorageRow row, const StorageSettings &s)
     case StorageRow::ProcessedRaw: return {s.storeProcessedRaw};
     case StorageRow::Transformed: return {s.storeTransformed};
     case StorageRow::SourceEncoded: return {s.storeSourceEncoded};
-    case StorageRow::DestinationContents: return {s.storeDestinationEncoded && s.storeSent && s.storeResponse && s.storeSourceResponse};
-    case StorageRow::ResponseContents: return {s.storeResponseTransformed && s.storeProcessedResponse};
+    case StorageRow::DestinationContents:
+        return {s.storeDestinationEncoded && s.storeSent && s.storeResponse
+                && s.storeSourceResponse};
+    case StorageRow::ResponseContents:
+        return {s.storeResponseTransformed && s.storeProcessedResponse};
     case StorageRow::SourceMap: return {s.storeSourceMap};
     case StorageRow::Maps: return {s.storeMaps};
     case StorageRow::Metadata: return {s.enabled && s.storeCustomMetaData};
     case StorageRow::Statistics: return {true}; // Kept in every mode.
-    case StorageRow::Attachments: return {s.storeAttachments, s.storeAttachments ? StorageTableModel::tr("by handler") : QString()};
+    case StorageRow::Attachments:
+        return {s.storeAttachments,
+                s.storeAttachments ? StorageTableModel::tr("by handler") : QString()};
     case StorageRow::Meaning: return {};
     case StorageRow::SurvivesCrash:
-        return {s.rawDurable, s.durable ? StorageTableModel::tr("yes") : s.rawDurable ? StorageTableModel::tr("raw only") : StorageTableModel::tr("no")};
+        return {s.rawDurable,
+                s.durable          ? StorageTableModel::tr("yes")
+                    : s.rawDurable ? StorageTableModel::tr("raw only")
+                                   : StorageTableModel::tr("no")};
     case StorageRow::Recovery: return {s.messageRecovery};
     case StorageRow::SourceQueue: return {s.allowsSourceQueue()};
     case StorageRow::DestinationQueue: return {s.allowsDestinationQueue()};
     case StorageRow::Reprocess: return {s.storeRaw};
     case StorageRow::Pruner:
-        return {s.enabled, s.storeRaw ? StorageTableModel::tr("content, meta") : s.enabled ? StorageTableModel::tr("meta") : QString()};
+        return {s.enabled,
+                s.storeRaw      ? StorageTableModel::tr("content, meta")
+                    : s.enabled ? StorageTableModel::tr("meta")
+                                : QString()};
     }
     return {};
 }
@@ -80,9 +95,11 @@ bool needsSourceQueue(const ChannelConfig &channel)
 
 bool needsDestinationQueue(const ChannelConfig &channel)
 {
-    return std::any_of(channel.destinations.begin(), channel.destinations.end(), [](const ConnectorConfig &destination) {
-        return destination.enabled && DestinationSettings::from(destination.properties).queueEnabled;
-    });
+    return std::any_of(channel.destinations.begin(), channel.destinations.end(),
+                       [](const ConnectorConfig &destination) {
+                           return destination.enabled
+                               && DestinationSettings::from(destination.properties).queueEnabled;
+                       });
 }
 
 } // namespace
@@ -114,20 +131,24 @@ QString StorageTableModel::sentence(StorageMode mode)
             kept += rowTitle(StorageRow(row));
     }
     QStringList lost;
-    for (const StorageRow row : {StorageRow::SurvivesCrash, StorageRow::Recovery, StorageRow::SourceQueue, StorageRow::DestinationQueue, StorageRow::Reprocess}) {
+    for (const StorageRow row :
+         {StorageRow::SurvivesCrash, StorageRow::Recovery, StorageRow::SourceQueue,
+          StorageRow::DestinationQueue, StorageRow::Reprocess}) {
         if (!keeps(row, mode))
             lost += rowTitle(row);
     }
-    QString text = tr("%1. Keeps %2.").arg(modeTitle(mode), kept.join(QStringLiteral("; ")));
+    QString text = tr("%1. Keeps %2.").arg(modeTitle(mode), kept.join(u"; "_s));
     if (!lost.isEmpty())
-        text += QLatin1Char(' ') + tr("Not stored: %1.").arg(lost.join(QStringLiteral("; ")));
+        text += QLatin1Char(' ') + tr("Not stored: %1.").arg(lost.join(u"; "_s));
     return text;
 }
 
 int StorageTableModel::conflictCount(const ChannelConfig &channel)
 {
-    const bool isAtSource = needsSourceQueue(channel) && !keeps(StorageRow::SourceQueue, channel.storageMode);
-    const bool isAtDestinations = needsDestinationQueue(channel) && !keeps(StorageRow::DestinationQueue, channel.storageMode);
+    const bool isAtSource = needsSourceQueue(channel)
+        && !keeps(StorageRow::SourceQueue, channel.storageMode);
+    const bool isAtDestinations = needsDestinationQueue(channel)
+        && !keeps(StorageRow::DestinationQueue, channel.storageMode);
     return int(isAtSource) + int(isAtDestinations);
 }
 
@@ -157,7 +178,9 @@ bool StorageTableModel::isConflict(StorageRow row) const
 
 bool StorageTableModel::isRemovedAfter(StorageRow row) const
 {
-    return row == StorageRow::Attachments ? m_removesAttachments : isContent(row) && m_removesContent && !m_removesOnlyFiltered;
+    return row == StorageRow::Attachments
+        ? m_removesAttachments
+        : isContent(row) && m_removesContent && !m_removesOnlyFiltered;
 }
 
 QString StorageTableModel::afterText(StorageRow row) const
@@ -190,14 +213,17 @@ double StorageTableModel::bytesAfter() const
 {
     double total = 0;
     for (int row = 0; row < int(StorageRow::Meaning); ++row)
-        total += keeps(StorageRow(row), m_mode) && !isRemovedAfter(StorageRow(row)) ? m_cost.bytes[size_t(row)] : 0;
+        total += keeps(StorageRow(row), m_mode) && !isRemovedAfter(StorageRow(row))
+            ? m_cost.bytes[size_t(row)]
+            : 0;
     return total;
 }
 
 bool StorageTableModel::isEstimated() const
 {
     for (int row = 0; row < int(StorageRow::Meaning); ++row) {
-        if (keeps(StorageRow(row), m_mode) && m_cost.isEstimated[size_t(row)] && m_cost.bytes[size_t(row)] > 0)
+        if (keeps(StorageRow(row), m_mode) && m_cost.isEstimated[size_t(row)]
+            && m_cost.bytes[size_t(row)] > 0)
             return true;
     }
     return false;
@@ -223,7 +249,8 @@ QVariant StorageTableModel::data(const QModelIndex &index, int role) const
     if (role == HeadingRole)
         return row == StorageRow::Meaning;
     if (role == ConflictRole)
-        return isConflict(row) && (column == 0 || (isMode && allStorageModes[size_t(column - firstMode)] == m_mode));
+        return isConflict(row)
+            && (column == 0 || (isMode && allStorageModes[size_t(column - firstMode)] == m_mode));
     if (row == StorageRow::Meaning && column > 0)
         return {};
     if (isMode) {
@@ -232,9 +259,12 @@ QVariant StorageTableModel::data(const QModelIndex &index, int role) const
         if (role == KeptRole)
             return cell.word.isEmpty() ? QVariant(cell.kept) : QVariant();
         if (role == Qt::DisplayRole)
-            return !cell.word.isEmpty() ? cell.word : cell.kept ? QStringLiteral("✓") : QStringLiteral("–");
+            return !cell.word.isEmpty() ? cell.word : cell.kept ? u"✓"_s : u"–"_s;
         if (role == Qt::AccessibleTextRole)
-            return QStringLiteral("%1, %2: %3").arg(rowTitle(row), modeTitle(mode), !cell.word.isEmpty() ? cell.word : cell.kept ? tr("yes") : tr("no"));
+            return u"%1, %2: %3"_s.arg(rowTitle(row), modeTitle(mode),
+                                       !cell.word.isEmpty() ? cell.word
+                                           : cell.kept      ? tr("yes")
+                                                            : tr("no"));
         return {};
     }
     if (role != Qt::DisplayRole && role != Qt::AccessibleTextRole)

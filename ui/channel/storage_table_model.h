@@ -56,9 +56,11 @@ public:
     static constexpr int costColumn = firstMode + int(allStorageModes.size());
     static constexpr int afterColumn = costColumn + 1;
     /// Roles for painting cells, all Boolean. KeptRole is invalid for a cell that shows text.
-    enum Role { KeptRole = Qt::UserRole + 220,
-                ConflictRole, ///< The channel needs a feature that its mode lacks.
-                HeadingRole };
+    enum Role {
+        KeptRole = Qt::UserRole + 220,
+        ConflictRole, ///< The channel needs a feature that its mode lacks.
+        HeadingRole
+    };
 
     explicit StorageTableModel(QObject *parent = nullptr);
 

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/storage_view.h"
 
+#include "engine/base/literals.h"
 #include "ui/channel/storage_meter.h"
 #include "ui/channel/storage_slider.h"
-#include "ui/document/channel_document.h"
 #include "ui/core/message_text.h"
+#include "ui/document/channel_document.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/message_bar.h"
@@ -30,12 +31,14 @@ constexpr double modeWidth = 88;
 constexpr double costWidth = 76;
 constexpr double afterWidth = 84;
 
-const QByteArray removalKeys[] = {"properties/removeContentOnCompletion", "properties/removeAttachmentsOnCompletion",
+const QByteArray removalKeys[] = {"properties/removeContentOnCompletion",
+                                  "properties/removeAttachmentsOnCompletion",
                                   "properties/removeOnlyFilteredOnCompletion"};
 
 int modeIndex(StorageMode mode)
 {
-    return int(std::find(allStorageModes.begin(), allStorageModes.end(), mode) - allStorageModes.begin());
+    return int(std::find(allStorageModes.begin(), allStorageModes.end(), mode)
+               - allStorageModes.begin());
 }
 
 // Ticks and dashes, the chosen mode's column tinted between two lines, a conflict marked.
@@ -44,7 +47,8 @@ class StorageDelegate : public QStyledItemDelegate
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
     {
         const auto *model = static_cast<const StorageTableModel *>(index.model());
         const Tokens &tokens = Tokens::of(option.palette);
@@ -53,31 +57,44 @@ public:
         const bool isChosen = column == StorageTableModel::firstMode + modeIndex(model->mode());
         const bool isConflict = index.data(StorageTableModel::ConflictRole).toBool();
         const bool isHeading = index.data(StorageTableModel::HeadingRole).toBool();
-        const bool isMode = column >= StorageTableModel::firstMode && column < StorageTableModel::costColumn;
+        const bool isMode = column >= StorageTableModel::firstMode
+            && column < StorageTableModel::costColumn;
         painter->save();
-        painter->fillRect(cell, tokens[isConflict && isMode ? Token::ErrorFill : isChosen ? Token::Selection : Token::Base]);
+        painter->fillRect(cell,
+                          tokens[isConflict && isMode ? Token::ErrorFill
+                                     : isChosen       ? Token::Selection
+                                                      : Token::Base]);
         painter->fillRect(QRect(cell.left(), cell.bottom(), cell.width(), 1), tokens[Token::Faint]);
         if (isChosen) {
-            painter->fillRect(QRect(cell.left(), cell.top(), 1, cell.height()), tokens[Token::Accent]);
-            painter->fillRect(QRect(cell.right(), cell.top(), 1, cell.height()), tokens[Token::Accent]);
+            painter->fillRect(QRect(cell.left(), cell.top(), 1, cell.height()),
+                              tokens[Token::Accent]);
+            painter->fillRect(QRect(cell.right(), cell.top(), 1, cell.height()),
+                              tokens[Token::Accent]);
         }
         const QString text = index.data().toString();
         const int padding = scaled(8, option.font);
         if (!isMode) {
-            painter->setFont(isHeading || (isConflict && column == 0) ? semibold(option.font) : option.font);
-            painter->setPen(tokens[isConflict ? Token::Error : column == 0 || column == StorageTableModel::costColumn ? Token::Text : Token::Text2]);
-            const auto alignment = column == StorageTableModel::costColumn ? Qt::AlignRight : Qt::AlignLeft;
+            painter->setFont(isHeading || (isConflict && column == 0) ? semibold(option.font)
+                                                                      : option.font);
+            painter->setPen(tokens[isConflict ? Token::Error
+                                       : column == 0 || column == StorageTableModel::costColumn
+                                       ? Token::Text
+                                       : Token::Text2]);
+            const auto alignment = column == StorageTableModel::costColumn ? Qt::AlignRight
+                                                                           : Qt::AlignLeft;
             const QRect rect = cell.adjusted(padding, 0, -padding, 0);
-            painter->drawText(rect, int(alignment) | Qt::AlignVCenter, painter->fontMetrics().elidedText(text, Qt::ElideRight, rect.width()));
+            painter->drawText(
+                rect, int(alignment) | Qt::AlignVCenter,
+                painter->fontMetrics().elidedText(text, Qt::ElideRight, rect.width()));
         } else {
             const int side = scaled(16, option.font);
             QRect mark(0, 0, side, side);
             mark.moveCenter(cell.center());
             const QVariant kept = index.data(StorageTableModel::KeptRole);
             if (isConflict) {
-                paintIcon(painter, mark, QStringLiteral("error"), tokens[Token::Error]);
+                paintIcon(painter, mark, u"error"_s, tokens[Token::Error]);
             } else if (kept.isValid() && kept.toBool()) {
-                paintIcon(painter, mark, QStringLiteral("check"), tokens[isChosen ? Token::Text : Token::Text2]);
+                paintIcon(painter, mark, u"check"_s, tokens[isChosen ? Token::Text : Token::Text2]);
             } else {
                 painter->setFont(kept.isValid() ? option.font : counterFont(option.font));
                 painter->setPen(tokens[isChosen ? Token::Text : Token::Text2]);
@@ -92,7 +109,8 @@ public:
 class StorageHeader : public QHeaderView
 {
 public:
-    explicit StorageHeader(const StorageTableModel &model, QWidget *parent) : QHeaderView(Qt::Horizontal, parent), m_model(model)
+    explicit StorageHeader(const StorageTableModel &model, QWidget *parent)
+        : QHeaderView(Qt::Horizontal, parent), m_model(model)
     {
         setSectionsClickable(true);
         setHighlightSections(false);
@@ -103,19 +121,25 @@ protected:
     {
         const Tokens &tokens = Tokens::of(palette());
         const bool isChosen = section == StorageTableModel::firstMode + modeIndex(m_model.mode());
-        const bool isMode = section >= StorageTableModel::firstMode && section < StorageTableModel::costColumn;
+        const bool isMode = section >= StorageTableModel::firstMode
+            && section < StorageTableModel::costColumn;
         painter->save();
         painter->fillRect(rect, tokens[isChosen ? Token::Selection : Token::Header]);
         painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1), tokens[Token::Line]);
         if (isChosen) {
-            painter->fillRect(QRect(rect.left(), rect.top(), 1, rect.height()), tokens[Token::Accent]);
-            painter->fillRect(QRect(rect.right(), rect.top(), 1, rect.height()), tokens[Token::Accent]);
+            painter->fillRect(QRect(rect.left(), rect.top(), 1, rect.height()),
+                              tokens[Token::Accent]);
+            painter->fillRect(QRect(rect.right(), rect.top(), 1, rect.height()),
+                              tokens[Token::Accent]);
         }
         painter->setFont(isChosen ? semibold(font()) : font());
         painter->setPen(tokens[isChosen || section == 0 ? Token::Text : Token::Text2]);
-        const auto alignment = isMode ? Qt::AlignHCenter : section == StorageTableModel::costColumn ? Qt::AlignRight : Qt::AlignLeft;
+        const auto alignment = isMode                  ? Qt::AlignHCenter
+            : section == StorageTableModel::costColumn ? Qt::AlignRight
+                                                       : Qt::AlignLeft;
         const int padding = isMode ? 0 : scaled(8, this);
-        painter->drawText(rect.adjusted(padding, 0, -padding, 0), int(alignment) | Qt::AlignVCenter, model()->headerData(section, Qt::Horizontal).toString());
+        painter->drawText(rect.adjusted(padding, 0, -padding, 0), int(alignment) | Qt::AlignVCenter,
+                          model()->headerData(section, Qt::Horizontal).toString());
         painter->restore();
     }
 
@@ -133,10 +157,11 @@ QLabel *quietLabel(const QString &text, QWidget *parent)
 } // namespace
 
 StorageView::StorageView(ChannelDocument &document, Engine &engine, QWidget *parent)
-    : QWidget(parent), m_document(document), m_model(new StorageTableModel(this)), m_meter(new StorageMeter(engine, document.id(), this)),
-      m_measured(quietLabel({}, this)), m_more(quietLabel(tr("keeps more"), this)), m_less(quietLabel(tr("writes less"), this)),
-      m_slider(new StopSlider(int(allStorageModes.size()), this)), m_table(new QTableView(this)), m_bar(new MessageBar(this)),
-      m_rate(quietLabel({}, this)), m_total(new QLabel(this))
+    : QWidget(parent), m_document(document), m_model(new StorageTableModel(this)),
+      m_meter(new StorageMeter(engine, document.id(), this)), m_measured(quietLabel({}, this)),
+      m_more(quietLabel(tr("keeps more"), this)), m_less(quietLabel(tr("writes less"), this)),
+      m_slider(new StopSlider(int(allStorageModes.size()), this)), m_table(new QTableView(this)),
+      m_bar(new MessageBar(this)), m_rate(quietLabel({}, this)), m_total(new QLabel(this))
 {
     auto *title = new QLabel(tr("Message storage"), this);
     title->setFont(semibold(font()));
@@ -145,9 +170,9 @@ StorageView::StorageView(ChannelDocument &document, Engine &engine, QWidget *par
     heading->addWidget(title);
     heading->addWidget(m_measured, 1);
     makeTable();
-    m_slider->setObjectName(QStringLiteral("storageSlider"));
+    m_slider->setObjectName(u"storageSlider"_s);
     m_slider->setAccessibleName(tr("Message storage"));
-    m_bar->setObjectName(QStringLiteral("storageBar"));
+    m_bar->setObjectName(u"storageBar"_s);
     m_bar->setDismissable(false);
     m_bar->hide();
     m_total->setFont(semibold(font()));
@@ -186,7 +211,7 @@ StorageView::StorageView(ChannelDocument &document, Engine &engine, QWidget *par
 
 void StorageView::makeTable()
 {
-    m_table->setObjectName(QStringLiteral("storageTable"));
+    m_table->setObjectName(u"storageTable"_s);
     m_table->setAccessibleName(tr("What each storage mode keeps"));
     m_table->setHorizontalHeader(new StorageHeader(*m_model, m_table));
     m_table->setModel(m_model);
@@ -201,7 +226,9 @@ void StorageView::makeTable()
     m_table->verticalHeader()->setDefaultSectionSize(scaled(storageRowHeight, this));
     m_table->horizontalHeader()->setMinimumSectionSize(scaled(48, this));
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->setFixedHeight(scaled(storageRowHeight, this) * storageRowCount + m_table->horizontalHeader()->sizeHint().height() + 2 * m_table->frameWidth());
+    m_table->setFixedHeight(scaled(storageRowHeight, this) * storageRowCount
+                            + m_table->horizontalHeader()->sizeHint().height()
+                            + 2 * m_table->frameWidth());
     m_table->setMinimumWidth(scaled(200 + modeWidth * 5, this));
 }
 
@@ -216,15 +243,16 @@ QLayout *StorageView::makeCompletionRow()
     auto *lower = new QHBoxLayout;
     lower->setSpacing(scaled(16, this));
     const QString texts[] = {tr("Content"), tr("Attachments"), tr("Only filtered messages")};
-    const QString names[] = {QStringLiteral("removeContent"), QStringLiteral("removeAttachments"), QStringLiteral("removeOnlyFiltered")};
+    const QString names[] = {u"removeContent"_s, u"removeAttachments"_s, u"removeOnlyFiltered"_s};
     for (int at = 0; at < 3; ++at) {
         m_removals[at] = new QCheckBox(texts[at], this);
         m_removals[at]->setObjectName(names[at]);
         m_removals[at]->setAccessibleName(tr("Remove on completion: %1").arg(texts[at]));
         connect(m_removals[at], &QCheckBox::clicked, this, [this, at](bool on) {
-            [[maybe_unused]] const auto done = m_document.edit(tr("Change what is removed on completion"), [at, on](PropertyTree &document) {
-                document.set(removalKeys[at], on ? "true" : "false");
-            });
+            [[maybe_unused]] const auto done = m_document.edit(
+                tr("Change what is removed on completion"), [at, on](PropertyTree &document) {
+                    document.set(removalKeys[at], on ? "true" : "false");
+                });
             Q_ASSERT(done.ok());
         });
         lower->addWidget(m_removals[at]);
@@ -242,7 +270,10 @@ void StorageView::setMode(StorageMode mode)
 {
     [[maybe_unused]] const auto done = m_document.edit(
         tr("Change message storage to %1").arg(StorageTableModel::modeTitle(mode)),
-        [mode](PropertyTree &document) { document.set("properties/messageStorageMode", storageModeName(mode).toUtf8()); }, QStringLiteral("storageMode"));
+        [mode](PropertyTree &document) {
+            document.set("properties/messageStorageMode", storageModeName(mode).toUtf8());
+        },
+        u"storageMode"_s);
     Q_ASSERT(done.ok());
 }
 
@@ -253,7 +284,8 @@ void StorageView::syncWithDocument()
     m_isFollowing = true;
     m_slider->setValue(modeIndex(channel.storageMode));
     m_isFollowing = false;
-    const bool flags[] = {channel.removeContentOnCompletion, channel.removeAttachmentsOnCompletion, channel.removeOnlyFilteredOnCompletion};
+    const bool flags[] = {channel.removeContentOnCompletion, channel.removeAttachmentsOnCompletion,
+                          channel.removeOnlyFilteredOnCompletion};
     for (int at = 0; at < 3; ++at)
         m_removals[at]->setChecked(flags[at]);
     m_removals[2]->setEnabled(channel.removeContentOnCompletion);
@@ -281,21 +313,25 @@ void StorageView::showConflicts()
     QStringList who;
     QStringList subpath;
     QString spotName;
-    const bool isSource = m_model->index(int(StorageRow::SourceQueue), 0).data(StorageTableModel::ConflictRole).toBool();
+    const bool isSource = m_model->index(int(StorageRow::SourceQueue), 0)
+                              .data(StorageTableModel::ConflictRole)
+                              .toBool();
     if (isSource) {
         who += tr("The source queue is on.");
-        subpath = QStringList{QStringLiteral("source"), QStringLiteral("sourceConnectorProperties/respondAfterProcessing")};
+        subpath = QStringList{u"source"_s, u"sourceConnectorProperties/respondAfterProcessing"_s};
         spotName = tr("Go to the source queue");
     }
     for (const ConnectorConfig &destination : channel.destinations) {
         const DestinationSettings settings = DestinationSettings::from(destination.properties);
-        if (!destination.enabled || !settings.queueEnabled || StorageTableModel::keeps(StorageRow::DestinationQueue, channel.storageMode))
+        if (!destination.enabled || !settings.queueEnabled
+            || StorageTableModel::keeps(StorageRow::DestinationQueue, channel.storageMode))
             continue;
         const QString name = connectorLabel(destination.metaDataId, destination.name);
-        who += settings.sendFirst ? tr("%1 queues on failure.").arg(name) : tr("%1 always queues.").arg(name);
+        who += settings.sendFirst ? tr("%1 queues on failure.").arg(name)
+                                  : tr("%1 always queues.").arg(name);
         if (subpath.isEmpty()) {
-            subpath = QStringList{QStringLiteral("destinations"), QString::number(destination.metaDataId),
-                               QStringLiteral("destinationConnectorProperties/queueEnabled")};
+            subpath = QStringList{u"destinations"_s, QString::number(destination.metaDataId),
+                                  u"destinationConnectorProperties/queueEnabled"_s};
             spotName = tr("Go to the queue of D%1").arg(destination.metaDataId);
         }
     }
@@ -303,15 +339,21 @@ void StorageView::showConflicts()
     StorageMode enough = allStorageModes.front();
     for (const StorageMode other : allStorageModes) {
         const bool fits = (!isSource || StorageTableModel::keeps(StorageRow::SourceQueue, other))
-            && (!m_model->index(int(StorageRow::DestinationQueue), 0).data(StorageTableModel::ConflictRole).toBool()
+            && (!m_model->index(int(StorageRow::DestinationQueue), 0)
+                     .data(StorageTableModel::ConflictRole)
+                     .toBool()
                 || StorageTableModel::keeps(StorageRow::DestinationQueue, other));
         if (fits)
             enough = other;
     }
-    m_bar->show(MessageBar::Kind::Error, isSource && who.size() == 1 ? tr("%1 does not support a source queue.").arg(mode) : tr("%1 does not support a destination queue.").arg(mode),
+    m_bar->show(MessageBar::Kind::Error,
+                isSource && who.size() == 1
+                    ? tr("%1 does not support a source queue.").arg(mode)
+                    : tr("%1 does not support a destination queue.").arg(mode),
                 who.join(QLatin1Char(' ')),
                 {{spotName, [this, subpath] { Q_EMIT spotRequested(subpath); }},
-                 {tr("Use %1").arg(StorageTableModel::modeTitle(enough)), [this, enough] { m_slider->setValue(modeIndex(enough)); }}});
+                 {tr("Use %1").arg(StorageTableModel::modeTitle(enough)),
+                  [this, enough] { m_slider->setValue(modeIndex(enough)); }}});
 }
 
 void StorageView::showCost()
@@ -323,13 +365,16 @@ void StorageView::showCost()
     else if (cost.measuredMessages == 1)
         m_measured->setText(tr("Cost measured on the last message of this channel"));
     else
-        m_measured->setText(tr("Cost measured on the last %n messages of this channel", nullptr, cost.measuredMessages));
+        m_measured->setText(tr("Cost measured on the last %n messages of this channel", nullptr,
+                               cost.measuredMessages));
     const double total = m_model->totalBytes();
-    const QString size = (m_model->isEstimated() ? tr("≈ %1") : QStringLiteral("%1")).arg(byteSize(qint64(total)));
+    const QString size =
+        (m_model->isEstimated() ? tr("≈ %1") : u"%1"_s).arg(byteSize(qint64(total)));
     const double left = m_model->bytesAfter();
     const bool hasRate = cost.messagesPerDay > 0;
     const double count = hasRate ? cost.messagesPerDay : 1000;
-    m_rate->setText(hasRate ? tr("%1 per day × %2").arg(grouped(qint64(cost.messagesPerDay)), size) : tr("%1 per message").arg(size));
+    m_rate->setText(hasRate ? tr("%1 per day × %2").arg(grouped(qint64(cost.messagesPerDay)), size)
+                            : tr("%1 per message").arg(size));
     const QString all = byteSize(qint64(total * count));
     const QString kept = byteSize(qint64(left * count));
     if (total <= 0)
@@ -337,7 +382,8 @@ void StorageView::showCost()
     else if (left == total)
         m_total->setText(hasRate ? tr("%1 per day").arg(all) : tr("%1 per 1000 messages").arg(all));
     else
-        m_total->setText(hasRate ? tr("%1 per day written, %2 kept").arg(all, kept) : tr("%1 per 1000 messages written, %2 kept").arg(all, kept));
+        m_total->setText(hasRate ? tr("%1 per day written, %2 kept").arg(all, kept)
+                                 : tr("%1 per 1000 messages written, %2 kept").arg(all, kept));
 }
 
 void StorageView::focusSlider()
@@ -377,12 +423,15 @@ void StorageView::layOutColumns()
         m_table->setColumnWidth(StorageTableModel::firstMode + at, scaled(modeWidth, this));
     m_table->setColumnWidth(StorageTableModel::costColumn, scaled(costWidth, this));
     m_table->setColumnWidth(StorageTableModel::afterColumn, scaled(afterWidth, this));
-    m_table->setColumnWidth(0, width - modes - (hasCost ? scaled(costWidth, this) : 0) - (hasAfter ? scaled(afterWidth, this) : 0));
+    m_table->setColumnWidth(0,
+                            width - modes - (hasCost ? scaled(costWidth, this) : 0)
+                                - (hasAfter ? scaled(afterWidth, this) : 0));
     std::vector<int> stops;
     const QHeaderView *header = m_table->horizontalHeader();
     for (int at = 0; at < int(allStorageModes.size()); ++at) {
         const int column = StorageTableModel::firstMode + at;
-        stops.push_back(m_table->frameWidth() + header->sectionViewportPosition(column) + header->sectionSize(column) / 2);
+        stops.push_back(m_table->frameWidth() + header->sectionViewportPosition(column)
+                        + header->sectionSize(column) / 2);
     }
     m_slider->setStopPositions(stops);
     m_more->adjustSize();

@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/summary_view.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/channel/attachment_settings.h"
 #include "ui/channel/chip_row.h"
 #include "ui/channel/data_types_dialog.h"
-#include "ui/forms/metadata_columns.h"
 #include "ui/channel/storage_table_model.h"
 #include "ui/channel/storage_view.h"
+#include "ui/core/channel_list.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
+#include "ui/forms/metadata_columns.h"
 #include "ui/forms/property_form.h"
-#include "ui/core/channel_list.h"
 #include "ui/theme/fonts.h"
-#include "ui/widgets/focus_target.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/focus_target.h"
 #include "ui/widgets/tag_chips.h"
 
 #include <QLabel>
@@ -41,45 +42,86 @@ std::optional<QString> daysProblem(const QByteArray &value)
     const int days = value.trimmed().toInt(&isNumber);
     if (value.trimmed().isEmpty() || (isNumber && days >= 0))
         return std::nullopt;
-    return SummaryView::tr("\"%1\" is not a number of days. Use digits, or leave it empty for never.").arg(QString::fromUtf8(value));
+    return SummaryView::tr(
+               "\"%1\" is not a number of days. Use digits, or leave it empty for never.")
+        .arg(QString::fromUtf8(value));
 }
 
 std::vector<FormGroup> channelGroups()
 {
-    PropertySpec name{.key = "name", .defaultValue = {}, .label = SummaryView::tr("Name"), .help = SummaryView::tr("Channel names must be unique.")};
+    PropertySpec name{.key = "name",
+                      .defaultValue = {},
+                      .label = SummaryView::tr("Name"),
+                      .help = SummaryView::tr("Channel names must be unique.")};
     name.validate = [](const QByteArray &value) -> std::optional<QString> {
         if (value.trimmed().isEmpty())
             return SummaryView::tr("Enter a channel name.");
         return std::nullopt;
     };
-    PropertySpec starts{.key = "properties/initialState", .kind = PropertyKind::Choice, .defaultValue = "STARTED", .label = SummaryView::tr("Initial state"),
+    PropertySpec starts{.key = "properties/initialState",
+                        .kind = PropertyKind::Choice,
+                        .defaultValue = "STARTED",
+                        .label = SummaryView::tr("Initial state"),
                         .help = SummaryView::tr("The state of the channel after deployment.")};
-    starts.choices = {{"STARTED", SummaryView::tr("Started")}, {"PAUSED", SummaryView::tr("Paused")}, {"STOPPED", SummaryView::tr("Stopped")}};
+    starts.choices = {{"STARTED", SummaryView::tr("Started")},
+                      {"PAUSED", SummaryView::tr("Paused")},
+                      {"STOPPED", SummaryView::tr("Stopped")}};
     return {{SummaryView::tr("Channel"),
              FormColumn::Left,
              {name,
-              {.key = "description", .kind = PropertyKind::MultiLine, .defaultValue = {}, .label = SummaryView::tr("Description"), .help = SummaryView::tr("Notes about the channel.")},
-              {.key = "exportData/metadata/enabled", .kind = PropertyKind::Flag, .defaultValue = "true", .label = SummaryView::tr("Enabled"),
+              {.key = "description",
+               .kind = PropertyKind::MultiLine,
+               .defaultValue = {},
+               .label = SummaryView::tr("Description"),
+               .help = SummaryView::tr("Notes about the channel.")},
+              {.key = "exportData/metadata/enabled",
+               .kind = PropertyKind::Flag,
+               .defaultValue = "true",
+               .label = SummaryView::tr("Enabled"),
                .help = SummaryView::tr("Only enabled channels can be deployed.")},
               starts,
-              {.key = "properties/clearGlobalChannelMap", .kind = PropertyKind::Flag, .defaultValue = "true",
-               .label = SummaryView::tr("Clear the global channel map on deploy"), .help = SummaryView::tr("If off, the map keeps its values across deployments.")},
-              {.key = "properties/storeAttachments", .kind = PropertyKind::Flag, .defaultValue = "true", .label = SummaryView::tr("Store attachments"),
-               .help = SummaryView::tr("If off, attachments are extracted from the message and discarded.")}}}};
+              {.key = "properties/clearGlobalChannelMap",
+               .kind = PropertyKind::Flag,
+               .defaultValue = "true",
+               .label = SummaryView::tr("Clear the global channel map on deploy"),
+               .help = SummaryView::tr("If off, the map keeps its values across deployments.")},
+              {.key = "properties/storeAttachments",
+               .kind = PropertyKind::Flag,
+               .defaultValue = "true",
+               .label = SummaryView::tr("Store attachments"),
+               .help = SummaryView::tr(
+                   "If off, attachments are extracted from the message and discarded.")}}}};
 }
 
 std::vector<FormGroup> pruningGroups()
 {
     return {{SummaryView::tr("Pruning"),
              FormColumn::Left,
-             {{.key = pruning + "pruneMetaDataDays", .kind = PropertyKind::Number, .defaultValue = {}, .label = SummaryView::tr("Messages, days"),
-               .help = SummaryView::tr("Older messages are removed completely. Leave empty to keep them indefinitely."), .validate = daysProblem},
-              {.key = pruning + "pruneContentDays", .kind = PropertyKind::Number, .defaultValue = {}, .label = SummaryView::tr("Content, days"),
-               .help = SummaryView::tr("The content of older messages is removed; their metadata is kept. Leave empty to keep it indefinitely."), .validate = daysProblem},
-              {.key = pruning + "pruneErroredMessages", .kind = PropertyKind::Flag, .defaultValue = "false", .label = SummaryView::tr("Also prune errored messages"),
+             {{.key = pruning + "pruneMetaDataDays",
+               .kind = PropertyKind::Number,
+               .defaultValue = {},
+               .label = SummaryView::tr("Messages, days"),
+               .help = SummaryView::tr(
+                   "Older messages are removed completely. Leave empty to keep them indefinitely."),
+               .validate = daysProblem},
+              {.key = pruning + "pruneContentDays",
+               .kind = PropertyKind::Number,
+               .defaultValue = {},
+               .label = SummaryView::tr("Content, days"),
+               .help = SummaryView::tr("The content of older messages is removed; their metadata "
+                                       "is kept. Leave empty to keep it indefinitely."),
+               .validate = daysProblem},
+              {.key = pruning + "pruneErroredMessages",
+               .kind = PropertyKind::Flag,
+               .defaultValue = "false",
+               .label = SummaryView::tr("Also prune errored messages"),
                .help = SummaryView::tr("If off, messages with errors are kept.")},
-              {.key = pruning + "archiveEnabled", .kind = PropertyKind::Flag, .defaultValue = "true", .label = SummaryView::tr("Allow message archiving"),
-               .help = SummaryView::tr("Exports messages before pruning them, if archiving is enabled for the Data Pruner.")}}}};
+              {.key = pruning + "archiveEnabled",
+               .kind = PropertyKind::Flag,
+               .defaultValue = "true",
+               .label = SummaryView::tr("Allow message archiving"),
+               .help = SummaryView::tr("Exports messages before pruning them, if archiving is "
+                                       "enabled for the Data Pruner.")}}}};
 }
 
 // Scrolls up and down only, so it is as wide as its fields need, also when they change.
@@ -93,16 +135,19 @@ protected:
     {
         const bool done = QScrollArea::eventFilter(watched, event);
         if (watched == widget() && event->type() == QEvent::LayoutRequest)
-            setFixedWidth(std::max(scaled(leftWidth, this), widget()->minimumSizeHint().width() + verticalScrollBar()->sizeHint().width()));
+            setFixedWidth(std::max(scaled(leftWidth, this),
+                                   widget()->minimumSizeHint().width()
+                                       + verticalScrollBar()->sizeHint().width()));
         return done;
     }
 };
 
 } // namespace
 
-SummaryView::SummaryView(ChannelDocument &document, Engine &engine, const ChannelList &channels, QWidget *parent)
-    : QWidget(parent), m_document(document), m_engine(engine), m_channels(channels), m_types(engine.dataTypes()),
-      m_storage(new StorageView(document, engine))
+SummaryView::SummaryView(ChannelDocument &document, Engine &engine, const ChannelList &channels,
+                         QWidget *parent)
+    : QWidget(parent), m_document(document), m_engine(engine), m_channels(channels),
+      m_types(engine.dataTypes()), m_storage(new StorageView(document, engine))
 {
     auto scrolled = [](QScrollArea *scroll, QWidget *content) {
         scroll->setFrameShape(QFrame::NoFrame);
@@ -161,7 +206,7 @@ QWidget *SummaryView::makeLeft()
         auto *form = new PropertyForm(m_document, m_channels, left);
         form->layout()->setContentsMargins(0, 0, 0, 0);
         form->setSingleColumn(true);
-        form->show(groups, [](PropertyTree &document) { return &document; }, QStringLiteral("channel"));
+        form->show(groups, [](PropertyTree &document) { return &document; }, u"channel"_s);
         layout->addWidget(form);
         m_forms.push_back(form);
     };
@@ -173,7 +218,7 @@ QWidget *SummaryView::makeLeft()
     m_dataTypes = new QLabel(types);
     m_dataTypes->setWordWrap(true);
     auto *set = new QPushButton(tr("Set…"), types);
-    set->setObjectName(QStringLiteral("setDataTypes"));
+    set->setObjectName(u"setDataTypes"_s);
     set->setAccessibleName(tr("Set data types"));
     connect(set, &QPushButton::clicked, this, &SummaryView::openDataTypes);
     typesLayout->addWidget(m_dataTypes, 1);
@@ -181,14 +226,14 @@ QWidget *SummaryView::makeLeft()
     layout->addWidget(makeRow(tr("Data types"), types));
     m_attachments = new AttachmentSettings(m_document, m_channels, left);
     layout->addWidget(makeRow(tr("Attachments"), m_attachments));
-    m_tags = new ChipRow(QStringLiteral("tags"), ChipRow::FreeText::Yes, left);
+    m_tags = new ChipRow(u"tags"_s, ChipRow::FreeText::Yes, left);
     m_tags->setToolTip(tr("Tags belong to the workspace and are saved immediately"));
     layout->addWidget(makeRow(tr("Tags"), m_tags));
     m_tagProblem = new ColorLabel(Token::Error, left);
     m_tagProblem->setWordWrap(true);
     m_tagProblem->hide();
     layout->addWidget(m_tagProblem);
-    m_dependencies = new ChipRow(QStringLiteral("needs"), ChipRow::FreeText::No, left);
+    m_dependencies = new ChipRow(u"needs"_s, ChipRow::FreeText::No, left);
     m_dependencies->setToolTip(tr("Channels that must be running before this one is deployed"));
     m_dependenciesRow = makeRow(tr("Dependencies"), m_dependencies);
     layout->addWidget(m_dependenciesRow);
@@ -201,8 +246,9 @@ QWidget *SummaryView::makeLeft()
     layout->addStretch();
     connect(m_columns, &MetaDataColumnsTable::edited, this, [this] {
         const std::vector<MetaDataColumn> columns = m_columns->columns();
-        [[maybe_unused]] const auto done
-            = m_document.edit(tr("Change metadata columns"), [&columns](PropertyTree &document) { setMetaDataColumns(document, columns); });
+        [[maybe_unused]] const auto done = m_document.edit(
+            tr("Change metadata columns"),
+            [&columns](PropertyTree &document) { setMetaDataColumns(document, columns); });
         Q_ASSERT(done.ok());
     });
     connect(m_tags, &ChipRow::added, this, [this](const QString &id) { setTag(id, true); });
@@ -239,7 +285,8 @@ void SummaryView::showTags()
     std::vector<ChipRow::Chip> on;
     std::vector<ChipRow::Chip> off;
     for (const ChannelTag &tag : m_engine.channelTags())
-        (tag.channels.contains(m_document.id()) ? on : off).push_back({tag.id, tag.name, tagColor(tag)});
+        (tag.channels.contains(m_document.id()) ? on : off)
+            .push_back({tag.id, tag.name, tagColor(tag)});
     m_tags->setChips(on, off);
 }
 
@@ -260,11 +307,16 @@ void SummaryView::setTag(const QString &id, bool on)
 void SummaryView::writeTag(const QString &name)
 {
     std::vector<ChannelTag> tags = m_engine.channelTags();
-    const auto same = std::find_if(tags.begin(), tags.end(), [&](const ChannelTag &tag) { return tag.name.compare(name, Qt::CaseInsensitive) == 0; });
+    const auto same = std::find_if(tags.begin(), tags.end(), [&](const ChannelTag &tag) {
+        return tag.name.compare(name, Qt::CaseInsensitive) == 0;
+    });
     if (same != tags.end())
         same->channels.insert(m_document.id());
     else
-        tags.push_back({QUuid::createUuid().toString(QUuid::WithoutBraces), name, nextTagColor(tags.size()), {m_document.id()}});
+        tags.push_back({QUuid::createUuid().toString(QUuid::WithoutBraces),
+                        name,
+                        nextTagColor(tags.size()),
+                        {m_document.id()}});
     saveTags(std::move(tags));
 }
 
@@ -288,16 +340,20 @@ void SummaryView::showDependencies()
     }
     std::vector<ChipRow::Chip> off;
     for (const ChannelSnapshot &channel : m_channels.all()) {
-        if (channel.id != m_document.id() && std::find(ids.begin(), ids.end(), channel.id) == ids.end())
+        if (channel.id != m_document.id()
+            && std::find(ids.begin(), ids.end(), channel.id) == ids.end())
             off.push_back({channel.id, channel.name});
     }
     m_dependencies->setChips(on, off);
-    m_dependenciesRow->setVisible(!on.empty() || !off.empty()); // Hidden if there is no other channel.
+    m_dependenciesRow->setVisible(!on.empty()
+                                  || !off.empty()); // Hidden if there is no other channel.
 }
 
 void SummaryView::editDependencies(const std::vector<ChannelId> &ids)
 {
-    [[maybe_unused]] const auto done = m_document.edit(tr("Change dependencies"), [&ids](PropertyTree &document) { setDependencies(document, ids); });
+    [[maybe_unused]] const auto done = m_document.edit(
+        tr("Change dependencies"),
+        [&ids](PropertyTree &document) { setDependencies(document, ids); });
     Q_ASSERT(done.ok());
 }
 
@@ -319,7 +375,9 @@ void SummaryView::goTo(const QString &item)
         openDataTypes();
         return;
     }
-    const std::pair<QLatin1String, QWidget *> others[] = {{QLatin1String("attachments"), m_attachments}, {QLatin1String("dependencies"), m_dependencies}};
+    const std::pair<QLatin1String, QWidget *> others[] = {
+        {QLatin1String("attachments"), m_attachments},
+        {QLatin1String("dependencies"), m_dependencies}};
     for (const auto &[name, widget] : others) {
         if (item != name)
             continue;
@@ -336,7 +394,8 @@ void SummaryView::goTo(const QString &item)
 void SummaryView::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), Tokens::of(palette())[Token::Line]); // shows as the line between the two halves
+    painter.fillRect(
+        rect(), Tokens::of(palette())[Token::Line]); // shows as the line between the two halves
 }
 
 } // namespace millrace::ui

@@ -24,7 +24,8 @@ class SummaryView : public QWidget
     Q_OBJECT
 
 public:
-    SummaryView(ChannelDocument &document, Engine &engine, const ChannelList &channels, QWidget *parent = nullptr);
+    SummaryView(ChannelDocument &document, Engine &engine, const ChannelList &channels,
+                QWidget *parent = nullptr);
 
     ~SummaryView() override;
 

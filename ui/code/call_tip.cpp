@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/call_tip.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
@@ -14,7 +15,7 @@ namespace millrace::ui {
 
 CallTip::CallTip(QWidget *parent) : QLabel(parent, Qt::ToolTip | Qt::FramelessWindowHint)
 {
-    setObjectName(QStringLiteral("callTip"));
+    setObjectName(u"callTip"_s);
     setAttribute(Qt::WA_ShowWithoutActivating);
     setFocusPolicy(Qt::NoFocus);
     setTextFormat(Qt::RichText);
@@ -24,18 +25,20 @@ CallTip::CallTip(QWidget *parent) : QLabel(parent, Qt::ToolTip | Qt::FramelessWi
 void CallTip::open(const ScriptFunction &function, int argument, const QPoint &at, int lineHeight)
 {
     const Tokens &tokens = Tokens::of(palette());
-    QStringList arguments = function.signature.mid(1, function.signature.size() - 2).split(QStringLiteral(", "));
-    const bool repeats = arguments.last().endsWith(QStringLiteral("…"));
-    const auto current = qsizetype(repeats ? std::min(argument, int(arguments.size()) - 1) : argument);
+    QStringList arguments = function.signature.mid(1, function.signature.size() - 2).split(u", "_s);
+    const bool repeats = arguments.last().endsWith(u"…"_s);
+    const auto current = qsizetype(repeats ? std::min(argument, int(arguments.size()) - 1)
+                                           : argument);
     for (qsizetype i = 0; i < arguments.size(); ++i) {
         const QString escaped = arguments[i].toHtmlEscaped();
-        arguments[i] = i == current ? QStringLiteral("<b>%1</b>").arg(escaped) : escaped;
+        arguments[i] = i == current ? u"<b>%1</b>"_s.arg(escaped) : escaped;
     }
     setFont(secondaryFont(QGuiApplication::font()));
     setMargin(scaled(6, this));
-    setText(QStringLiteral("<span style=\"font-family:'%1'\">%2(%3)</span><br><span style=\"color:%4\">%5</span>")
-                .arg(editorFont().family(), function.name.toHtmlEscaped(), arguments.join(QStringLiteral(", ")), tokens[Token::Text2].name(),
-                     function.text.toHtmlEscaped()));
+    setText(
+        u"<span style=\"font-family:'%1'\">%2(%3)</span><br><span style=\"color:%4\">%5</span>"_s
+            .arg(editorFont().family(), function.name.toHtmlEscaped(), arguments.join(u", "_s),
+                 tokens[Token::Text2].name(), function.text.toHtmlEscaped()));
     setWordWrap(false);
     if (sizeHint().width() > scaled(560, this))
         setWordWrap(true);
@@ -47,7 +50,8 @@ void CallTip::open(const ScriptFunction &function, int argument, const QPoint &a
         const QRect room = screen->availableGeometry();
         if (rect.top() < room.top())
             rect.moveTop(at.y() + lineHeight);
-        rect.moveLeft(std::clamp(rect.left(), room.left(), std::max(room.left(), room.right() - size.width())));
+        rect.moveLeft(std::clamp(rect.left(), room.left(),
+                                 std::max(room.left(), room.right() - size.width())));
     }
     setGeometry(rect);
     show();

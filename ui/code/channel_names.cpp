@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/channel_names.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/channel_config.h"
 
 #include <QRegularExpression>
@@ -28,9 +29,10 @@ void collectTexts(const PropertyTree &element, MapKeySources &found)
 
 void collectKeys(const QString &text, QSet<QString> &keys)
 {
-    static const QRegularExpression used(QStringLiteral(
-        "(?:\\$(?:s|co|c|r|gc|g|cfg)?|\\b\\w+Map\\s*\\.\\s*(?:get|put|containsKey|remove|getOrDefault|putIfAbsent))\\s*\\(\\s*(?:'([^'\\n]+)'|\"([^\"\\n]+)\")"));
-    static const QRegularExpression reference(QStringLiteral("\\$!?\\{([A-Za-z_]\\w*)\\}"));
+    static const QRegularExpression used(
+        u"(?:\\$(?:s|co|c|r|gc|g|cfg)?|\\b\\w+Map\\s*\\.\\s*(?:get|put|containsKey|remove|"
+        "getOrDefault|putIfAbsent))\\s*\\(\\s*(?:'([^'\\n]+)'|\"([^\"\\n]+)\")"_s);
+    static const QRegularExpression reference(u"\\$!?\\{([A-Za-z_]\\w*)\\}"_s);
     for (auto matches = used.globalMatch(text); matches.hasNext();) {
         const QRegularExpressionMatch match = matches.next();
         keys.insert(match.hasCaptured(1) ? match.captured(1) : match.captured(2));
@@ -43,7 +45,7 @@ void collectKeys(const QString &text, QSet<QString> &keys)
 QString firstLine(const QString &comment)
 {
     for (const QString &line : comment.split(QLatin1Char('\n'))) {
-        static const QRegularExpression frame(QStringLiteral("^[\\s/*]+|[\\s*/]+$"));
+        static const QRegularExpression frame(u"^[\\s/*]+|[\\s*/]+$"_s);
         const QString text = QString(line).remove(frame);
         if (text.startsWith(QLatin1Char('@')))
             return {};
@@ -57,7 +59,8 @@ QString firstLine(const QString &comment)
 
 qsizetype MapKeySources::bytes() const
 {
-    return std::accumulate(texts.begin(), texts.end(), qsizetype(0), [](qsizetype sum, const QByteArray &text) { return sum + text.size(); });
+    return std::accumulate(texts.begin(), texts.end(), qsizetype(0),
+                           [](qsizetype sum, const QByteArray &text) { return sum + text.size(); });
 }
 
 MapKeySources keyTexts(const ChannelConfig &channel)
@@ -82,20 +85,24 @@ QStringList variablesOf(const MapKeySources &texts)
 
 std::vector<ScriptFunction> declaredFunctions(const QString &code)
 {
-    static const QRegularExpression declaration(QStringLiteral("(/\\*(?:(?!\\*/).)*\\*/)?\\s*\\bfunction\\s+([A-Za-z_$][\\w$]*)\\s*\\(([^)]*)\\)"),
-                                                QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression declaration(
+        u"(/\\*(?:(?!\\*/).)*\\*/)?\\s*\\bfunction\\s+([A-Za-z_$][\\w$]*)\\s*\\(([^)]*)\\)"_s,
+        QRegularExpression::DotMatchesEverythingOption);
     std::vector<ScriptFunction> functions;
     for (auto matches = declaration.globalMatch(code); matches.hasNext();) {
         const QRegularExpressionMatch match = matches.next();
         QStringList arguments = match.captured(3).split(QLatin1Char(','), Qt::SkipEmptyParts);
         for (QString &argument : arguments)
             argument = argument.simplified();
-        functions.push_back({match.captured(2), QLatin1Char('(') + arguments.join(QStringLiteral(", ")) + QLatin1Char(')'), firstLine(match.captured(1))});
+        functions.push_back({match.captured(2),
+                             QLatin1Char('(') + arguments.join(u", "_s) + QLatin1Char(')'),
+                             firstLine(match.captured(1))});
     }
     return functions;
 }
 
-std::vector<ScriptFunction> functionsOf(const std::vector<CodeTemplate> &templates, CodeContext context)
+std::vector<ScriptFunction> functionsOf(const std::vector<CodeTemplate> &templates,
+                                        CodeContext context)
 {
     std::vector<ScriptFunction> functions;
     for (const CodeTemplate &codeTemplate : templates) {

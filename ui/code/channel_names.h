@@ -31,7 +31,8 @@ MapKeySources keyTexts(const ChannelConfig &channel);
 /// `channelMap.put('key')`.
 QStringList variablesOf(const MapKeySources &texts);
 /// Returns the functions of the templates that apply to `context`; CodeContext::None selects all.
-std::vector<ScriptFunction> functionsOf(const std::vector<CodeTemplate> &templates, CodeContext context);
+std::vector<ScriptFunction> functionsOf(const std::vector<CodeTemplate> &templates,
+                                        CodeContext context);
 /// Returns the functions declared in `code`, each described by the start of its comment.
 std::vector<ScriptFunction> declaredFunctions(const QString &code);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/code_area.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -27,13 +28,14 @@ constexpr int foldMargin = 2;
 
 QString zoomKey()
 {
-    return QStringLiteral("code/zoom");
+    return u"code/zoom"_s;
 }
 
 // Returns whether `key` is a standard text editing key, whose Scintilla binding is kept.
 bool isTextFieldKey(int key)
 {
-    return key == Qt::Key_Z || key == Qt::Key_Y || key == Qt::Key_X || key == Qt::Key_C || key == Qt::Key_V || key == Qt::Key_A;
+    return key == Qt::Key_Z || key == Qt::Key_Y || key == Qt::Key_X || key == Qt::Key_C
+        || key == Qt::Key_V || key == Qt::Key_A;
 }
 
 } // namespace
@@ -45,7 +47,8 @@ CodeArea::CodeArea(QWidget *parent) : QsciScintilla(parent), m_styler(*this)
     removeKeyBindings();
     send(SCI_SETZOOM, QSettings().value(zoomKey(), 0).toInt());
     applyTheme();
-    connect(this, &QsciScintillaBase::SCN_STYLENEEDED, this, [this](int position) { m_styler.styleTo(position); });
+    connect(this, &QsciScintillaBase::SCN_STYLENEEDED, this,
+            [this](int position) { m_styler.styleTo(position); });
     connect(this, &QsciScintillaBase::SCN_CHARADDED, this, &CodeArea::characterAdded);
     connect(this, &QsciScintillaBase::SCN_ZOOM, this, &CodeArea::applyMetrics);
     connect(this, &QsciScintilla::linesChanged, this, &CodeArea::applyMetrics);
@@ -90,8 +93,10 @@ void CodeArea::setUpMarks()
     for (const int mark : {FoundMark, OccurrenceMark})
         setIndicatorDrawUnder(true, mark);
     // Scintilla has no high-DPI marker images, so paintSymbols() draws these markers.
-    for (const int marker : {int(ErrorSymbol), int(WarningSymbol), int(SC_MARKNUM_FOLDER), int(SC_MARKNUM_FOLDEROPEN), int(SC_MARKNUM_FOLDERSUB),
-                             int(SC_MARKNUM_FOLDERTAIL), int(SC_MARKNUM_FOLDEREND), int(SC_MARKNUM_FOLDEROPENMID), int(SC_MARKNUM_FOLDERMIDTAIL)})
+    for (const int marker :
+         {int(ErrorSymbol), int(WarningSymbol), int(SC_MARKNUM_FOLDER), int(SC_MARKNUM_FOLDEROPEN),
+          int(SC_MARKNUM_FOLDERSUB), int(SC_MARKNUM_FOLDERTAIL), int(SC_MARKNUM_FOLDEREND),
+          int(SC_MARKNUM_FOLDEROPENMID), int(SC_MARKNUM_FOLDERMIDTAIL)})
         markerDefine(Invisible, marker);
 }
 
@@ -164,8 +169,11 @@ void CodeArea::replaceText(const QString &text)
     if (now == then)
         return;
     setEolMode(then.contains("\r\n") ? EolWindows : EolUnix); // Match the existing line endings.
-    const auto isInCharacter = [](const QByteArray &bytes, qsizetype at) { return at < bytes.size() && (uchar(bytes[at]) & 0xC0) == 0x80; };
-    qsizetype start = std::mismatch(now.begin(), now.end(), then.begin(), then.end()).first - now.begin();
+    const auto isInCharacter = [](const QByteArray &bytes, qsizetype at) {
+        return at < bytes.size() && (uchar(bytes[at]) & 0xC0) == 0x80;
+    };
+    qsizetype start = std::mismatch(now.begin(), now.end(), then.begin(), then.end()).first
+        - now.begin();
     while (start > 0 && (isInCharacter(now, start) || isInCharacter(then, start)))
         --start;
     qsizetype same = 0;
@@ -216,10 +224,8 @@ bool CodeArea::isInStringOrComment(int position)
     case ScriptStyle::Comment:
     case ScriptStyle::Regex:
     case ScriptStyle::Value:
-    case ScriptStyle::XmlText:
-        return true;
-    default:
-        return false;
+    case ScriptStyle::XmlText: return true;
+    default: return false;
     }
 }
 
@@ -230,7 +236,8 @@ std::pair<int, int> CodeArea::wordAt(int position) const
 
 QPoint CodeArea::pointAt(int position) const
 {
-    const QPoint inViewport(send(SCI_POINTXFROMPOSITION, 0, position), send(SCI_POINTYFROMPOSITION, 0, position));
+    const QPoint inViewport(send(SCI_POINTXFROMPOSITION, 0, position),
+                            send(SCI_POINTYFROMPOSITION, 0, position));
     return viewport()->mapTo(this, inViewport);
 }
 
@@ -275,7 +282,8 @@ std::optional<CodeArea::Call> CodeArea::callAt(int position)
     int depth = 0;
     for (int at = position - 1; at >= std::max(0, position - farthest); --at) {
         const char c = byteAt(at);
-        if (c != '(' && c != ')' && c != '[' && c != ']' && c != '{' && c != '}' && c != ',' && c != ';')
+        if (c != '(' && c != ')' && c != '[' && c != ']' && c != '{' && c != '}' && c != ','
+            && c != ';')
             continue;
         if (isInStringOrComment(at))
             continue;
@@ -307,8 +315,12 @@ void CodeArea::toggleComment()
     if (last > first && end == send(SCI_POSITIONFROMLINE, last))
         --last; // the selection ends where the line begins
     const auto indentOf = [this](int line) { return send(SCI_GETLINEINDENTPOSITION, line); };
-    const auto isEmpty = [this, &indentOf](int line) { return indentOf(line) == send(SCI_GETLINEENDPOSITION, line); };
-    const auto isComment = [this, &indentOf](int line) { return byteAt(indentOf(line)) == '/' && byteAt(indentOf(line) + 1) == '/'; };
+    const auto isEmpty = [this, &indentOf](int line) {
+        return indentOf(line) == send(SCI_GETLINEENDPOSITION, line);
+    };
+    const auto isComment = [this, &indentOf](int line) {
+        return byteAt(indentOf(line)) == '/' && byteAt(indentOf(line) + 1) == '/';
+    };
     bool allAre = true;
     int column = INT_MAX;
     for (int line = first; line <= last; ++line) {
@@ -329,7 +341,9 @@ void CodeArea::toggleComment()
     }
     send(SCI_ENDUNDOACTION);
     if (hadSelection) // Select whole lines so that the command can be repeated.
-        send(SCI_SETSEL, send(SCI_POSITIONFROMLINE, first), send(SCI_POSITIONFROMLINE, last + 1) < 0 ? length() : send(SCI_POSITIONFROMLINE, last + 1));
+        send(SCI_SETSEL, send(SCI_POSITIONFROMLINE, first),
+             send(SCI_POSITIONFROMLINE, last + 1) < 0 ? length()
+                                                      : send(SCI_POSITIONFROMLINE, last + 1));
 }
 
 void CodeArea::duplicate()
@@ -372,8 +386,9 @@ void CodeArea::indentNewLine()
     const QString before = text(line - 1).trimmed();
     int indent = send(SCI_GETLINEINDENTATION, line - 1);
     const int endBefore = send(SCI_GETLINEENDPOSITION, line - 1);
-    const bool opens = (before.endsWith(QLatin1Char('{')) || before.endsWith(QLatin1Char('(')) || before.endsWith(QLatin1Char('[')))
-                       && !isInStringOrComment(endBefore - 1);
+    const bool opens = (before.endsWith(QLatin1Char('{')) || before.endsWith(QLatin1Char('('))
+                        || before.endsWith(QLatin1Char('[')))
+        && !isInStringOrComment(endBefore - 1);
     const char next = byteAt(caret());
     if (opens && (next == '}' || next == ')' || next == ']')) { // Enter between two braces
         const int outer = indent;
@@ -403,24 +418,20 @@ bool CodeArea::handlesKey(const QKeyEvent &event) const
     const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
     switch (event.key()) {
     case Qt::Key_Slash:
-    case Qt::Key_D:
-        return modifiers == Qt::ControlModifier && !isReadOnly();
+    case Qt::Key_D: return modifiers == Qt::ControlModifier && !isReadOnly();
     case Qt::Key_Up:
-    case Qt::Key_Down:
-        return modifiers == Qt::AltModifier && !isReadOnly();
+    case Qt::Key_Down: return modifiers == Qt::AltModifier && !isReadOnly();
     case Qt::Key_BracketLeft:
     case Qt::Key_BraceLeft:
     case Qt::Key_BracketRight:
-    case Qt::Key_BraceRight:
-        return modifiers == (Qt::ControlModifier | Qt::ShiftModifier);
+    case Qt::Key_BraceRight: return modifiers == (Qt::ControlModifier | Qt::ShiftModifier);
     case Qt::Key_Equal:
     case Qt::Key_Plus:
-        return modifiers == Qt::ControlModifier || modifiers == (Qt::ControlModifier | Qt::ShiftModifier);
+        return modifiers == Qt::ControlModifier
+            || modifiers == (Qt::ControlModifier | Qt::ShiftModifier);
     case Qt::Key_Minus:
-    case Qt::Key_0:
-        return modifiers == Qt::ControlModifier;
-    default:
-        return false;
+    case Qt::Key_0: return modifiers == Qt::ControlModifier;
+    default: return false;
     }
 }
 
@@ -447,7 +458,8 @@ bool CodeArea::event(QEvent *event)
 bool CodeArea::typedOver(const QKeyEvent &event)
 {
     const int at = caret();
-    if (event.text() != QLatin1String(")") || hasSelectedText() || isReadOnly() || !send(SCI_INDICATORVALUEAT, AutoBracketMark, at))
+    if (event.text() != QLatin1String(")") || hasSelectedText() || isReadOnly()
+        || !send(SCI_INDICATORVALUEAT, AutoBracketMark, at))
         return false;
     clearMark(AutoBracketMark, at, at + 1);
     send(SCI_GOTOPOS, at + 1);
@@ -481,7 +493,8 @@ void CodeArea::keyPressEvent(QKeyEvent *event)
 QMenu *CodeArea::makeContextMenu()
 {
     auto *menu = new QMenu(this);
-    const auto add = [menu](const char *name, const QString &text, const QKeySequence &key, bool isEnabled, const std::function<void()> &run) {
+    const auto add = [menu](const char *name, const QString &text, const QKeySequence &key,
+                            bool isEnabled, const std::function<void()> &run) {
         QAction *action = menu->addAction(text);
         action->setObjectName(QLatin1String(name));
         action->setShortcut(key);
@@ -489,22 +502,30 @@ QMenu *CodeArea::makeContextMenu()
         connect(action, &QAction::triggered, menu, run);
     };
     const bool isEditable = !isReadOnly();
-    add("code.undo", tr("&Undo"), QKeySequence::Undo, isEditable && isUndoAvailable(), [this] { undo(); });
-    add("code.redo", tr("&Redo"), QKeySequence::Redo, isEditable && isRedoAvailable(), [this] { redo(); });
+    add("code.undo", tr("&Undo"), QKeySequence::Undo, isEditable && isUndoAvailable(),
+        [this] { undo(); });
+    add("code.redo", tr("&Redo"), QKeySequence::Redo, isEditable && isRedoAvailable(),
+        [this] { redo(); });
     menu->addSeparator();
-    add("code.cut", tr("Cu&t"), QKeySequence::Cut, isEditable && hasSelectedText(), [this] { cut(); });
+    add("code.cut", tr("Cu&t"), QKeySequence::Cut, isEditable && hasSelectedText(),
+        [this] { cut(); });
     add("code.copy", tr("&Copy"), QKeySequence::Copy, hasSelectedText(), [this] { copy(); });
-    add("code.paste", tr("&Paste"), QKeySequence::Paste, isEditable && send(SCI_CANPASTE), [this] { paste(); });
-    add("code.selectAll", tr("Select &all"), QKeySequence::SelectAll, length() > 0, [this] { selectAll(); });
+    add("code.paste", tr("&Paste"), QKeySequence::Paste, isEditable && send(SCI_CANPASTE),
+        [this] { paste(); });
+    add("code.selectAll", tr("Select &all"), QKeySequence::SelectAll, length() > 0,
+        [this] { selectAll(); });
     menu->addSeparator();
-    add("code.comment", tr("Co&mment or uncomment"), QKeySequence(Qt::CTRL | Qt::Key_Slash), isEditable, [this] { toggleComment(); });
-    add("code.duplicate", tr("&Duplicate"), QKeySequence(Qt::CTRL | Qt::Key_D), isEditable, [this] { duplicate(); });
+    add("code.comment", tr("Co&mment or uncomment"), QKeySequence(Qt::CTRL | Qt::Key_Slash),
+        isEditable, [this] { toggleComment(); });
+    add("code.duplicate", tr("&Duplicate"), QKeySequence(Qt::CTRL | Qt::Key_D), isEditable,
+        [this] { duplicate(); });
     menu->addSeparator();
     add("code.foldAll", tr("&Fold all"), {}, true, [this] {
         ensureStyled(length());
         send(SCI_FOLDALL, SC_FOLDACTION_CONTRACT);
     });
-    add("code.unfoldAll", tr("U&nfold all"), {}, true, [this] { send(SCI_FOLDALL, SC_FOLDACTION_EXPAND); });
+    add("code.unfoldAll", tr("U&nfold all"), {}, true,
+        [this] { send(SCI_FOLDALL, SC_FOLDACTION_EXPAND); });
     return menu;
 }
 
@@ -518,7 +539,8 @@ void CodeArea::contextMenuEvent(QContextMenuEvent *event)
 void CodeArea::changeEvent(QEvent *event)
 {
     QsciScintilla::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
+    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange
+        || event->type() == QEvent::StyleChange)
         applyTheme();
 }
 
@@ -566,11 +588,13 @@ void CodeArea::paintSymbols(QPainter &painter)
         const int y = send(SCI_POINTYFROMPOSITION, 0, send(SCI_POSITIONFROMLINE, line));
         const auto symbols = unsigned(send(SCI_MARKERGET, line));
         if (symbols & (1 << ErrorSymbol))
-            paint(symbolMargin, y, QStringLiteral("error"), Token::Error);
+            paint(symbolMargin, y, u"error"_s, Token::Error);
         else if (symbols & (1 << WarningSymbol))
-            paint(symbolMargin, y, QStringLiteral("warning"), Token::Warning);
+            paint(symbolMargin, y, u"warning"_s, Token::Warning);
         if (send(SCI_GETFOLDLEVEL, line) & SC_FOLDLEVELHEADERFLAG)
-            paint(foldMargin, y, send(SCI_GETFOLDEXPANDED, line) ? QStringLiteral("chevron-down") : QStringLiteral("chevron-right"), Token::Text2);
+            paint(foldMargin, y,
+                  send(SCI_GETFOLDEXPANDED, line) ? u"chevron-down"_s : u"chevron-right"_s,
+                  Token::Text2);
     }
 }
 

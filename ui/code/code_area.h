@@ -21,7 +21,13 @@ class CodeArea : public QsciScintilla
 
 public:
     /// Scintilla indicator numbers for highlighted ranges.
-    enum Mark { ErrorMark = 8, WarningMark, FoundMark, OccurrenceMark, AutoBracketMark /* `)` of a completion, till it is passed */ };
+    enum Mark {
+        ErrorMark = 8,
+        WarningMark,
+        FoundMark,
+        OccurrenceMark,
+        AutoBracketMark /* `)` of a completion, till it is passed */
+    };
     /// Scintilla marker numbers for the left margin.
     enum Symbol { ErrorSymbol = 1, WarningSymbol };
 
@@ -30,7 +36,10 @@ public:
     /// Sets the whole text, replacing only the part that differs so that the caret is preserved.
     void replaceText(const QString &text);
     /// Sends a Scintilla message with integer arguments.
-    int send(unsigned message, long first = 0, long second = 0) const { return int(SendScintilla(message, (unsigned long)(first), second)); }
+    int send(unsigned message, long first = 0, long second = 0) const
+    {
+        return int(SendScintilla(message, (unsigned long)(first), second));
+    }
     int caret() const { return send(SCI_GETCURRENTPOS); }
     int lineOf(int position) const { return send(SCI_LINEFROMPOSITION, position); }
     /// Returns the text from the start of the line up to `position`.

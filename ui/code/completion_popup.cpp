@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/completion_popup.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
@@ -24,15 +25,15 @@ constexpr int mostRows = 9;
 QString letterOf(CompletionItem::Kind kind)
 {
     switch (kind) {
-    case CompletionItem::Kind::Function: return QStringLiteral("ƒ");
-    case CompletionItem::Kind::Key: return QStringLiteral("$");
-    case CompletionItem::Kind::Class: return QStringLiteral("C");
-    case CompletionItem::Kind::Keyword: return QStringLiteral("k");
+    case CompletionItem::Kind::Function: return u"ƒ"_s;
+    case CompletionItem::Kind::Key: return u"$"_s;
+    case CompletionItem::Kind::Class: return u"C"_s;
+    case CompletionItem::Kind::Keyword: return u"k"_s;
     case CompletionItem::Kind::Name:
-    case CompletionItem::Kind::Value: return QStringLiteral("v");
+    case CompletionItem::Kind::Value: return u"v"_s;
     case CompletionItem::Kind::Word: break;
     }
-    return QStringLiteral("·");
+    return u"·"_s;
 }
 
 Token inkOf(CompletionItem::Kind kind)
@@ -53,16 +54,20 @@ Token inkOf(CompletionItem::Kind kind)
 class ItemDelegate : public QStyledItemDelegate
 {
 public:
-    ItemDelegate(const CompletionModel &model, QObject *parent) : QStyledItemDelegate(parent), m_model(model) {}
+    ItemDelegate(const CompletionModel &model, QObject *parent)
+        : QStyledItemDelegate(parent), m_model(model)
+    {}
 
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         const CompletionItem &item = m_model.item(index.row());
         const QFont font = editorFont();
-        const int text = QFontMetrics(semibold(font)).horizontalAdvance(item.text) + QFontMetrics(font).horizontalAdvance(item.signature);
+        const int text = QFontMetrics(semibold(font)).horizontalAdvance(item.text)
+            + QFontMetrics(font).horizontalAdvance(item.signature);
         return {text + scaled(40, option.widget), scaled(22, option.widget)};
     }
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
     {
         const CompletionItem &item = m_model.item(index.row());
         const Tokens &tokens = Tokens::of(option.palette);
@@ -74,14 +79,18 @@ public:
         const auto draw = [&](const QString &text, Token ink, const QFont &with) {
             painter->setFont(with);
             painter->setPen(tokens[ink]);
-            painter->drawText(QRect(x, option.rect.top(), option.rect.right() - x, option.rect.height()), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, text);
+            painter->drawText(
+                QRect(x, option.rect.top(), option.rect.right() - x, option.rect.height()),
+                Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, text);
             x += QFontMetrics(with).horizontalAdvance(text);
         };
         draw(letterOf(item.kind), inkOf(item.kind), font);
         x = option.rect.left() + scaled(28, option.widget);
         for (int i = 0; i < item.text.size(); ++i) {
-            const bool isTyped = std::find(item.matched.begin(), item.matched.end(), i) != item.matched.end();
-            draw(item.text.mid(i, 1), isTyped ? Token::Accent : Token::Text, isTyped ? semibold(font) : font);
+            const bool isTyped = std::find(item.matched.begin(), item.matched.end(), i)
+                != item.matched.end();
+            draw(item.text.mid(i, 1), isTyped ? Token::Accent : Token::Text,
+                 isTyped ? semibold(font) : font);
         }
         draw(item.signature, Token::Text2, font);
         painter->restore();
@@ -111,25 +120,24 @@ QVariant CompletionModel::data(const QModelIndex &index, int role) const
         return {};
     const CompletionItem &item = m_items[size_t(index.row())];
     switch (role) {
-    case Qt::DisplayRole:
-        return QString(item.text + item.signature);
+    case Qt::DisplayRole: return QString(item.text + item.signature);
     case Qt::AccessibleTextRole:
         return item.detail.isEmpty() ? item.text : item.text + QLatin1String(": ") + item.detail;
-    default:
-        return {};
+    default: return {};
     }
 }
 
 CompletionPopup::CompletionPopup(QWidget *parent)
-    : QFrame(parent, Qt::ToolTip | Qt::FramelessWindowHint), m_model(new CompletionModel(this)), m_list(new QListView(this)), m_detail(new QLabel(this))
+    : QFrame(parent, Qt::ToolTip | Qt::FramelessWindowHint), m_model(new CompletionModel(this)),
+      m_list(new QListView(this)), m_detail(new QLabel(this))
 {
-    setObjectName(QStringLiteral("completionPopup"));
+    setObjectName(u"completionPopup"_s);
     setAttribute(Qt::WA_ShowWithoutActivating);
     setFocusPolicy(Qt::NoFocus);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1);
     layout->setSpacing(0);
-    m_list->setObjectName(QStringLiteral("completionList"));
+    m_list->setObjectName(u"completionList"_s);
     m_list->setAccessibleName(tr("Completions"));
     m_list->setModel(m_model);
     m_list->setItemDelegate(new ItemDelegate(*m_model, m_list));
@@ -137,7 +145,7 @@ CompletionPopup::CompletionPopup(QWidget *parent)
     m_list->setFocusPolicy(Qt::NoFocus);
     m_list->setUniformItemSizes(true);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_detail->setObjectName(QStringLiteral("completionDetail"));
+    m_detail->setObjectName(u"completionDetail"_s);
     m_detail->setTextFormat(Qt::PlainText);
     m_detail->setWordWrap(true);
     m_detail->setForegroundRole(QPalette::PlaceholderText);
@@ -145,7 +153,8 @@ CompletionPopup::CompletionPopup(QWidget *parent)
     layout->addWidget(m_list, 1);
     layout->addWidget(m_detail);
     connect(m_list, &QListView::clicked, this, &CompletionPopup::chosen);
-    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &CompletionPopup::showDetail);
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &CompletionPopup::showDetail);
     hide();
 }
 
@@ -169,8 +178,10 @@ void CompletionPopup::place(const QPoint &at, int lineHeight)
     for (int row = 0; row < std::min(m_model->rowCount(), 100); ++row)
         width = std::max(width, m_list->sizeHintForIndex(m_model->index(row)).width());
     const bool scrolls = m_model->rowCount() > rows;
-    width = std::clamp(width + (scrolls ? m_list->verticalScrollBar()->sizeHint().width() : 0) + 2, scaled(320, this), scaled(560, this));
-    m_detail->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
+    width = std::clamp(width + (scrolls ? m_list->verticalScrollBar()->sizeHint().width() : 0) + 2,
+                       scaled(320, this), scaled(560, this));
+    m_detail->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this),
+                                 scaled(4, this));
     m_detail->setFont(secondaryFont(font()));
     const int detailHeight = 2 * QFontMetrics(m_detail->font()).lineSpacing() + 2 * scaled(4, this);
     m_detail->setFixedHeight(detailHeight);
@@ -180,7 +191,8 @@ void CompletionPopup::place(const QPoint &at, int lineHeight)
         const QRect room = screen->availableGeometry();
         if (rect.bottom() > room.bottom() && at.y() - height >= room.top())
             rect.moveBottom(at.y() - 1);
-        rect.moveLeft(std::clamp(rect.left(), room.left(), std::max(room.left(), room.right() - width)));
+        rect.moveLeft(
+            std::clamp(rect.left(), room.left(), std::max(room.left(), room.right() - width)));
     }
     setGeometry(rect);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/find_bar.h"
 
+#include "engine/base/literals.h"
 #include "ui/code/code_area.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -31,7 +32,7 @@ bool isReplaceKey(const QKeyEvent &event)
 
 FindBar::FindBar(CodeArea &area, QWidget *parent) : QFrame(parent), m_area(area)
 {
-    setObjectName(QStringLiteral("findBar"));
+    setObjectName(u"findBar"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(scaled(12, this), scaled(4, this), scaled(8, this), scaled(4, this));
     layout->setSpacing(scaled(4, this));
@@ -67,7 +68,7 @@ QToolButton *FindBar::makeButton(const QString &name, const QString &iconName, c
     button->setObjectName(name);
     button->setIcon(icon(iconName));
     button->setToolTip(label);
-    button->setAccessibleName(label.section(QStringLiteral(" ("), 0, 0));
+    button->setAccessibleName(label.section(u" ("_s, 0, 0));
     return button;
 }
 
@@ -78,7 +79,7 @@ QWidget *FindBar::buildFindRow()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(4, this));
     m_term = new QLineEdit(row);
-    m_term->setObjectName(QStringLiteral("findTerm"));
+    m_term->setObjectName(u"findTerm"_s);
     m_term->setPlaceholderText(tr("Find"));
     m_term->setAccessibleName(tr("Find"));
     m_term->setClearButtonEnabled(true);
@@ -86,20 +87,24 @@ QWidget *FindBar::buildFindRow()
         search();
         goToFirst();
     });
-    m_caseSensitive = makeToggle(QStringLiteral("findCase"), QStringLiteral("Aa"), tr("Match case"));
-    m_wholeWord = makeToggle(QStringLiteral("findWord"), QStringLiteral("W"), tr("Whole words"));
-    m_regex = makeToggle(QStringLiteral("findRegex"), QStringLiteral(".*"), tr("Regular expression"));
+    m_caseSensitive = makeToggle(u"findCase"_s, u"Aa"_s, tr("Match case"));
+    m_wholeWord = makeToggle(u"findWord"_s, u"W"_s, tr("Whole words"));
+    m_regex = makeToggle(u"findRegex"_s, u".*"_s, tr("Regular expression"));
     m_count = new QLabel(row);
-    m_count->setObjectName(QStringLiteral("findCount"));
-    m_count->setMinimumWidth(fontMetrics().horizontalAdvance(QStringLiteral("0000 of 0000")));
-    QToolButton *before = makeButton(QStringLiteral("findPrevious"), QStringLiteral("chevron-up"), withKey(tr("Previous match"), QStringLiteral("Shift+F3")));
-    QToolButton *next = makeButton(QStringLiteral("findNext"), QStringLiteral("chevron-down"), withKey(tr("Next match"), QStringLiteral("F3")));
-    QToolButton *closeButton = makeButton(QStringLiteral("findClose"), QStringLiteral("close"), withKey(tr("Close"), QStringLiteral("Esc")));
+    m_count->setObjectName(u"findCount"_s);
+    m_count->setMinimumWidth(fontMetrics().horizontalAdvance(u"0000 of 0000"_s));
+    QToolButton *before = makeButton(u"findPrevious"_s, u"chevron-up"_s,
+                                     withKey(tr("Previous match"), u"Shift+F3"_s));
+    QToolButton *next = makeButton(u"findNext"_s, u"chevron-down"_s,
+                                   withKey(tr("Next match"), u"F3"_s));
+    QToolButton *closeButton = makeButton(u"findClose"_s, u"close"_s,
+                                          withKey(tr("Close"), u"Esc"_s));
     connect(before, &QToolButton::clicked, this, [this] { findNext(-1); });
     connect(next, &QToolButton::clicked, this, [this] { findNext(+1); });
     connect(closeButton, &QToolButton::clicked, this, &FindBar::close);
     layout->addWidget(m_term, 1);
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_caseSensitive, m_wholeWord, m_regex, m_count, before, next, closeButton})
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_caseSensitive, m_wholeWord, m_regex,
+                                                            m_count, before, next, closeButton})
         layout->addWidget(widget);
     return row;
 }
@@ -111,13 +116,13 @@ QWidget *FindBar::buildReplaceRow()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(4, this));
     m_replacement = new QLineEdit(row);
-    m_replacement->setObjectName(QStringLiteral("replacement"));
+    m_replacement->setObjectName(u"replacement"_s);
     m_replacement->setPlaceholderText(tr("Replace with"));
     m_replacement->setAccessibleName(tr("Replace with"));
     m_replaceOne = new QPushButton(tr("Replace"), row);
-    m_replaceOne->setObjectName(QStringLiteral("replaceOne"));
+    m_replaceOne->setObjectName(u"replaceOne"_s);
     m_replaceAll = new QPushButton(tr("Replace all"), row);
-    m_replaceAll->setObjectName(QStringLiteral("replaceAll"));
+    m_replaceAll->setObjectName(u"replaceAll"_s);
     connect(m_replaceOne, &QPushButton::clicked, this, &FindBar::replaceCurrent);
     connect(m_replaceAll, &QPushButton::clicked, this, &FindBar::replaceAll);
     layout->addWidget(m_replacement, 1);
@@ -184,8 +189,12 @@ int FindBar::currentMatch() const
 {
     const int start = m_area.send(CodeArea::SCI_GETSELECTIONSTART);
     const int end = m_area.send(CodeArea::SCI_GETSELECTIONEND);
-    const auto found = std::lower_bound(m_matches.begin(), m_matches.end(), start, [](const TextMatch &match, int position) { return match.start < position; });
-    return found != m_matches.end() && found->start == start && found->end == end ? int(found - m_matches.begin()) : -1;
+    const auto found = std::lower_bound(
+        m_matches.begin(), m_matches.end(), start,
+        [](const TextMatch &match, int position) { return match.start < position; });
+    return found != m_matches.end() && found->start == start && found->end == end
+        ? int(found - m_matches.begin())
+        : -1;
 }
 
 void FindBar::showCount()
@@ -216,7 +225,9 @@ void FindBar::goToFirst()
 {
     if (m_matches.empty())
         return;
-    const auto next = std::lower_bound(m_matches.begin(), m_matches.end(), m_origin, [](const TextMatch &match, int position) { return match.start < position; });
+    const auto next = std::lower_bound(
+        m_matches.begin(), m_matches.end(), m_origin,
+        [](const TextMatch &match, int position) { return match.start < position; });
     const TextMatch &match = next == m_matches.end() ? m_matches.front() : *next;
     m_area.select(match.start, match.end);
     showCount();
@@ -233,8 +244,9 @@ void FindBar::findNext(int direction)
         return;
     const int start = m_area.send(CodeArea::SCI_GETSELECTIONSTART);
     const int end = m_area.send(CodeArea::SCI_GETSELECTIONEND);
-    const auto next = std::lower_bound(m_matches.begin(), m_matches.end(), direction > 0 ? std::max(end, start) : start,
-                                       [](const TextMatch &match, int position) { return match.start < position; });
+    const auto next = std::lower_bound(
+        m_matches.begin(), m_matches.end(), direction > 0 ? std::max(end, start) : start,
+        [](const TextMatch &match, int position) { return match.start < position; });
     auto index = int(next - m_matches.begin());
     if (direction < 0)
         --index;
@@ -250,7 +262,8 @@ void FindBar::replaceCurrent()
     if (current < 0 || m_area.isReadOnly())
         return findNext(+1);
     const TextMatch match = m_matches[size_t(current)];
-    m_area.replaceRange(match.start, match.end, replacementFor(match.match, m_replacement->text(), options()));
+    m_area.replaceRange(match.start, match.end,
+                        replacementFor(match.match, m_replacement->text(), options()));
     findNext(+1);
 }
 
@@ -277,7 +290,8 @@ bool FindBar::event(QEvent *event)
     // While the bar has focus, these keys override the main window's shortcuts.
     if (event->type() == QEvent::ShortcutOverride) {
         const auto *key = static_cast<QKeyEvent *>(event);
-        if (key->matches(QKeySequence::Find) || isReplaceKey(*key) || key->key() == Qt::Key_F3 || key->key() == Qt::Key_Escape) {
+        if (key->matches(QKeySequence::Find) || isReplaceKey(*key) || key->key() == Qt::Key_F3
+            || key->key() == Qt::Key_Escape) {
             event->accept();
             return true;
         }
@@ -296,9 +310,11 @@ void FindBar::keyPressEvent(QKeyEvent *event)
         open(Mode::Replace);
     else if (event->matches(QKeySequence::Find))
         open(Mode::Find);
-    else if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && m_replacement->hasFocus())
+    else if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+             && m_replacement->hasFocus())
         replaceCurrent();
-    else if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && m_term->hasFocus())
+    else if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+             && m_term->hasFocus())
         findNext(isReverse ? -1 : +1);
     else
         QFrame::keyPressEvent(event);

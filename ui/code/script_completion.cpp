@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/script_completion.h"
 
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 
 #include <QRegularExpression>
@@ -19,7 +20,8 @@ using Kind = CompletionItem::Kind;
 
 bool beginsWord(QStringView name, qsizetype at)
 {
-    return at == 0 || !name[at - 1].isLetterOrNumber() || (name[at].isUpper() && !name[at - 1].isUpper());
+    return at == 0 || !name[at - 1].isLetterOrNumber()
+        || (name[at].isUpper() && !name[at - 1].isUpper());
 }
 
 QString withoutPackages(QString path)
@@ -31,13 +33,18 @@ QString withoutPackages(QString path)
 
 bool isJavaPath(const QString &path)
 {
-    static const QRegularExpression java(QStringLiteral("^(?:Packages|java|javax|org|com)(?:\\.[a-z0-9]+)*$"));
+    static const QRegularExpression java(u"^(?:Packages|java|javax|org|com)(?:\\.[a-z0-9]+)*$"_s);
     return java.match(path).hasMatch();
 }
 
 CompletionItem itemOf(const ScriptMember &member)
 {
-    return {member.signature.isEmpty() ? Kind::Value : Kind::Function, member.name, member.signature, member.text, {}, {}};
+    return {member.signature.isEmpty() ? Kind::Value : Kind::Function,
+            member.name,
+            member.signature,
+            member.text,
+            {},
+            {}};
 }
 
 } // namespace
@@ -49,14 +56,18 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name)
         return match;
     // Prefer a substring match to a subsequence, and the start of a word to its middle.
     qsizetype whole = -1;
-    for (qsizetype at = name.indexOf(typed, 0, Qt::CaseInsensitive); at >= 0; at = name.indexOf(typed, at + 1, Qt::CaseInsensitive)) {
+    for (qsizetype at = name.indexOf(typed, 0, Qt::CaseInsensitive); at >= 0;
+         at = name.indexOf(typed, at + 1, Qt::CaseInsensitive)) {
         if (whole < 0 || (beginsWord(name, at) && !beginsWord(name, whole)))
             whole = at;
     }
     if (whole >= 0) {
         for (qsizetype i = 0; i < typed.size(); ++i)
             match.positions.push_back(int(whole + i));
-        match.score = 1000 - int(name.size()) + (whole == 0 ? 1000 : beginsWord(name, whole) ? 500 : 0);
+        match.score = 1000 - int(name.size())
+            + (whole == 0                    ? 1000
+                   : beginsWord(name, whole) ? 500
+                                             : 0);
         match.score += name.sliced(whole, typed.size()) == typed ? 100 : 0;
         return match;
     }
@@ -80,22 +91,27 @@ std::optional<FuzzyMatch> fuzzyMatch(QStringView typed, QStringView name)
         at = found + 1;
     }
     match.score -= int(name.size());
-    return match.positions.front() == 0 || beginsWord(name, match.positions.front()) ? std::optional(match) : std::nullopt;
+    return match.positions.front() == 0 || beginsWord(name, match.positions.front())
+        ? std::optional(match)
+        : std::nullopt;
 }
 
 CompletionQuery completionQuery(const QString &line)
 {
-    static const QRegularExpression key(QStringLiteral(
-        "(?:\\$(?:s|co|c|r|gc|g|cfg)?|\\b(?:source|connector|channel|response|globalChannel|global|configuration)Map\\s*\\.\\s*"
-        "(?:get|put|containsKey|remove|getOrDefault|putIfAbsent))\\s*\\(\\s*['\"]([^'\"]*)$"));
+    static const QRegularExpression key(
+        u"(?:\\$(?:s|co|c|r|gc|g|cfg)?|\\b(?:source|connector|channel|response|globalChannel|"
+        u"global|"
+        "configuration)Map\\s*\\.\\s*"
+        "(?:get|put|containsKey|remove|getOrDefault|putIfAbsent))\\s*\\(\\s*['\"]([^'\"]*)$"_s);
     if (const auto match = key.match(line); match.hasMatch())
         return {CompletionQuery::Kind::Key, {}, match.captured(1)};
     // The receiver is a chain of names, calls and indexes without nested brackets.
-    static const QRegularExpression member(QStringLiteral(
-        "((?:[A-Za-z_$][\\w$]*|'[^']*'|\"[^\"]*\")(?:\\.[A-Za-z_$@][\\w$]*|\\[[^\\[\\]]*\\]|\\([^()]*\\))*|[\\])])\\s*\\.([A-Za-z_$][\\w$]*)?$"));
+    static const QRegularExpression member(
+        u"((?:[A-Za-z_$][\\w$]*|'[^']*'|\"[^\"]*\")(?:\\.[A-Za-z_$@][\\w$]*|\\[[^\\["
+        "\\]]*\\]|\\([^()]*\\))*|[\\])])\\s*\\.([A-Za-z_$][\\w$]*)?$"_s);
     if (const auto match = member.match(line); match.hasMatch())
         return {CompletionQuery::Kind::Member, match.captured(1), match.captured(2)};
-    static const QRegularExpression word(QStringLiteral("(?<![\\w$@.])([A-Za-z_$][\\w$]*)?$"));
+    static const QRegularExpression word(u"(?<![\\w$@.])([A-Za-z_$][\\w$]*)?$"_s);
     if (const auto match = word.match(line); match.hasMatch())
         return {CompletionQuery::Kind::Word, {}, match.captured(1)};
     return {};
@@ -103,7 +119,8 @@ CompletionQuery completionQuery(const QString &line)
 
 bool ScriptCompletion::isInScope(const ScriptName &name) const
 {
-    return m_context == CodeContext::None || std::find(name.contexts.begin(), name.contexts.end(), m_context) != name.contexts.end();
+    return m_context == CodeContext::None
+        || std::find(name.contexts.begin(), name.contexts.end(), m_context) != name.contexts.end();
 }
 
 QStringList ScriptCompletion::typesOf(const QString &receiver) const
@@ -116,12 +133,13 @@ QStringList ScriptCompletion::typesOf(const QString &receiver) const
         if (receiver == QLatin1String(type))
             return {receiver};
     }
-    if (receiver.startsWith(QLatin1Char('\'')) || receiver.startsWith(QLatin1Char('"')) || receiver.endsWith(QLatin1String(".toString()")))
-        return {QStringLiteral("String")};
-    static const QRegularExpression tree(QStringLiteral("^(?:msg|tmp)\\b"));
+    if (receiver.startsWith(QLatin1Char('\'')) || receiver.startsWith(QLatin1Char('"'))
+        || receiver.endsWith(QLatin1String(".toString()")))
+        return {u"String"_s};
+    static const QRegularExpression tree(u"^(?:msg|tmp)\\b"_s);
     if (tree.match(receiver).hasMatch())
-        return {QStringLiteral("XML"), QStringLiteral("String")};
-    return {QStringLiteral("String"), QStringLiteral("XML"), QStringLiteral("Array")};
+        return {u"XML"_s, u"String"_s};
+    return {u"String"_s, u"XML"_s, u"Array"_s};
 }
 
 std::vector<CompletionItem> ScriptCompletion::javaMembers(const QString &package) const
@@ -137,7 +155,8 @@ std::vector<CompletionItem> ScriptCompletion::javaMembers(const QString &package
             continue;
         seen.insert(part);
         const bool isClass = part.front().isUpper();
-        found.push_back({isClass ? Kind::Class : Kind::Name, part, {}, isClass ? name : start + part, {}, {}});
+        found.push_back(
+            {isClass ? Kind::Class : Kind::Name, part, {}, isClass ? name : start + part, {}, {}});
     }
     return found;
 }
@@ -145,12 +164,18 @@ std::vector<CompletionItem> ScriptCompletion::javaMembers(const QString &package
 std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) const
 {
     if (isJavaPath(receiver))
-        return javaMembers(receiver == QLatin1String("Packages") ? QString() : withoutPackages(receiver));
+        return javaMembers(receiver == QLatin1String("Packages") ? QString()
+                                                                 : withoutPackages(receiver));
     std::vector<CompletionItem> found;
     const QString start = receiver + QLatin1Char('.');
     for (const ScriptName &name : Engine::scriptNames()) {
         if (name.name.startsWith(start) && isInScope(name))
-            found.push_back({name.signature.isEmpty() ? Kind::Value : Kind::Function, name.name.mid(start.size()), name.signature, name.text, {}, {}});
+            found.push_back({name.signature.isEmpty() ? Kind::Value : Kind::Function,
+                             name.name.mid(start.size()),
+                             name.signature,
+                             name.text,
+                             {},
+                             {}});
     }
     if (!found.empty())
         return found;
@@ -169,20 +194,24 @@ std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) c
 std::vector<CompletionItem> ScriptCompletion::words(const QStringList &own) const
 {
     static const QStringList keywords{
-        QStringLiteral("break"), QStringLiteral("case"), QStringLiteral("catch"), QStringLiteral("const"), QStringLiteral("continue"),
-        QStringLiteral("default"), QStringLiteral("delete"), QStringLiteral("else"), QStringLiteral("false"), QStringLiteral("finally"),
-        QStringLiteral("for"), QStringLiteral("for each"), QStringLiteral("function"), QStringLiteral("instanceof"), QStringLiteral("let"),
-        QStringLiteral("new"), QStringLiteral("null"), QStringLiteral("return"), QStringLiteral("switch"), QStringLiteral("this"),
-        QStringLiteral("throw"), QStringLiteral("true"), QStringLiteral("try"), QStringLiteral("typeof"), QStringLiteral("undefined"),
-        QStringLiteral("var"), QStringLiteral("while"), QStringLiteral("JSON"), QStringLiteral("Math"), QStringLiteral("Object"),
-        QStringLiteral("Array"), QStringLiteral("String"), QStringLiteral("Number"), QStringLiteral("Date"), QStringLiteral("RegExp"),
-        QStringLiteral("parseInt"), QStringLiteral("parseFloat"), QStringLiteral("isNaN")};
+        u"break"_s,      u"case"_s,       u"catch"_s,  u"const"_s,   u"continue"_s, u"default"_s,
+        u"delete"_s,     u"else"_s,       u"false"_s,  u"finally"_s, u"for"_s,      u"for each"_s,
+        u"function"_s,   u"instanceof"_s, u"let"_s,    u"new"_s,     u"null"_s,     u"return"_s,
+        u"switch"_s,     u"this"_s,       u"throw"_s,  u"true"_s,    u"try"_s,      u"typeof"_s,
+        u"undefined"_s,  u"var"_s,        u"while"_s,  u"JSON"_s,    u"Math"_s,     u"Object"_s,
+        u"Array"_s,      u"String"_s,     u"Number"_s, u"Date"_s,    u"RegExp"_s,   u"parseInt"_s,
+        u"parseFloat"_s, u"isNaN"_s};
     std::vector<CompletionItem> found;
     for (const ScriptFunction &function : m_functions)
         found.push_back({Kind::Function, function.name, function.signature, function.text, {}, {}});
     for (const ScriptName &name : Engine::scriptNames()) {
         if (!name.name.contains(QLatin1Char('.')) && isInScope(name))
-            found.push_back({name.signature.isEmpty() ? Kind::Name : Kind::Function, name.name, name.signature, name.text, {}, {}});
+            found.push_back({name.signature.isEmpty() ? Kind::Name : Kind::Function,
+                             name.name,
+                             name.signature,
+                             name.text,
+                             {},
+                             {}});
     }
     QSet<QString> seen;
     for (const CompletionItem &item : found)
@@ -198,25 +227,24 @@ std::vector<CompletionItem> ScriptCompletion::words(const QStringList &own) cons
     return found;
 }
 
-std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query, const QStringList &ownWords) const
+std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query,
+                                                    const QStringList &ownWords) const
 {
     std::vector<CompletionItem> all;
     switch (query.kind) {
-    case CompletionQuery::Kind::None:
-        return {};
+    case CompletionQuery::Kind::None: return {};
     case CompletionQuery::Kind::Key:
         for (const QString &variable : m_variables)
             all.push_back({Kind::Key, variable, {}, {}, {}, {}});
         break;
-    case CompletionQuery::Kind::Member:
-        all = members(query.receiver);
-        break;
+    case CompletionQuery::Kind::Member: all = members(query.receiver); break;
     case CompletionQuery::Kind::Word:
         all = words(ownWords);
         // A shorter prefix would match too many class names.
         if (query.prefix.size() >= 3 && query.prefix.front().isUpper()) {
             for (const QString &name : Engine::javaClassNames())
-                all.push_back({Kind::Class, name.section(QLatin1Char('.'), -1), {}, name, name, {}});
+                all.push_back(
+                    {Kind::Class, name.section(QLatin1Char('.'), -1), {}, name, name, {}});
         }
         break;
     }
@@ -229,11 +257,12 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
         const int rank = item.kind == Kind::Class ? -300 : item.kind == Kind::Word ? -20 : 0;
         scored.emplace_back(match->score + rank, std::move(item));
     }
-    std::stable_sort(scored.begin(), scored.end(), [](const auto &a, const auto &b) { return a.first > b.first; });
+    std::stable_sort(scored.begin(), scored.end(),
+                     [](const auto &a, const auto &b) { return a.first > b.first; });
     scored.resize(std::min(scored.size(), mostItems));
     std::vector<CompletionItem> items;
-    std::transform(std::make_move_iterator(scored.begin()), std::make_move_iterator(scored.end()), std::back_inserter(items),
-                   [](auto &&entry) { return std::move(entry.second); });
+    std::transform(std::make_move_iterator(scored.begin()), std::make_move_iterator(scored.end()),
+                   std::back_inserter(items), [](auto &&entry) { return std::move(entry.second); });
     return items;
 }
 

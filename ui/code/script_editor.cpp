@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/script_editor.h"
 
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "ui/code/call_tip.h"
 #include "ui/code/code_area.h"
@@ -48,10 +49,11 @@ bool isWordByte(char c)
 } // namespace
 
 ScriptEditor::ScriptEditor(QWidget *parent)
-    : QWidget(parent), m_area(new CodeArea(this)), m_strip(new ProblemStrip(this)), m_findBar(new FindBar(*m_area, this)),
-      m_popup(new CompletionPopup(this)), m_callTip(new CallTip(this))
+    : QWidget(parent), m_area(new CodeArea(this)), m_strip(new ProblemStrip(this)),
+      m_findBar(new FindBar(*m_area, this)), m_popup(new CompletionPopup(this)),
+      m_callTip(new CallTip(this))
 {
-    m_area->setObjectName(QStringLiteral("scriptArea"));
+    m_area->setObjectName(u"scriptArea"_s);
     setLabel(tr("Script"));
     setFocusProxy(m_area);
     auto *layout = new QVBoxLayout(this);
@@ -171,7 +173,8 @@ void ScriptEditor::checked()
     if (m_syntaxCheck == SyntaxCheck::Off)
         return;
     const std::optional<ScriptProblem> found = m_check.result();
-    m_syntaxProblem = found ? std::optional(CodeProblem{found->line, found->column, found->text}) : std::nullopt;
+    m_syntaxProblem = found ? std::optional(CodeProblem{found->line, found->column, found->text})
+                            : std::nullopt;
     showProblems();
 }
 
@@ -213,19 +216,25 @@ void ScriptEditor::markProblem(const CodeProblem &problem)
     int start = lineStart;
     int end = lineEnd;
     if (problem.column > 0) {
-        start = m_area->send(CodeArea::SCI_POSITIONRELATIVE, m_area->send(CodeArea::SCI_POSITIONFROMLINE, line), problem.column - 1);
+        start = m_area->send(CodeArea::SCI_POSITIONRELATIVE,
+                             m_area->send(CodeArea::SCI_POSITIONFROMLINE, line),
+                             problem.column - 1);
         start = std::clamp(start, lineStart, lineEnd);
         if (start == lineEnd && start > lineStart) // Past the end: mark the last character.
             start = m_area->send(CodeArea::SCI_POSITIONBEFORE, start);
-        end = isWordByte(m_area->byteAt(start)) ? m_area->wordAt(start).second : m_area->send(CodeArea::SCI_POSITIONAFTER, start);
+        end = isWordByte(m_area->byteAt(start)) ? m_area->wordAt(start).second
+                                                : m_area->send(CodeArea::SCI_POSITIONAFTER, start);
     }
-    m_area->mark(isError ? CodeArea::ErrorMark : CodeArea::WarningMark, start, std::min(end, lineEnd));
+    m_area->mark(isError ? CodeArea::ErrorMark : CodeArea::WarningMark, start,
+                 std::min(end, lineEnd));
 }
 
 void ScriptEditor::goToFirstProblem()
 {
     const std::vector<CodeProblem> all = problems();
-    const auto error = std::find_if(all.begin(), all.end(), [](const CodeProblem &p) { return p.severity == CodeProblem::Severity::Error; });
+    const auto error = std::find_if(all.begin(), all.end(), [](const CodeProblem &p) {
+        return p.severity == CodeProblem::Severity::Error;
+    });
     if (!all.empty()) {
         const CodeProblem &problem = error == all.end() ? all.front() : *error;
         goTo(problem.line, std::max(1, problem.column));
@@ -238,7 +247,8 @@ void ScriptEditor::goTo(int line, int column)
 {
     const int at = std::clamp(line, 1, m_area->lines()) - 1;
     const int start = m_area->send(CodeArea::SCI_POSITIONFROMLINE, at);
-    const int position = m_area->send(CodeArea::SCI_POSITIONRELATIVE, start, std::max(1, column) - 1);
+    const int position = m_area->send(CodeArea::SCI_POSITIONRELATIVE, start,
+                                      std::max(1, column) - 1);
     const int end = m_area->send(CodeArea::SCI_GETLINEENDPOSITION, at);
     const int target = position >= start ? std::min(position, end) : end;
     m_area->select(target, target);
@@ -253,14 +263,17 @@ int ScriptEditor::line() const
 int ScriptEditor::column() const
 {
     const int caret = m_area->caret();
-    return m_area->send(CodeArea::SCI_COUNTCHARACTERS, m_area->send(CodeArea::SCI_POSITIONFROMLINE, m_area->lineOf(caret)), caret) + 1;
+    return m_area->send(CodeArea::SCI_COUNTCHARACTERS,
+                        m_area->send(CodeArea::SCI_POSITIONFROMLINE, m_area->lineOf(caret)), caret)
+        + 1;
 }
 
 void ScriptEditor::insertAtCaret(const QString &text)
 {
     if (m_area->isReadOnly())
         return;
-    m_area->replaceRange(m_area->send(CodeArea::SCI_GETSELECTIONSTART), m_area->send(CodeArea::SCI_GETSELECTIONEND), text);
+    m_area->replaceRange(m_area->send(CodeArea::SCI_GETSELECTIONSTART),
+                         m_area->send(CodeArea::SCI_GETSELECTIONEND), text);
 }
 
 void ScriptEditor::caretMoved()
@@ -285,7 +298,8 @@ void ScriptEditor::markOccurrences()
     const QString word = m_area->text(start, end);
     if (word.size() < 2 || isScriptKeyword(word.toUtf8()) || word.front().isDigit())
         return;
-    const auto expression = searchExpression(word, SearchOption::CaseSensitive | SearchOption::WholeWord);
+    const auto expression = searchExpression(word,
+                                             SearchOption::CaseSensitive | SearchOption::WholeWord);
     if (!expression)
         return;
     const std::vector<TextMatch> found = findAll(m_area->text(), *expression, shownOccurrences);
@@ -301,7 +315,7 @@ QStringList ScriptEditor::ownWords(const QString &without) const
 {
     if (m_area->length() > largeText)
         return {};
-    static const QRegularExpression word(QStringLiteral("(?<![\\w$.@])[A-Za-z_$][\\w$]{2,}"));
+    static const QRegularExpression word(u"(?<![\\w$.@])[A-Za-z_$][\\w$]{2,}"_s);
     QStringList words;
     QSet<QString> seen{without};
     const QString text = m_area->text();
@@ -319,29 +333,37 @@ void ScriptEditor::complete(Trigger trigger)
 {
     const int caret = m_area->caret();
     m_query = completionQuery(m_area->lineBefore(caret));
-    if (m_query.kind != CompletionQuery::Kind::Key && caret > 0 && m_area->isInStringOrComment(caret - 1))
+    if (m_query.kind != CompletionQuery::Kind::Key && caret > 0
+        && m_area->isInStringOrComment(caret - 1))
         m_query.kind = CompletionQuery::Kind::None;
-    if (trigger == Trigger::ByTyping && m_query.kind == CompletionQuery::Kind::Word && m_query.prefix.size() < 2)
+    if (trigger == Trigger::ByTyping && m_query.kind == CompletionQuery::Kind::Word
+        && m_query.prefix.size() < 2)
         m_query.kind = CompletionQuery::Kind::None;
-    std::vector<CompletionItem> items = m_completion.items(m_query, m_query.kind == CompletionQuery::Kind::Word ? ownWords(m_query.prefix) : QStringList());
+    std::vector<CompletionItem> items = m_completion.items(
+        m_query,
+        m_query.kind == CompletionQuery::Kind::Word ? ownWords(m_query.prefix) : QStringList());
     // Do not offer a word that is already complete.
-    if (trigger == Trigger::ByTyping && !items.empty() && items.front().insertion() == m_query.prefix)
+    if (trigger == Trigger::ByTyping && !items.empty()
+        && items.front().insertion() == m_query.prefix)
         items.clear();
     m_completionStart = caret - int(m_query.prefix.toUtf8().size());
-    m_popup->open(std::move(items), m_area->mapToGlobal(m_area->pointAt(m_completionStart)), m_area->send(CodeArea::SCI_TEXTHEIGHT));
+    m_popup->open(std::move(items), m_area->mapToGlobal(m_area->pointAt(m_completionStart)),
+                  m_area->send(CodeArea::SCI_TEXTHEIGHT));
 }
 
 void ScriptEditor::refreshCompletion()
 {
     const CompletionQuery query = completionQuery(m_area->lineBefore(m_area->caret()));
     const int start = m_area->caret() - int(query.prefix.toUtf8().size());
-    const bool isLeft = query.kind == CompletionQuery::Kind::Word && query.prefix.isEmpty() && !m_query.prefix.isEmpty();
+    const bool isLeft = query.kind == CompletionQuery::Kind::Word && query.prefix.isEmpty()
+        && !m_query.prefix.isEmpty();
     if (query.kind != m_query.kind || start != m_completionStart || isLeft) {
         m_popup->hide();
         return;
     }
     if (query.prefix != m_query.prefix)
-        complete(query.prefix.isEmpty() || query.prefix.size() == 1 ? Trigger::ByKey : Trigger::ByTyping);
+        complete(query.prefix.isEmpty() || query.prefix.size() == 1 ? Trigger::ByKey
+                                                                    : Trigger::ByTyping);
 }
 
 void ScriptEditor::acceptCompletion()
@@ -352,8 +374,9 @@ void ScriptEditor::acceptCompletion()
     const CompletionItem item = *chosen;
     m_popup->hide();
     const int caret = m_area->caret();
-    const bool takesArguments = item.kind == CompletionItem::Kind::Function && m_area->byteAt(caret) != '(';
-    const QString brackets = takesArguments ? QStringLiteral("()") : QString();
+    const bool takesArguments = item.kind == CompletionItem::Kind::Function
+        && m_area->byteAt(caret) != '(';
+    const QString brackets = takesArguments ? u"()"_s : QString();
     m_area->replaceRange(m_completionStart, caret, item.insertion() + brackets);
     if (takesArguments && item.signature != QLatin1String("()")) {
         m_area->mark(CodeArea::AutoBracketMark, m_area->caret() - 1, m_area->caret());
@@ -374,7 +397,8 @@ void ScriptEditor::characterAdded(int character)
         m_callTip->hide();
     if (m_popup->isVisible())
         refreshCompletion();
-    else if (character == '.' || character == '\'' || character == '"' || isWordByte(char(character)))
+    else if (character == '.' || character == '\'' || character == '"'
+             || isWordByte(char(character)))
         complete(Trigger::ByTyping);
 }
 
@@ -384,14 +408,16 @@ void ScriptEditor::showCallTip()
     const auto call = m_area->callAt(caret);
     std::optional<ScriptFunction> function;
     if (call) {
-        static const QRegularExpression name(QStringLiteral("([A-Za-z_$][\\w$]*(?:\\[[^\\[\\]]*\\]|\\.[A-Za-z_$][\\w$]*)*)\\s*$"));
+        static const QRegularExpression name(
+            u"([A-Za-z_$][\\w$]*(?:\\[[^\\[\\]]*\\]|\\.[A-Za-z_$][\\w$]*)*)\\s*$"_s);
         function = m_completion.function(name.match(m_area->lineBefore(call->open)).captured(1));
     }
     if (!function) {
         m_callTip->hide();
         return;
     }
-    m_callTip->open(*function, call->argument, m_area->mapToGlobal(m_area->pointAt(call->open)), m_area->send(CodeArea::SCI_TEXTHEIGHT));
+    m_callTip->open(*function, call->argument, m_area->mapToGlobal(m_area->pointAt(call->open)),
+                    m_area->send(CodeArea::SCI_TEXTHEIGHT));
 }
 
 // Keys
@@ -402,10 +428,12 @@ bool ScriptEditor::takesKey(const QKeyEvent &event) const
     const int key = event.key();
     if (key == Qt::Key_Escape)
         return m_popup->isVisible() || m_callTip->isVisible() || m_findBar->isVisible();
-    if (m_popup->isVisible() && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Tab))
+    if (m_popup->isVisible()
+        && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Tab))
         return !event.modifiers();
-    return (hasControl && (key == Qt::Key_F || key == Qt::Key_H) && event.modifiers() == Qt::ControlModifier) || key == Qt::Key_F3
-           || (hasControl && key == Qt::Key_Space);
+    return (hasControl && (key == Qt::Key_F || key == Qt::Key_H)
+            && event.modifiers() == Qt::ControlModifier)
+        || key == Qt::Key_F3 || (hasControl && key == Qt::Key_Space);
 }
 
 bool ScriptEditor::keyPressed(QKeyEvent &event)
@@ -452,7 +480,8 @@ bool ScriptEditor::eventFilter(QObject *watched, QEvent *event)
             return true;
         break;
     case QEvent::FocusOut:
-        if (watched == m_area && static_cast<QFocusEvent *>(event)->reason() != Qt::PopupFocusReason)
+        if (watched == m_area
+            && static_cast<QFocusEvent *>(event)->reason() != Qt::PopupFocusReason)
             Q_EMIT typingPaused();
         break;
     case QEvent::Wheel:
@@ -460,8 +489,7 @@ bool ScriptEditor::eventFilter(QObject *watched, QEvent *event)
         m_popup->hide();
         m_callTip->hide();
         break;
-    default:
-        break;
+    default: break;
     }
     return QWidget::eventFilter(watched, event);
 }
@@ -470,7 +498,8 @@ void ScriptEditor::paintEvent(QPaintEvent *)
 {
     const Tokens &tokens = Tokens::of(palette());
     QPainter painter(this);
-    painter.fillRect(0, 0, width(), m_area->y(), tokens[m_area->hasFocus() ? Token::Accent : Token::Base]);
+    painter.fillRect(0, 0, width(), m_area->y(),
+                     tokens[m_area->hasFocus() ? Token::Accent : Token::Base]);
 }
 
 void ScriptEditor::hideEvent(QHideEvent *event)

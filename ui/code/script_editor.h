@@ -40,7 +40,10 @@ public:
     /// Sets the map keys offered by completion.
     void setVariables(const QStringList &variables) { m_completion.setVariables(variables); }
     /// Sets the code template functions offered by completion.
-    void setFunctions(std::vector<ScriptFunction> functions) { m_completion.setFunctions(std::move(functions)); }
+    void setFunctions(std::vector<ScriptFunction> functions)
+    {
+        m_completion.setFunctions(std::move(functions));
+    }
 
     /// Selects who handles undo. With Own, Ctrl+Z reaches the parent only when the editor's history
     /// is empty. With External it always does, and typingPaused() marks the end of an undo step.

@@ -14,7 +14,8 @@ using Style = ScriptStyle;
 
 bool isNameStart(char c)
 {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '$' || uchar(c) >= 0x80;
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '$'
+        || uchar(c) >= 0x80;
 }
 
 bool isDigit(char c)
@@ -35,7 +36,8 @@ bool isXmlNamePart(char c)
 // Returns whether an expression may follow `keyword`, as in `return /x/`.
 bool wantsValue(QByteArrayView keyword)
 {
-    static constexpr std::array values{QByteArrayView("this"), QByteArrayView("null"), QByteArrayView("true"), QByteArrayView("false"),
+    static constexpr std::array values{QByteArrayView("this"),  QByteArrayView("null"),
+                                       QByteArrayView("true"),  QByteArrayView("false"),
                                        QByteArrayView("super"), QByteArrayView("undefined")};
     return std::find(values.begin(), values.end(), keyword) == values.end();
 }
@@ -81,33 +83,15 @@ private:
     void step()
     {
         switch (mode()) {
-        case Mode::Code:
-            code();
-            break;
-        case Mode::BlockComment:
-            until("*/", Style::Comment);
-            break;
-        case Mode::XmlComment:
-            until("-->", Style::Comment);
-            break;
-        case Mode::XmlCData:
-            until("]]>", Style::XmlText);
-            break;
-        case Mode::Template:
-            templateText();
-            break;
-        case Mode::XmlTag:
-            xmlTag();
-            break;
-        case Mode::XmlSingleQuoted:
-            xmlValue('\'');
-            break;
-        case Mode::XmlDoubleQuoted:
-            xmlValue('"');
-            break;
-        case Mode::XmlText:
-            xmlText();
-            break;
+        case Mode::Code: code(); break;
+        case Mode::BlockComment: until("*/", Style::Comment); break;
+        case Mode::XmlComment: until("-->", Style::Comment); break;
+        case Mode::XmlCData: until("]]>", Style::XmlText); break;
+        case Mode::Template: templateText(); break;
+        case Mode::XmlTag: xmlTag(); break;
+        case Mode::XmlSingleQuoted: xmlValue('\''); break;
+        case Mode::XmlDoubleQuoted: xmlValue('"'); break;
+        case Mode::XmlText: xmlText(); break;
         }
     }
 
@@ -169,7 +153,8 @@ private:
                 ++depth();
         } else if (c == ')' || c == ']' || c == '}') {
             nest(-1);
-            if (c == '}' && depth() == 0 && m_state.levels.size() > 1) { // the end of {…} in a template or in XML
+            if (c == '}' && depth() == 0
+                && m_state.levels.size() > 1) { // the end of {…} in a template or in XML
                 leave();
                 return take(1, mode() == Mode::Template ? Style::String : Style::Tag);
             }
@@ -193,7 +178,9 @@ private:
     void number()
     {
         qsizetype end = m_at;
-        while (isNamePart(at(end)) || at(end) == '.' || ((at(end) == '+' || at(end) == '-') && (at(end - 1) | 32) == 'e' && isDigit(at(m_at)) && (at(m_at + 1) | 32) != 'x'))
+        while (isNamePart(at(end)) || at(end) == '.'
+               || ((at(end) == '+' || at(end) == '-') && (at(end - 1) | 32) == 'e'
+                   && isDigit(at(m_at)) && (at(m_at + 1) | 32) != 'x'))
             ++end;
         take(end - m_at, Style::Number);
         m_state.afterValue = true;
@@ -206,8 +193,11 @@ private:
             ++end;
         const QByteArrayView word = m_line.sliced(m_at, end - m_at);
         const bool isMember = std::exchange(m_afterDot, false);
-        const bool isDefaultNamespace = (word == "xml" && m_previousWord == "default") || (word == "namespace" && m_previousWord == "xml");
-        const bool isKeyword = !isMember && (isScriptKeyword(word) || isDefaultNamespace || (word == "each" && m_previousWord == "for"));
+        const bool isDefaultNamespace = (word == "xml" && m_previousWord == "default")
+            || (word == "namespace" && m_previousWord == "xml");
+        const bool isKeyword = !isMember
+            && (isScriptKeyword(word) || isDefaultNamespace
+                || (word == "each" && m_previousWord == "for"));
         m_state.afterValue = !isKeyword || !wantsValue(word);
         m_previousWord = word;
         take(word.size(), isKeyword ? Style::Keyword : Style::Text);
@@ -337,7 +327,8 @@ private:
         if (startsWith("${"))
             return hole(2);
         qsizetype end = m_at;
-        while (end < m_line.size() && m_line[end] != '`' && !(m_line[end] == '$' && at(end + 1) == '{'))
+        while (end < m_line.size() && m_line[end] != '`'
+               && !(m_line[end] == '$' && at(end + 1) == '{'))
             end += m_line[end] == '\\' ? 2 : 1;
         const bool isClosed = at(end) == '`';
         take(std::min(end, m_line.size()) - m_at + (isClosed ? 1 : 0), Style::String);
@@ -370,17 +361,22 @@ private:
 bool isScriptKeyword(QByteArrayView word)
 {
     static constexpr std::array keywords{
-        QByteArrayView("async"), QByteArrayView("await"), QByteArrayView("break"), QByteArrayView("case"), QByteArrayView("catch"),
-        QByteArrayView("class"), QByteArrayView("const"), QByteArrayView("continue"), QByteArrayView("debugger"), QByteArrayView("default"),
-        QByteArrayView("delete"), QByteArrayView("do"), QByteArrayView("else"), QByteArrayView("extends"), QByteArrayView("false"),
-        QByteArrayView("finally"), QByteArrayView("for"), QByteArrayView("function"), QByteArrayView("if"), QByteArrayView("in"),
-        QByteArrayView("instanceof"), QByteArrayView("let"), QByteArrayView("new"), QByteArrayView("null"), QByteArrayView("of"),
-        QByteArrayView("return"), QByteArrayView("static"), QByteArrayView("super"), QByteArrayView("switch"), QByteArrayView("this"),
-        QByteArrayView("throw"), QByteArrayView("true"), QByteArrayView("try"), QByteArrayView("typeof"), QByteArrayView("undefined"),
-        QByteArrayView("var"), QByteArrayView("void"), QByteArrayView("while"), QByteArrayView("with"), QByteArrayView("yield")};
-    return std::binary_search(keywords.begin(), keywords.end(), word, [](QByteArrayView a, QByteArrayView b) {
-        return a.compare(b) < 0;
-    });
+        QByteArrayView("async"),   QByteArrayView("await"),     QByteArrayView("break"),
+        QByteArrayView("case"),    QByteArrayView("catch"),     QByteArrayView("class"),
+        QByteArrayView("const"),   QByteArrayView("continue"),  QByteArrayView("debugger"),
+        QByteArrayView("default"), QByteArrayView("delete"),    QByteArrayView("do"),
+        QByteArrayView("else"),    QByteArrayView("extends"),   QByteArrayView("false"),
+        QByteArrayView("finally"), QByteArrayView("for"),       QByteArrayView("function"),
+        QByteArrayView("if"),      QByteArrayView("in"),        QByteArrayView("instanceof"),
+        QByteArrayView("let"),     QByteArrayView("new"),       QByteArrayView("null"),
+        QByteArrayView("of"),      QByteArrayView("return"),    QByteArrayView("static"),
+        QByteArrayView("super"),   QByteArrayView("switch"),    QByteArrayView("this"),
+        QByteArrayView("throw"),   QByteArrayView("true"),      QByteArrayView("try"),
+        QByteArrayView("typeof"),  QByteArrayView("undefined"), QByteArrayView("var"),
+        QByteArrayView("void"),    QByteArrayView("while"),     QByteArrayView("with"),
+        QByteArrayView("yield")};
+    return std::binary_search(keywords.begin(), keywords.end(), word,
+                              [](QByteArrayView a, QByteArrayView b) { return a.compare(b) < 0; });
 }
 
 ScannedLine scanScriptLine(QByteArrayView line, ScriptState state, std::vector<ScriptStyle> &styles)

@@ -64,7 +64,8 @@ struct ScannedLine
 
 /// Scans one UTF-8 line, with or without its line break, and appends one style per byte to
 /// `styles`.
-ScannedLine scanScriptLine(QByteArrayView line, ScriptState state, std::vector<ScriptStyle> &styles);
+ScannedLine scanScriptLine(QByteArrayView line, ScriptState state,
+                           std::vector<ScriptStyle> &styles);
 
 bool isScriptKeyword(QByteArrayView word);
 

@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/code/text_search.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace::ui {
 
 Result<QRegularExpression> searchExpression(const QString &term, SearchOptions options)
 {
-    QString pattern = options.testFlag(SearchOption::Regex) ? term : QRegularExpression::escape(term);
+    QString pattern = options.testFlag(SearchOption::Regex) ? term
+                                                            : QRegularExpression::escape(term);
     if (options.testFlag(SearchOption::WholeWord)) // not \b: a word may begin with $
-        pattern = QStringLiteral("(?<![\\w$])(?:%1)(?![\\w$])").arg(pattern);
-    QRegularExpression::PatternOptions flags = QRegularExpression::MultilineOption | QRegularExpression::UseUnicodePropertiesOption;
+        pattern = u"(?<![\\w$])(?:%1)(?![\\w$])"_s.arg(pattern);
+    QRegularExpression::PatternOptions flags = QRegularExpression::MultilineOption
+        | QRegularExpression::UseUnicodePropertiesOption;
     if (!options.testFlag(SearchOption::CaseSensitive))
         flags |= QRegularExpression::CaseInsensitiveOption;
     QRegularExpression expression(pattern, flags);
@@ -39,7 +43,8 @@ std::vector<TextMatch> findAll(const QString &text, const QRegularExpression &ex
     return found;
 }
 
-QString replacementFor(const QRegularExpressionMatch &match, const QString &replacement, SearchOptions options)
+QString replacementFor(const QRegularExpressionMatch &match, const QString &replacement,
+                       SearchOptions options)
 {
     if (!options.testFlag(SearchOption::Regex))
         return replacement;

@@ -31,10 +31,12 @@ struct TextMatch
 Result<QRegularExpression> searchExpression(const QString &term, SearchOptions options);
 
 /// Returns up to `limit` non-empty matches in order.
-std::vector<TextMatch> findAll(const QString &text, const QRegularExpression &expression, int limit = 20000);
+std::vector<TextMatch> findAll(const QString &text, const QRegularExpression &expression,
+                               int limit = 20000);
 
 /// Returns the replacement for `match`. With SearchOption::Regex, `$1` to `$9` and `$&` insert
 /// captures, and `\n`, `\t`, `$$` and `\\` are escapes.
-QString replacementFor(const QRegularExpressionMatch &match, const QString &replacement, SearchOptions options);
+QString replacementFor(const QRegularExpressionMatch &match, const QString &replacement,
+                       SearchOptions options);
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/base/when_ready.h"
 #include "ui/commands/channel_commands.h"
+#include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 
 #include "ui/document/channel_documents.h"
 #include "ui/theme/icons.h"
@@ -19,23 +20,34 @@ ChannelCommands::ChannelCommands(Engine &engine, const ChannelList &channels, QO
 {
     using enum Command;
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
-    addAction(Deploy, tr("&Deploy"), QStringLiteral("deploy"), key("F9"), tr("Save any changes and deploy the channel"));
-    addAction(Undeploy, tr("&Undeploy"), QStringLiteral("undeploy"), key("Shift+F9"), tr("Stop and undeploy the channel"));
-    addAction(Start, tr("&Start"), QStringLiteral("start"), key("Ctrl+F9"), tr("Start receiving"));
-    addAction(Pause, tr("&Pause"), QStringLiteral("pause"), key("Ctrl+Alt+F9"), tr("Stop receiving; queues keep sending"));
-    addAction(Stop, tr("S&top"), QStringLiteral("stop"), key("Ctrl+Shift+F9"), tr("Finish current messages, then stop"));
-    addAction(Halt, tr("&Halt"), QStringLiteral("halt"), {}, tr("Stop immediately, leaving current messages unfinished"));
-    addAction(SendMessage, tr("Send &message…"), QStringLiteral("send"), key("Ctrl+Shift+M"), tr("Send a message to the channel"));
-    addAction(Messages, tr("&Messages"), QStringLiteral("search"), key("Ctrl+M"), tr("View the channel's messages"));
-    addAction(RemoveMessages, tr("Remove all messages…"), QStringLiteral("minus"), {}, tr("Remove every message of the channel"));
-    addAction(ClearStatistics, tr("Clear statistics…"), QStringLiteral("refresh"), {}, tr("Reset the counters to zero"));
-    addAction(Edit, tr("&Edit"), QStringLiteral("channel"), key("Ctrl+Shift+E"), tr("Open the channel editor"));
+    addAction(Deploy, tr("&Deploy"), u"deploy"_s, key("F9"),
+              tr("Save any changes and deploy the channel"));
+    addAction(Undeploy, tr("&Undeploy"), u"undeploy"_s, key("Shift+F9"),
+              tr("Stop and undeploy the channel"));
+    addAction(Start, tr("&Start"), u"start"_s, key("Ctrl+F9"), tr("Start receiving"));
+    addAction(Pause, tr("&Pause"), u"pause"_s, key("Ctrl+Alt+F9"),
+              tr("Stop receiving; queues keep sending"));
+    addAction(Stop, tr("S&top"), u"stop"_s, key("Ctrl+Shift+F9"),
+              tr("Finish current messages, then stop"));
+    addAction(Halt, tr("&Halt"), u"halt"_s, {},
+              tr("Stop immediately, leaving current messages unfinished"));
+    addAction(SendMessage, tr("Send &message…"), u"send"_s, key("Ctrl+Shift+M"),
+              tr("Send a message to the channel"));
+    addAction(Messages, tr("&Messages"), u"search"_s, key("Ctrl+M"),
+              tr("View the channel's messages"));
+    addAction(RemoveMessages, tr("Remove all messages…"), u"minus"_s, {},
+              tr("Remove every message of the channel"));
+    addAction(ClearStatistics, tr("Clear statistics…"), u"refresh"_s, {},
+              tr("Reset the counters to zero"));
+    addAction(Edit, tr("&Edit"), u"channel"_s, key("Ctrl+Shift+E"), tr("Open the channel editor"));
     addAction(Rename, tr("Re&name"), {}, {}, tr("Rename the channel in the editor"));
-    addAction(Clone, tr("&Clone"), QStringLiteral("copy"), {}, tr("Create and open a copy of the channel"));
-    addAction(Enable, tr("En&able"), QStringLiteral("check"), {}, tr("Allow the channel to be deployed"));
-    addAction(Disable, tr("D&isable"), QStringLiteral("close"), {}, tr("Exclude the channel from deployment"));
-    addAction(Export, tr("&Export…"), QStringLiteral("export"), key("Ctrl+E"), tr("Export the channel to a file"));
-    addAction(Remove, tr("Remo&ve channel…"), QStringLiteral("trash"), {}, tr("Remove the channel and its messages"));
+    addAction(Clone, tr("&Clone"), u"copy"_s, {}, tr("Create and open a copy of the channel"));
+    addAction(Enable, tr("En&able"), u"check"_s, {}, tr("Allow the channel to be deployed"));
+    addAction(Disable, tr("D&isable"), u"close"_s, {}, tr("Exclude the channel from deployment"));
+    addAction(Export, tr("&Export…"), u"export"_s, key("Ctrl+E"),
+              tr("Export the channel to a file"));
+    addAction(Remove, tr("Remo&ve channel…"), u"trash"_s, {},
+              tr("Remove the channel and its messages"));
     connect(&channels, &ChannelList::channelsChanged, this, &ChannelCommands::updateActions);
     connect(&channels, &ChannelList::listChanged, this, [this] {
         std::erase_if(m_selection, [this](const ChannelId &id) { return !m_channels.find(id); });
@@ -51,7 +63,7 @@ void ChannelCommands::addAction(Command command, const QString &text, const QStr
     action->setShortcut(key);
     action->setToolTip(withKey(what, key.toString(QKeySequence::NativeText)));
     QString name = QLatin1String(QMetaEnum::fromType<Command>().valueToKey(int(command)));
-    action->setObjectName(QStringLiteral("channel.") + name.left(1).toLower() + name.mid(1));
+    action->setObjectName(u"channel."_s + name.left(1).toLower() + name.mid(1));
     connect(action, &QAction::triggered, this, [this, command] { trigger(command); });
     m_actions[size_t(command)] = action;
 }
@@ -59,9 +71,11 @@ void ChannelCommands::addAction(Command command, const QString &text, const QStr
 void ChannelCommands::addTo(QMenu *menu) const
 {
     using enum Command;
-    for (const Command command : {Messages, SendMessage, Edit, Rename, Clone, Deploy, Undeploy, Start, Pause, Stop, Halt, Enable, Disable, ClearStatistics,
-                                  RemoveMessages, Export, Remove}) {
-        if (command == Edit || command == Deploy || command == Enable || command == ClearStatistics || command == Export)
+    for (const Command command :
+         {Messages, SendMessage, Edit, Rename, Clone, Deploy, Undeploy, Start, Pause, Stop, Halt,
+          Enable, Disable, ClearStatistics, RemoveMessages, Export, Remove}) {
+        if (command == Edit || command == Deploy || command == Enable || command == ClearStatistics
+            || command == Export)
             menu->addSeparator();
         menu->addAction(action(command));
     }
@@ -81,7 +95,9 @@ bool ChannelCommands::fits(Command command, const ChannelSnapshot &channel) cons
     using enum ChannelState;
     const ChannelState state = channel.state;
     switch (command) {
-    case Command::Deploy: return channel.enabled && (state == Undeployed || state == Started || state == Paused || state == Stopped);
+    case Command::Deploy:
+        return channel.enabled
+            && (state == Undeployed || state == Started || state == Paused || state == Stopped);
     case Command::Enable: return !channel.enabled;
     case Command::Disable: return channel.enabled;
     case Command::Undeploy: return state == Started || state == Paused || state == Stopped;
@@ -106,20 +122,22 @@ void ChannelCommands::updateActions()
 {
     for (int at = 0; at < commandCount; ++at) {
         const auto command = Command(at);
-        m_actions[size_t(at)]->setEnabled(std::any_of(m_selection.begin(), m_selection.end(), [&](const ChannelId &id) {
-            const ChannelSnapshot *channel = m_channels.find(id);
-            return channel && fits(command, *channel);
-        }));
+        m_actions[size_t(at)]->setEnabled(
+            std::any_of(m_selection.begin(), m_selection.end(), [&](const ChannelId &id) {
+                const ChannelSnapshot *channel = m_channels.find(id);
+                return channel && fits(command, *channel);
+            }));
     }
 }
 
 void ChannelCommands::trigger(Command command)
 {
     std::vector<ChannelId> fitting; // the commands may change the selection
-    std::copy_if(m_selection.begin(), m_selection.end(), std::back_inserter(fitting), [&](const ChannelId &id) {
-        const ChannelSnapshot *channel = m_channels.find(id);
-        return channel && fits(command, *channel);
-    });
+    std::copy_if(m_selection.begin(), m_selection.end(), std::back_inserter(fitting),
+                 [&](const ChannelId &id) {
+                     const ChannelSnapshot *channel = m_channels.find(id);
+                     return channel && fits(command, *channel);
+                 });
     if (fitting.empty())
         return;
     switch (command) {
@@ -136,15 +154,17 @@ void ChannelCommands::trigger(Command command)
         for (const ChannelId &id : fitting)
             Q_EMIT messagesRequested(id);
         return;
-    default:
-        runForAll(command, fitting);
+    default: runForAll(command, fitting);
     }
 }
 
 void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &ids)
 {
-    const std::map<Command, ChannelAction> verbs{{Command::Deploy, ChannelAction::Deploy}, {Command::Undeploy, ChannelAction::Undeploy},
-                                               {Command::Start, ChannelAction::Start}, {Command::Stop, ChannelAction::Stop}, {Command::Pause, ChannelAction::Pause}};
+    const std::map<Command, ChannelAction> verbs{{Command::Deploy, ChannelAction::Deploy},
+                                                 {Command::Undeploy, ChannelAction::Undeploy},
+                                                 {Command::Start, ChannelAction::Start},
+                                                 {Command::Stop, ChannelAction::Stop},
+                                                 {Command::Pause, ChannelAction::Pause}};
     const auto verb = verbs.find(command);
     if (ids.size() == 1 || verb == verbs.end()) {
         for (const ChannelId &id : ids)
@@ -152,15 +172,20 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
         return;
     }
     const auto runVerb = [this, verb = verb->second](const std::vector<ChannelId> &fit) {
-        whenReady(this, m_engine.forChannels(verb, fit), [this, verb, count = int(fit.size())](const std::vector<ChannelFailure> &failures) {
-            QStringList reasons;
-            for (const ChannelFailure &failure : failures)
-                reasons << failure.error.message;
-            if (!reasons.isEmpty())
-                Q_EMIT failed(failures.size() == 1 ? tr("The action failed for 1 channel.") : tr("The action failed for %n channels.", nullptr, int(failures.size())), reasons.join(QLatin1Char('\n')));
-            else if (verb == ChannelAction::Deploy)
-                Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count));
-        });
+        whenReady(
+            this, m_engine.forChannels(verb, fit),
+            [this, verb, count = int(fit.size())](const std::vector<ChannelFailure> &failures) {
+                QStringList reasons;
+                for (const ChannelFailure &failure : failures)
+                    reasons << failure.error.message;
+                if (!reasons.isEmpty())
+                    Q_EMIT failed(failures.size() == 1 ? tr("The action failed for 1 channel.")
+                                                       : tr("The action failed for %n channels.",
+                                                            nullptr, int(failures.size())),
+                                  reasons.join(QLatin1Char('\n')));
+                else if (verb == ChannelAction::Deploy)
+                    Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count));
+            });
     };
     if (command == Command::Deploy)
         whenSaved(ids, runVerb);
@@ -169,9 +194,12 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
 }
 
 // Saves the channels in order. One that fails to save is reported and skipped.
-void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const std::function<void(const std::vector<ChannelId> &saved)> &then)
+void ChannelCommands::whenSaved(
+    std::vector<ChannelId> ids,
+    const std::function<void(const std::vector<ChannelId> &saved)> &then)
 {
-    for (const auto &document : m_documents ? m_documents->all() : std::vector<std::shared_ptr<ChannelDocument>>()) {
+    for (const auto &document :
+         m_documents ? m_documents->all() : std::vector<std::shared_ptr<ChannelDocument>>()) {
         if (std::find(ids.begin(), ids.end(), document->id()) == ids.end())
             continue;
         document->flush();
@@ -182,14 +210,17 @@ void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const std::function<
             turn->deleteLater();
             whenSaved(ids, then);
         });
-        connect(document.get(), &ChannelDocument::saveFailed, turn, [this, turn, document, ids, then](const Error &error) {
-            turn->deleteLater();
-            Q_EMIT failed(tr("%1 was not deployed because it could not be saved.").arg(document->channel().name), error.message);
-            std::vector<ChannelId> others = ids;
-            std::erase(others, document->id());
-            if (!others.empty())
-                whenSaved(others, then);
-        });
+        connect(document.get(), &ChannelDocument::saveFailed, turn,
+                [this, turn, document, ids, then](const Error &error) {
+                    turn->deleteLater();
+                    Q_EMIT failed(tr("%1 was not deployed because it could not be saved.")
+                                      .arg(document->channel().name),
+                                  error.message);
+                    std::vector<ChannelId> others = ids;
+                    std::erase(others, document->id());
+                    if (!others.empty())
+                        whenSaved(others, then);
+                });
         document->save();
         return;
     }
@@ -202,12 +233,14 @@ void ChannelCommands::deploy(const ChannelId &id)
         for (const ChannelId &channel : saved) {
             const ChannelSnapshot *snapshot = m_channels.find(channel);
             const bool isTold = snapshot && reportQueuedMessages(*snapshot);
-            whenReady(this, m_engine.deploy(channel), [this, isTold, name = m_channels.name(channel)](const Result<void> &done) {
-                if (!done)
-                    Q_EMIT failed(tr("%1 could not be deployed.").arg(name), done.error().message);
-                else if (!isTold)
-                    Q_EMIT deployed(tr("%1 is deployed.").arg(name));
-            });
+            whenReady(this, m_engine.deploy(channel),
+                      [this, isTold, name = m_channels.name(channel)](const Result<void> &done) {
+                          if (!done)
+                              Q_EMIT failed(tr("%1 could not be deployed.").arg(name),
+                                            done.error().message);
+                          else if (!isTold)
+                              Q_EMIT deployed(tr("%1 is deployed.").arg(name));
+                      });
         }
     });
 }
@@ -217,13 +250,21 @@ void ChannelCommands::run(Command command, const ChannelId &id)
     const QString name = m_channels.name(id);
     switch (command) {
     case Command::Deploy: deploy(id); break;
-    case Command::Undeploy: report(m_engine.undeploy(id), tr("%1 could not be undeployed.").arg(name)); break;
-    case Command::Start: report(m_engine.start(id), tr("%1 could not be started.").arg(name)); break;
+    case Command::Undeploy:
+        report(m_engine.undeploy(id), tr("%1 could not be undeployed.").arg(name));
+        break;
+    case Command::Start:
+        report(m_engine.start(id), tr("%1 could not be started.").arg(name));
+        break;
     case Command::Pause: report(m_engine.pause(id), tr("%1 could not be paused.").arg(name)); break;
     case Command::Stop: report(m_engine.stop(id), tr("%1 could not be stopped.").arg(name)); break;
     case Command::Halt: report(m_engine.halt(id), tr("%1 could not be halted.").arg(name)); break;
-    case Command::Enable: report(m_engine.setChannelEnabled(id, true), tr("%1 could not be enabled.").arg(name)); break;
-    case Command::Disable: report(m_engine.setChannelEnabled(id, false), tr("%1 could not be disabled.").arg(name)); break;
+    case Command::Enable:
+        report(m_engine.setChannelEnabled(id, true), tr("%1 could not be enabled.").arg(name));
+        break;
+    case Command::Disable:
+        report(m_engine.setChannelEnabled(id, false), tr("%1 could not be disabled.").arg(name));
+        break;
     case Command::Rename: Q_EMIT renameRequested(id); break;
     default: break;
     }
@@ -234,8 +275,12 @@ bool ChannelCommands::reportQueuedMessages(const ChannelSnapshot &channel)
 {
     const qint64 queued = channel.statistics.current.queued;
     if (queued > 0)
-        Q_EMIT noticeRaised((queued == 1 ? tr("1 message is queued in %1.") : tr("%n messages are queued in %1.", nullptr, int(queued))).arg(channel.name),
-                    tr("Messages already prepared for sending keep their old address and content unless “Regenerate template” is on."));
+        Q_EMIT noticeRaised((queued == 1
+                                 ? tr("1 message is queued in %1.")
+                                 : tr("%n messages are queued in %1.", nullptr, int(queued)))
+                                .arg(channel.name),
+                            tr("Messages already prepared for sending keep their old address and "
+                               "content unless “Regenerate template” is on."));
     return queued > 0;
 }
 
@@ -243,25 +288,30 @@ void ChannelCommands::run(ConnectorCommand command, const ChannelId &id, MetaDat
 {
     const QString name = m_channels.name(id);
     if (command == ConnectorCommand::Start)
-        report(m_engine.startConnector(id, connector), tr("A connector of %1 could not be started.").arg(name));
+        report(m_engine.startConnector(id, connector),
+               tr("A connector of %1 could not be started.").arg(name));
     else
-        report(m_engine.stopConnector(id, connector), tr("A connector of %1 could not be stopped.").arg(name));
+        report(m_engine.stopConnector(id, connector),
+               tr("A connector of %1 could not be stopped.").arg(name));
 }
 
 void ChannelCommands::removeMessages(const std::vector<ChannelId> &ids, bool alsoStatistics)
 {
     for (const ChannelId &id : ids) {
-        report(m_engine.deleteAllMessages({id, DeleteAllRequest::WhenRunning::StopAndRestart, alsoStatistics}),
+        report(m_engine.deleteAllMessages(
+                   {id, DeleteAllRequest::WhenRunning::StopAndRestart, alsoStatistics}),
                tr("The messages of %1 were not removed.").arg(m_channels.name(id)));
     }
 }
 
-void ChannelCommands::clearStatistics(const std::vector<ChannelId> &ids, const ClearStatisticsRequest &what)
+void ChannelCommands::clearStatistics(const std::vector<ChannelId> &ids,
+                                      const ClearStatisticsRequest &what)
 {
     for (const ChannelId &id : ids) {
         ClearStatisticsRequest clearing = what;
         clearing.channelId = id;
-        report(m_engine.clearStatistics(clearing), tr("The statistics of %1 were not cleared.").arg(m_channels.name(id)));
+        report(m_engine.clearStatistics(clearing),
+               tr("The statistics of %1 were not cleared.").arg(m_channels.name(id)));
     }
 }
 

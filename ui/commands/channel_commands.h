@@ -26,10 +26,23 @@ class ChannelCommands : public QObject
 public:
     /// The commands. An enumerator's name determines the action's ID, such as "channel.deploy".
     enum class Command {
-        Deploy, Undeploy, Start, Pause, Stop, Halt,
-        SendMessage, Messages, RemoveMessages, ClearStatistics,
-        Edit, Rename, Clone,
-        Enable, Disable, Export, Remove
+        Deploy,
+        Undeploy,
+        Start,
+        Pause,
+        Stop,
+        Halt,
+        SendMessage,
+        Messages,
+        RemoveMessages,
+        ClearStatistics,
+        Edit,
+        Rename,
+        Clone,
+        Enable,
+        Disable,
+        Export,
+        Remove
     };
     Q_ENUM(Command)
     static constexpr int commandCount = int(Command::Remove) + 1;
@@ -71,7 +84,8 @@ Q_SIGNALS:
     void clearStatisticsRequested(const std::vector<QString> &channelIds);
     void sendRequested(const QString &channelId);
     /// Requests the Send Message dialog with a stored message's raw content and source map.
-    void resendRequested(const QString &channelId, const QByteArray &content, const millrace::ValueMap &sourceMap);
+    void resendRequested(const QString &channelId, const QByteArray &content,
+                         const millrace::ValueMap &sourceMap);
     void messagesRequested(const QString &channelId);
     void editRequested(const QString &channelId);
     void renameRequested(const QString &channelId);
@@ -80,10 +94,12 @@ Q_SIGNALS:
     void removeRequested(const QString &channelId);
 
 private:
-    void addAction(Command command, const QString &text, const QString &iconName, const QKeySequence &key, const QString &what);
+    void addAction(Command command, const QString &text, const QString &iconName,
+                   const QKeySequence &key, const QString &what);
     void updateActions();
     void trigger(Command command);
-    void whenSaved(std::vector<ChannelId> ids, const std::function<void(const std::vector<ChannelId> &saved)> &then);
+    void whenSaved(std::vector<ChannelId> ids,
+                   const std::function<void(const std::vector<ChannelId> &saved)> &then);
     void deploy(const ChannelId &id);
     bool reportQueuedMessages(const ChannelSnapshot &channel);
     void report(const QFuture<Result<void>> &done, const QString &lead);

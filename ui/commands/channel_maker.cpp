@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/base/when_ready.h"
 #include "ui/commands/channel_maker.h"
+#include "engine/base/when_ready.h"
 
-#include "ui/document/channel_edits.h"
 #include "ui/commands/channel_template.h"
+#include "ui/document/channel_edits.h"
 
 #include <QDir>
 #include <QUuid>
@@ -18,8 +18,7 @@ constexpr size_t exampleMessageCount = 5;
 
 ChannelMaker::ChannelMaker(Engine &engine, const ChannelList &channels, QObject *parent)
     : QObject(parent), m_engine(engine), m_channels(channels)
-{
-}
+{}
 
 void ChannelMaker::makeExample()
 {
@@ -42,7 +41,8 @@ void ChannelMaker::makeExample()
 void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &values)
 {
     if (!values.folder.isEmpty() && !QDir().mkpath(values.folder)) {
-        Q_EMIT failed(tr("The channel was not created."), tr("The folder %1 can't be created.").arg(values.folder));
+        Q_EMIT failed(tr("The channel was not created."),
+                      tr("The folder %1 can't be created.").arg(values.folder));
         return;
     }
     const ChannelTemplate chosen = channelTemplates()[size_t(templateIndex)];
@@ -62,19 +62,22 @@ void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &val
 void ChannelMaker::clone(const ChannelId &id)
 {
     const Result<QByteArray> file = m_engine.exportChannel(id);
-    Result<ChannelConfig> copy = file ? Engine::readChannelFile(*file) : Result<ChannelConfig>(file.error());
+    Result<ChannelConfig> copy = file ? Engine::readChannelFile(*file)
+                                      : Result<ChannelConfig>(file.error());
     if (!copy) {
         Q_EMIT failed(tr("The channel could not be cloned."), copy.error().message);
         return;
     }
-    const QString name = copyName(copy->name, [this](const QString &taken) { return !m_channels.idOf(taken).isEmpty(); });
+    const QString name = copyName(
+        copy->name, [this](const QString &taken) { return !m_channels.idOf(taken).isEmpty(); });
     copy->document.set("id", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
     copy->document.set("name", name.toUtf8());
     copy->document.set("revision", "1");
     store(writeProperties(copy->document));
 }
 
-QString ChannelMaker::copyName(const QString &name, const std::function<bool(const QString &)> &isTaken)
+QString ChannelMaker::copyName(const QString &name,
+                               const std::function<bool(const QString &)> &isTaken)
 {
     QString copy = tr("%1 copy").arg(name);
     for (int number = 2; isTaken(copy); ++number)
@@ -86,7 +89,8 @@ void ChannelMaker::store(const QByteArray &xml)
 {
     whenReady(this, m_engine.importXml(xml), [this](const Result<ImportOutcome> &result) {
         if (!result.ok() || result->channels.empty())
-            Q_EMIT failed(tr("The channel could not be created."), result.ok() ? QString() : result.error().message);
+            Q_EMIT failed(tr("The channel could not be created."),
+                          result.ok() ? QString() : result.error().message);
         else
             Q_EMIT editable(result->channels.front());
     });
@@ -94,25 +98,29 @@ void ChannelMaker::store(const QByteArray &xml)
 
 void ChannelMaker::make(const QByteArray &xml, std::deque<QByteArray> messages)
 {
-    whenReady(this, m_engine.importXml(xml), [this, messages = std::move(messages)](const Result<ImportOutcome> &result) {
-        if (!result.ok() || result->channels.empty()) {
-            Q_EMIT failed(tr("The channel could not be created."), result.ok() ? QString() : result.error().message);
-            return;
-        }
-        const ChannelId id = result->channels.front();
-        Q_EMIT made(id);
-        deploy(id, messages);
-    });
+    whenReady(this, m_engine.importXml(xml),
+              [this, messages = std::move(messages)](const Result<ImportOutcome> &result) {
+                  if (!result.ok() || result->channels.empty()) {
+                      Q_EMIT failed(tr("The channel could not be created."),
+                                    result.ok() ? QString() : result.error().message);
+                      return;
+                  }
+                  const ChannelId id = result->channels.front();
+                  Q_EMIT made(id);
+                  deploy(id, messages);
+              });
 }
 
 void ChannelMaker::deploy(const ChannelId &id, std::deque<QByteArray> messages)
 {
-    whenReady(this, m_engine.deploy(id), [this, id, messages = std::move(messages)](const Result<void> &result) {
-        if (!result.ok())
-            Q_EMIT failed(tr("The channel was created but could not be deployed."), result.error().message);
-        else
-            sendNext(id, messages);
-    });
+    whenReady(this, m_engine.deploy(id),
+              [this, id, messages = std::move(messages)](const Result<void> &result) {
+                  if (!result.ok())
+                      Q_EMIT failed(tr("The channel was created but could not be deployed."),
+                                    result.error().message);
+                  else
+                      sendNext(id, messages);
+              });
 }
 
 void ChannelMaker::sendNext(const ChannelId &id, std::deque<QByteArray> messages)
@@ -124,12 +132,15 @@ void ChannelMaker::sendNext(const ChannelId &id, std::deque<QByteArray> messages
     RawMessage message;
     message.content = messages.front();
     messages.pop_front();
-    whenReady(this, m_engine.send(id, message), [this, id, messages = std::move(messages)](const Result<SendOutcome> &result) {
-        if (!result.ok())
-            Q_EMIT failed(tr("The channel is running, but a sample message was rejected."), result.error().message);
-        else
-            sendNext(id, messages);
-    });
+    whenReady(this, m_engine.send(id, message),
+              [this, id, messages = std::move(messages)](const Result<SendOutcome> &result) {
+                  if (!result.ok())
+                      Q_EMIT failed(
+                          tr("The channel is running, but a sample message was rejected."),
+                          result.error().message);
+                  else
+                      sendNext(id, messages);
+              });
 }
 
 } // namespace millrace::ui

@@ -30,7 +30,8 @@ public:
     /// Stores a copy of the channel under a new name without deploying it.
     void clone(const ChannelId &id);
     /// Returns an unused name such as "Lab copy" or "Lab copy 2".
-    static QString copyName(const QString &name, const std::function<bool(const QString &)> &isTaken);
+    static QString copyName(const QString &name,
+                            const std::function<bool(const QString &)> &isTaken);
     /// Imports the channel file `xml`, deploys the channel and sends it `messages` in order.
     void make(const QByteArray &xml, std::deque<QByteArray> messages = {});
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/commands/channel_template.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/icons.h"
 
 #include <QCoreApplication>
@@ -36,10 +37,14 @@ void fill(QByteArray &xml, const char *place, const QString &value)
 std::vector<ChannelTemplate> channelTemplates()
 {
     return {
-        {ChannelTemplateTr::tr("MLLP → File"), QStringLiteral(":/templates/mllp_to_file.xml"), ChannelTemplateTr::tr("MLLP to File"), true, true},
-        {ChannelTemplateTr::tr("MLLP only"), QStringLiteral(":/templates/mllp_to_nowhere.xml"), ChannelTemplateTr::tr("MLLP in"), true, false},
-        {ChannelTemplateTr::tr("Channel Reader → File"), QStringLiteral(":/templates/reader_to_file.xml"), ChannelTemplateTr::tr("Reader to File"), false, true},
-        {ChannelTemplateTr::tr("Blank"), QStringLiteral(":/templates/blank.xml"), ChannelTemplateTr::tr("New channel"), false, false, true},
+        {ChannelTemplateTr::tr("MLLP → File"), u":/templates/mllp_to_file.xml"_s,
+         ChannelTemplateTr::tr("MLLP to File"), true, true},
+        {ChannelTemplateTr::tr("MLLP only"), u":/templates/mllp_to_nowhere.xml"_s,
+         ChannelTemplateTr::tr("MLLP in"), true, false},
+        {ChannelTemplateTr::tr("Channel Reader → File"), u":/templates/reader_to_file.xml"_s,
+         ChannelTemplateTr::tr("Reader to File"), false, true},
+        {ChannelTemplateTr::tr("Blank"), u":/templates/blank.xml"_s,
+         ChannelTemplateTr::tr("New channel"), false, false, true},
     };
 }
 
@@ -50,26 +55,27 @@ QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateVa
     fill(xml, "name", values.name);
     fill(xml, "port", QString::number(values.port));
     fill(xml, "folder", values.folder);
-    fill(xml, "ending", channelTemplate.listens ? QStringLiteral("hl7") : QStringLiteral("txt"));
+    fill(xml, "ending", channelTemplate.listens ? u"hl7"_s : u"txt"_s);
     return xml;
 }
 
 QString exampleChannelId()
 {
-    return QStringLiteral("5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d01");
+    return u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d01"_s;
 }
 
 QByteArray exampleChannel(int port)
 {
-    return readResource(QStringLiteral(":/examples/adt_example.xml"))
-        .replace(QByteArrayLiteral("<port>6661</port>"), "<port>" + QByteArray::number(port) + "</port>");
+    return readResource(u":/examples/adt_example.xml"_s)
+        .replace(QByteArrayLiteral("<port>6661</port>"),
+                 "<port>" + QByteArray::number(port) + "</port>");
 }
 
 std::vector<SampleMessage> sampleMessages()
 {
     useResources();
     std::vector<SampleMessage> messages;
-    const QDir folder(QStringLiteral(":/examples/messages"));
+    const QDir folder(u":/examples/messages"_s);
     for (const QString &name : folder.entryList(QDir::Files, QDir::Name))
         messages.push_back({name, readResource(folder.filePath(name)).replace('\n', '\r')});
     return messages;

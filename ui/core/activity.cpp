@@ -5,12 +5,14 @@
 
 namespace millrace::ui {
 
-Activity::Activity(const ChannelList &channels, QObject *parent) : QObject(parent), m_channels(channels)
+Activity::Activity(const ChannelList &channels, QObject *parent)
+    : QObject(parent), m_channels(channels)
 {
     take(channels.all(), Count::Nothing);
     connect(&channels, &ChannelList::channelsChanged, this,
             [this](const std::vector<ChannelSnapshot> &changed) { take(changed, Count::All); });
-    connect(&channels, &ChannelList::listChanged, this, [this] { take(m_channels.all(), Count::All); });
+    connect(&channels, &ChannelList::listChanged, this,
+            [this] { take(m_channels.all(), Count::All); });
     connect(&m_timer, &QTimer::timeout, this, &Activity::advance);
     m_timer.start(1000);
 }
@@ -47,8 +49,8 @@ void Activity::advance()
 void Activity::take(const std::vector<ChannelSnapshot> &changed, Count count)
 {
     for (const ChannelSnapshot &channel : changed) {
-        m_seconds[size_t(m_second) % m_seconds.size()]
-            += feed({channel.id, wholeChannel}, channel.statistics.lifetime.received, count);
+        m_seconds[size_t(m_second) % m_seconds.size()] += feed(
+            {channel.id, wholeChannel}, channel.statistics.lifetime.received, count);
         for (const ConnectorSnapshot &connector : channel.connectors)
             feed({channel.id, connector.metaDataId}, connector.statistics.lifetime.received, count);
     }
@@ -57,7 +59,9 @@ void Activity::take(const std::vector<ChannelSnapshot> &changed, Count count)
 int Activity::feed(const Key &key, qint64 received, Count count)
 {
     const auto [track, isNew] = m_tracks.try_emplace(key);
-    const qint64 more = isNew || count == Count::Nothing ? 0 : std::max<qint64>(0, received - track->second.seen);
+    const qint64 more = isNew || count == Count::Nothing
+        ? 0
+        : std::max<qint64>(0, received - track->second.seen);
     track->second.seen = received;
     track->second.steps[size_t(m_step)] += int(more);
     return int(more);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/core/channel_list.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 
 #include <algorithm>
@@ -12,15 +13,16 @@ namespace {
 template<typename T>
 std::vector<T> byName(std::vector<T> items)
 {
-    std::sort(items.begin(), items.end(), [](const T &a, const T &b) { return a.name.localeAwareCompare(b.name) < 0; });
+    std::sort(items.begin(), items.end(),
+              [](const T &a, const T &b) { return a.name.localeAwareCompare(b.name) < 0; });
     return items;
 }
 
 } // namespace
 
 ChannelList::ChannelList(Engine &engine, QObject *parent)
-    : QObject(parent), m_engine(engine), m_channels(engine.channels())
-    , m_groups(byName(engine.channelGroups())), m_tags(byName(engine.channelTags()))
+    : QObject(parent), m_engine(engine), m_channels(engine.channels()),
+      m_groups(byName(engine.channelGroups())), m_tags(byName(engine.channelTags()))
 {
     connect(&engine, &Engine::workspaceChanged, this, &ChannelList::takeParts);
     connect(&engine, &Engine::channelListChanged, this, &ChannelList::reload);
@@ -29,8 +31,9 @@ ChannelList::ChannelList(Engine &engine, QObject *parent)
 
 const ChannelSnapshot *ChannelList::find(const ChannelId &id) const
 {
-    const auto found = std::find_if(m_channels.begin(), m_channels.end(),
-                                    [&](const ChannelSnapshot &channel) { return channel.id == id; });
+    const auto found = std::find_if(
+        m_channels.begin(), m_channels.end(),
+        [&](const ChannelSnapshot &channel) { return channel.id == id; });
     return found == m_channels.end() ? nullptr : &*found;
 }
 
@@ -42,14 +45,15 @@ QString ChannelList::name(const ChannelId &id) const
 
 ChannelId ChannelList::idOf(const QString &name) const
 {
-    const auto found = std::find_if(m_channels.begin(), m_channels.end(),
-                                    [&](const ChannelSnapshot &channel) { return channel.name == name; });
+    const auto found = std::find_if(
+        m_channels.begin(), m_channels.end(),
+        [&](const ChannelSnapshot &channel) { return channel.name == name; });
     return found == m_channels.end() ? ChannelId() : found->id;
 }
 
 int ChannelList::freePort(int first) const
 {
-    while (first < 65535 && !Engine::isPortFree(QStringLiteral("127.0.0.1"), quint16(first)))
+    while (first < 65535 && !Engine::isPortFree(u"127.0.0.1"_s, quint16(first)))
         ++first;
     return first;
 }
@@ -104,9 +108,9 @@ void ChannelList::take(const std::vector<ChannelSnapshot> &changed)
 {
     bool unknown = false;
     for (const ChannelSnapshot &snapshot : changed) {
-        const auto found
-            = std::find_if(m_channels.begin(), m_channels.end(),
-                           [&](const ChannelSnapshot &channel) { return channel.id == snapshot.id; });
+        const auto found = std::find_if(
+            m_channels.begin(), m_channels.end(),
+            [&](const ChannelSnapshot &channel) { return channel.id == snapshot.id; });
         if (found == m_channels.end() || found->name != snapshot.name
             || found->connectors.size() != snapshot.connectors.size())
             unknown = true;

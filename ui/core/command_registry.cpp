@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/core/command_registry.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
 
@@ -15,7 +16,7 @@ namespace {
 
 QString settingsKey(const QAction *action)
 {
-    return QStringLiteral("keys/") + action->objectName();
+    return u"keys/"_s + action->objectName();
 }
 
 QString written(const QKeySequence &key)
@@ -27,7 +28,8 @@ QString written(const QKeySequence &key)
 
 CommandRegistry::CommandRegistry(QWidget *window) : QObject(window), m_window(window) {}
 
-QAction *CommandRegistry::add(const QString &id, const CommandAppearance &face, std::function<void()> run)
+QAction *CommandRegistry::add(const QString &id, const CommandAppearance &face,
+                              std::function<void()> run)
 {
     auto *action = new QAction(face.text, this);
     action->setObjectName(id);
@@ -42,7 +44,8 @@ QAction *CommandRegistry::add(const QString &id, const CommandAppearance &face, 
 
 void CommandRegistry::add(QAction *action)
 {
-    Q_ASSERT_X(!action->objectName().isEmpty() && !find(action->objectName()), "command", qPrintable(action->objectName()));
+    Q_ASSERT_X(!action->objectName().isEmpty() && !find(action->objectName()), "command",
+               qPrintable(action->objectName()));
     learn(action);
     m_actions << action;
     m_window->addAction(action);
@@ -56,7 +59,8 @@ void CommandRegistry::learn(QAction *action)
         known.key = action->shortcut();
         known.what = action->toolTip();
         // The tooltip of an existing action may already end in its shortcut.
-        if (const QString key = QStringLiteral(" (%1)").arg(written(known.key)); !known.key.isEmpty() && known.what.endsWith(key))
+        if (const QString key = u" (%1)"_s.arg(written(known.key));
+            !known.key.isEmpty() && known.what.endsWith(key))
             known.what.chop(key.size());
     }
     if (const QVariant own = QSettings().value(settingsKey(action)); own.isValid())
@@ -102,7 +106,9 @@ void CommandRegistry::attachTo(QWidget *window) const
 QAction *CommandRegistry::find(const QString &id) const
 {
     const QList<QAction *> actions = all();
-    const auto found = std::find_if(actions.begin(), actions.end(), [&id](const QAction *action) { return action->objectName() == id; });
+    const auto found = std::find_if(actions.begin(), actions.end(), [&id](const QAction *action) {
+        return action->objectName() == id;
+    });
     return found == actions.end() ? nullptr : *found;
 }
 
@@ -144,7 +150,9 @@ QAction *CommandRegistry::commandWith(const QKeySequence &key, const QAction *ex
         return nullptr;
     for (QAction *action : all()) {
         const QKeySequence other = action->shortcut();
-        if (action != except && !other.isEmpty() && (other.matches(key) != QKeySequence::NoMatch || key.matches(other) != QKeySequence::NoMatch))
+        if (action != except && !other.isEmpty()
+            && (other.matches(key) != QKeySequence::NoMatch
+                || key.matches(other) != QKeySequence::NoMatch))
             return action;
     }
     return nullptr;

@@ -30,7 +30,9 @@ void runInlineOrAsync(QObject *context, qsizetype bytes, Work work, Show show)
 template<typename T>
 std::shared_ptr<const T> shareWithAsyncDelete(T value)
 {
-    return {new T(std::move(value)), [](const T *owned) { QThreadPool::globalInstance()->start([owned] { delete owned; }); }};
+    return {new T(std::move(value)), [](const T *owned) {
+                QThreadPool::globalInstance()->start([owned] { delete owned; });
+            }};
 }
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/core/message_text.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/status_chip.h"
 
 #include <QCoreApplication>
@@ -24,17 +25,17 @@ QString shortTime(Timestamp time)
     const QDateTime local = QDateTime::fromMSecsSinceEpoch(time);
     const QDate today = QDate::currentDate();
     if (local.date() == today)
-        return local.toString(QStringLiteral("HH:mm:ss.zzz"));
+        return local.toString(u"HH:mm:ss.zzz"_s);
     const bool thisYear = local.date().year() == today.year();
-    return local.toString(thisYear ? QStringLiteral("MM-dd HH:mm:ss.zzz") : QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
+    return local.toString(thisYear ? u"MM-dd HH:mm:ss.zzz"_s : u"yyyy-MM-dd HH:mm:ss.zzz"_s);
 }
 
 QString utcTime(Timestamp time)
 {
     if (time == 0)
         return {};
-    return QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"))
-        + QStringLiteral(" UTC");
+    return QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s)
+        + u" UTC"_s;
 }
 
 QString contentLabel(ContentType type)
@@ -61,15 +62,15 @@ QString contentLabel(ContentType type)
 
 QString connectorLabel(MetaDataId id, const QString &name)
 {
-    return id == sourceMetaDataId ? MessageTextTr::tr("Source") : QStringLiteral("D%1 %2").arg(id).arg(name);
+    return id == sourceMetaDataId ? MessageTextTr::tr("Source") : u"D%1 %2"_s.arg(id).arg(name);
 }
 
 QString dataTypeLabel(const QString &dataType)
 {
     if (dataType == QLatin1String("HL7V2"))
-        return QStringLiteral("HL7 v2");
+        return u"HL7 v2"_s;
     if (dataType == QLatin1String("HL7V3"))
-        return QStringLiteral("HL7 v3");
+        return u"HL7 v3"_s;
     if (dataType == QLatin1String("RAW"))
         return MessageTextTr::tr("Raw");
     if (dataType == QLatin1String("DELIMITED"))
@@ -105,19 +106,22 @@ QString destinationsText(const MessageSummary &message)
 
 QString attemptsText(int attempts)
 {
-    return attempts == 1 ? MessageTextTr::tr("1 attempt") : MessageTextTr::tr("%1 attempts").arg(attempts);
+    return attempts == 1 ? MessageTextTr::tr("1 attempt")
+                         : MessageTextTr::tr("%1 attempts").arg(attempts);
 }
 
 QString connectorNote(const ConnectorSummary &connector)
 {
-    const QString attempts =
-        connector.sendAttempts > 0 ? QStringLiteral(", ") + attemptsText(connector.sendAttempts) : QString();
+    const QString attempts = connector.sendAttempts > 0
+        ? u", "_s + attemptsText(connector.sendAttempts)
+        : QString();
     switch (connector.status) {
     case MessageStatus::Queued: return MessageTextTr::tr("in the queue") + attempts;
     case MessageStatus::Pending: return MessageTextTr::tr("response transformer pending");
     case MessageStatus::Error: return MessageTextTr::tr("failed") + attempts;
     case MessageStatus::Received:
-        return connector.metaDataId == sourceMetaDataId ? MessageTextTr::tr("not processed yet") : QString();
+        return connector.metaDataId == sourceMetaDataId ? MessageTextTr::tr("not processed yet")
+                                                        : QString();
     case MessageStatus::Filtered: return MessageTextTr::tr("filtered");
     case MessageStatus::Transformed:
     case MessageStatus::Sent: break;
@@ -129,11 +133,12 @@ QString messageNote(const MessageSummary &message)
 {
     if (!message.note.isEmpty())
         return message.note;
-    for (const MessageStatus status : {MessageStatus::Error, MessageStatus::Queued, MessageStatus::Pending}) {
+    for (const MessageStatus status :
+         {MessageStatus::Error, MessageStatus::Queued, MessageStatus::Pending}) {
         for (const ConnectorSummary &connector : message.connectors) {
             if (connector.status == status)
-                return connectorLabel(connector.metaDataId, connector.connectorName) + QLatin1String(": ")
-                    + connectorNote(connector);
+                return connectorLabel(connector.metaDataId, connector.connectorName)
+                    + QLatin1String(": ") + connectorNote(connector);
         }
     }
     if (message.connectors.empty())
@@ -141,8 +146,9 @@ QString messageNote(const MessageSummary &message)
     const ConnectorSummary &source = message.connectors.front();
     if (source.status == MessageStatus::Filtered)
         return MessageTextTr::tr("Rejected by the source filter");
-    return source.status == MessageStatus::Received && !message.processed ? MessageTextTr::tr("Received, not processed yet")
-                                                                          : QString();
+    return source.status == MessageStatus::Received && !message.processed
+        ? MessageTextTr::tr("Received, not processed yet")
+        : QString();
 }
 
 } // namespace millrace::ui

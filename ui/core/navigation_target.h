@@ -20,7 +20,10 @@ struct NavigationTarget
 
     bool isNull() const { return page.isEmpty(); }
     /// Returns whether the targets are equal apart from their subpaths.
-    bool isSamePage(const NavigationTarget &other) const { return page == other.page && subject == other.subject; }
+    bool isSamePage(const NavigationTarget &other) const
+    {
+        return page == other.page && subject == other.subject;
+    }
     bool operator==(const NavigationTarget &) const = default;
 
     /// Returns the percent-encoded segments joined by slashes: "channel/<id>/destinations/2".

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/core/value_text.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/response.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/text.h"
@@ -11,18 +12,18 @@ QString valueTypeLabel(const Value &value)
 {
     struct Names
     {
-        QString operator()(std::monostate) const { return QStringLiteral("null"); }
-        QString operator()(bool) const { return QStringLiteral("Boolean"); }
-        QString operator()(qint32) const { return QStringLiteral("Integer"); }
-        QString operator()(qint64) const { return QStringLiteral("Long"); }
-        QString operator()(double) const { return QStringLiteral("Number"); }
-        QString operator()(const QString &) const { return QStringLiteral("String"); }
-        QString operator()(const QByteArray &) const { return QStringLiteral("byte[]"); }
-        QString operator()(const DateValue &) const { return QStringLiteral("Date"); }
-        QString operator()(const std::shared_ptr<const Response> &) const { return QStringLiteral("Response"); }
-        QString operator()(const std::shared_ptr<const ValueList> &) const { return QStringLiteral("List"); }
-        QString operator()(const std::shared_ptr<const ValueObject> &) const { return QStringLiteral("Object"); }
-        QString operator()(const std::shared_ptr<const ScriptObject> &) const { return QStringLiteral("XML"); }
+        QString operator()(std::monostate) const { return u"null"_s; }
+        QString operator()(bool) const { return u"Boolean"_s; }
+        QString operator()(qint32) const { return u"Integer"_s; }
+        QString operator()(qint64) const { return u"Long"_s; }
+        QString operator()(double) const { return u"Number"_s; }
+        QString operator()(const QString &) const { return u"String"_s; }
+        QString operator()(const QByteArray &) const { return u"byte[]"_s; }
+        QString operator()(const DateValue &) const { return u"Date"_s; }
+        QString operator()(const std::shared_ptr<const Response> &) const { return u"Response"_s; }
+        QString operator()(const std::shared_ptr<const ValueList> &) const { return u"List"_s; }
+        QString operator()(const std::shared_ptr<const ValueObject> &) const { return u"Object"_s; }
+        QString operator()(const std::shared_ptr<const ScriptObject> &) const { return u"XML"_s; }
     };
     return std::visit(Names(), value.variant());
 }
@@ -32,9 +33,9 @@ QString valueText(const Value &value)
     if (const Response *response = value.response()) {
         QString text = messageStatusLabel(response->status);
         if (!response->statusMessage.isEmpty())
-            text += QStringLiteral(": ") + response->statusMessage;
+            text += u": "_s + response->statusMessage;
         if (!response->message.isEmpty())
-            text += QStringLiteral("\n") + QString::fromUtf8(response->message);
+            text += u"\n"_s + QString::fromUtf8(response->message);
         return text;
     }
     if (const QByteArray *bytes = value.get<QByteArray>())

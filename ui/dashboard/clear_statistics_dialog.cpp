@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/clear_statistics_dialog.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 
@@ -15,36 +16,38 @@ namespace millrace::ui {
 ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
     : QDialog(parent), m_lifetime(new QCheckBox(tr("Include lifetime statistics"), this))
 {
-    setObjectName(QStringLiteral("clearStatistics"));
+    setObjectName(u"clearStatistics"_s);
     setWindowTitle(tr("Clear statistics"));
     auto *layout = new QVBoxLayout(this);
     layout->setSizeConstraint(QLayout::SetFixedSize); // as high as the sentence needs
-    layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this), scaled(16, this));
+    layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
+                               scaled(16, this));
     layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(tr("Reset these counters of %1 to zero. Messages are not removed.").arg(of), this);
+    auto *text = new QLabel(
+        tr("Reset these counters of %1 to zero. Messages are not removed.").arg(of), this);
     text->setWordWrap(true);
     text->setFixedWidth(scaled(360, this));
     layout->addWidget(text);
     using enum MessageStatus;
     for (const MessageStatus status : {Received, Filtered, Sent, Error}) {
         auto *box = new QCheckBox(messageStatusLabel(status), this);
-        box->setObjectName(QStringLiteral("clear") + messageStatusLabel(status));
+        box->setObjectName(u"clear"_s + messageStatusLabel(status));
         box->setAccessibleName(box->text());
         box->setChecked(true);
         connect(box, &QCheckBox::toggled, this, &ClearStatisticsDialog::refresh);
         layout->addWidget(box);
         m_counters.emplace(status, box);
     }
-    m_lifetime->setObjectName(QStringLiteral("clearLifetime"));
+    m_lifetime->setObjectName(u"clearLifetime"_s);
     m_lifetime->setAccessibleName(m_lifetime->text());
     layout->addSpacing(scaled(8, this));
     layout->addWidget(m_lifetime);
     layout->addSpacing(scaled(8, this));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_clear = buttons->addButton(tr("Clear"), QDialogButtonBox::AcceptRole);
-    m_clear->setObjectName(QStringLiteral("clearNow"));
+    m_clear->setObjectName(u"clearNow"_s);
     m_clear->setProperty("primary", true);
-    buttons->button(QDialogButtonBox::Cancel)->setObjectName(QStringLiteral("clearCancel"));
+    buttons->button(QDialogButtonBox::Cancel)->setObjectName(u"clearCancel"_s);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout->addWidget(buttons);

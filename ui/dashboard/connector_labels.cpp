@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/connector_labels.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/status_chip.h"
 
 #include <QCoreApplication>
@@ -18,23 +19,25 @@ struct Words
 
 QString connectorName(const ConnectorSnapshot &connector)
 {
-    return connector.metaDataId == sourceMetaDataId ? Words::tr("Source") : QStringLiteral("D%1 %2").arg(connector.metaDataId).arg(connector.name);
+    return connector.metaDataId == sourceMetaDataId
+        ? Words::tr("Source")
+        : u"D%1 %2"_s.arg(connector.metaDataId).arg(connector.name);
 }
 
 QString connectorIcon(const ConnectorSnapshot &connector)
 {
     const QString &type = connector.transportName;
     if (type.contains(QLatin1String("TCP")))
-        return QStringLiteral("plug");
+        return u"plug"_s;
     if (type.contains(QLatin1String("File")) || type.contains(QLatin1String("Document")))
-        return QStringLiteral("file");
+        return u"file"_s;
     if (type.contains(QLatin1String("HTTP")) || type.contains(QLatin1String("Web Service")))
-        return QStringLiteral("globe");
+        return u"globe"_s;
     if (type.contains(QLatin1String("Database")))
-        return QStringLiteral("database");
+        return u"database"_s;
     if (type.contains(QLatin1String("JavaScript")))
-        return QStringLiteral("script");
-    return QStringLiteral("channel");
+        return u"script"_s;
+    return u"channel"_s;
 }
 
 QString connectionStateText(const ConnectorSnapshot &connector)
@@ -50,7 +53,9 @@ QString connectionStateText(const ConnectorSnapshot &connector)
 
 QString endpointText(const ConnectorSnapshot &connector)
 {
-    return connector.endpoint.isEmpty() ? connector.transportName : QStringLiteral("%1 %2").arg(connector.transportName, connector.endpoint);
+    return connector.endpoint.isEmpty()
+        ? connector.transportName
+        : u"%1 %2"_s.arg(connector.transportName, connector.endpoint);
 }
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/dashboard_model.h"
 
+#include "engine/base/literals.h"
 #include "ui/dashboard/connector_labels.h"
 #include "ui/theme/status_chip.h"
 #include "ui/theme/tokens.h"
@@ -17,7 +18,7 @@ namespace millrace::ui {
 
 namespace {
 
-const QString nothing = QStringLiteral("–");
+const QString nothing = u"–"_s;
 
 bool isCounter(int column)
 {
@@ -26,7 +27,8 @@ bool isCounter(int column)
 
 bool isNumber(int column)
 {
-    return isCounter(column) || column == DashboardModel::LastMessage || column == DashboardModel::Revision;
+    return isCounter(column) || column == DashboardModel::LastMessage
+        || column == DashboardModel::Revision;
 }
 
 qint64 valueOf(const Counters &counters, int column)
@@ -48,28 +50,39 @@ struct DashboardModel::Node
 {
     Node *parent = nullptr;
     Kind kind = Kind::Group;
-    ChannelGroup group;       // Group
+    ChannelGroup group; // Group
     ChannelSnapshot snapshot; // Channel
     Nodes children;
 
-    const ChannelSnapshot &channel() const { return kind == Kind::Connector ? parent->snapshot : snapshot; }
+    const ChannelSnapshot &channel() const
+    {
+        return kind == Kind::Connector ? parent->snapshot : snapshot;
+    }
     size_t row() const
     {
-        const auto found = std::find_if(parent->children.begin(), parent->children.end(), [this](const auto &child) { return child.get() == this; });
+        const auto found = std::find_if(parent->children.begin(), parent->children.end(),
+                                        [this](const auto &child) { return child.get() == this; });
         return size_t(found - parent->children.begin());
     }
-    const ConnectorSnapshot *connector() const { return kind == Kind::Connector ? &parent->snapshot.connectors[row()] : nullptr; }
+    const ConnectorSnapshot *connector() const
+    {
+        return kind == Kind::Connector ? &parent->snapshot.connectors[row()] : nullptr;
+    }
 };
 
-DashboardModel::DashboardModel(const ChannelList &channels, const Activity &activity, QObject *parent)
-    : QAbstractItemModel(parent), m_list(channels), m_activity(activity), m_root(std::make_unique<Node>())
+DashboardModel::DashboardModel(const ChannelList &channels, const Activity &activity,
+                               QObject *parent)
+    : QAbstractItemModel(parent), m_list(channels), m_activity(activity),
+      m_root(std::make_unique<Node>())
 {
     reconcile();
     connect(&channels, &ChannelList::listChanged, this, &DashboardModel::reconcile);
     connect(&channels, &ChannelList::groupsOrTagsChanged, this, &DashboardModel::reconcile);
     connect(&channels, &ChannelList::channelsChanged, this, &DashboardModel::follow);
-    connect(&activity, &Activity::stepped, this, [this] { changedBelow(m_root.get(), LastMinutes, LastMinutes); });
-    connect(&m_ageTimer, &QTimer::timeout, this, [this] { changedBelow(m_root.get(), LastMessage, LastMessage); });
+    connect(&activity, &Activity::stepped, this,
+            [this] { changedBelow(m_root.get(), LastMinutes, LastMinutes); });
+    connect(&m_ageTimer, &QTimer::timeout, this,
+            [this] { changedBelow(m_root.get(), LastMessage, LastMessage); });
     m_ageTimer.start(1000);
 }
 
@@ -80,7 +93,6 @@ void DashboardModel::setPeriod(Period period)
     m_period = period;
     changedBelow(m_root.get(), Received, Errors);
 }
-
 
 DashboardModel::Node *DashboardModel::nodeOf(const QModelIndex &index) const
 {
@@ -113,8 +125,9 @@ DashboardModel::Node *DashboardModel::findChannel(const ChannelId &id) const
 
 DashboardModel::Node *DashboardModel::findGroup(const QString &id) const
 {
-    const auto found = std::find_if(m_root->children.begin(), m_root->children.end(),
-                                    [&id](const auto &node) { return node->kind == Kind::Group && node->group.id == id; });
+    const auto found = std::find_if(
+        m_root->children.begin(), m_root->children.end(),
+        [&id](const auto &node) { return node->kind == Kind::Group && node->group.id == id; });
     return found == m_root->children.end() ? nullptr : found->get();
 }
 
@@ -162,7 +175,6 @@ std::unique_ptr<DashboardModel::Node> DashboardModel::take(Node *node)
     return taken;
 }
 
-
 void DashboardModel::reconcile()
 {
     for (const ChannelGroup &group : m_list.groups()) {
@@ -200,8 +212,10 @@ void DashboardModel::removeStaleRows()
     std::vector<Node *> gone;
     for (const auto &node : m_root->children) {
         const bool isGroup = node->kind == Kind::Group;
-        const bool isKnown = isGroup ? std::any_of(m_list.groups().begin(), m_list.groups().end(), [&](const ChannelGroup &group) { return group.id == node->group.id; })
-                                     : m_list.find(node->snapshot.id) != nullptr;
+        const bool isKnown = isGroup
+            ? std::any_of(m_list.groups().begin(), m_list.groups().end(),
+                          [&](const ChannelGroup &group) { return group.id == node->group.id; })
+            : m_list.find(node->snapshot.id) != nullptr;
         if (!isKnown)
             gone.push_back(node.get());
         for (const auto &child : node->children) {
@@ -249,11 +263,11 @@ void DashboardModel::changedBelow(const Node *node, int firstColumn, int lastCol
 {
     if (node->children.empty())
         return;
-    Q_EMIT dataChanged(indexOf(node->children.front().get(), firstColumn), indexOf(node->children.back().get(), lastColumn));
+    Q_EMIT dataChanged(indexOf(node->children.front().get(), firstColumn),
+                       indexOf(node->children.back().get(), lastColumn));
     for (const auto &child : node->children)
         changedBelow(child.get(), firstColumn, lastColumn);
 }
-
 
 Counters DashboardModel::counters(const Node &node) const
 {
@@ -269,14 +283,18 @@ Counters DashboardModel::counters(const Node &node) const
         }
         return sum;
     }
-    const ConnectorStatistics &statistics = node.kind == Kind::Connector ? node.connector()->statistics : node.snapshot.statistics;
+    const ConnectorStatistics &statistics = node.kind == Kind::Connector
+        ? node.connector()->statistics
+        : node.snapshot.statistics;
     return m_period == Period::SinceStart ? statistics.current : statistics.lifetime;
 }
 
 QList<int> DashboardModel::series(const Node &node) const
 {
     if (node.kind != Kind::Group)
-        return m_activity.series(node.channel().id, node.kind == Kind::Connector ? node.connector()->metaDataId : Activity::wholeChannel);
+        return m_activity.series(node.channel().id,
+                                 node.kind == Kind::Connector ? node.connector()->metaDataId
+                                                              : Activity::wholeChannel);
     QList<int> sum(Activity::stepCount, 0);
     for (const auto &child : node.children) {
         const QList<int> one = series(*child);
@@ -305,25 +323,38 @@ QVariant DashboardModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole: return display(node, column);
     case Qt::ToolTipRole: return toolTip(node, column);
-    case Qt::TextAlignmentRole: return int((isNumber(column) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    case Qt::TextAlignmentRole:
+        return int((isNumber(column) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     case Qt::AccessibleTextRole:
-        return QStringLiteral("%1 %2").arg(headerData(column, Qt::Horizontal).toString(), display(node, column).toString());
+        return u"%1 %2"_s.arg(headerData(column, Qt::Horizontal).toString(),
+                              display(node, column).toString());
     case TextColorTokenRole: return ink(node, column);
     case BoldRole:
-        return (column == Name && node.kind == Kind::Group) || ((column == Queued || column == Errors) && valueOf(counters(node), column) > 0);
-    case LinkRole: return node.kind != Kind::Group && isCounter(column) && display(node, column).toString() != nothing;
+        return (column == Name && node.kind == Kind::Group)
+            || ((column == Queued || column == Errors) && valueOf(counters(node), column) > 0);
+    case LinkRole:
+        return node.kind != Kind::Group && isCounter(column)
+            && display(node, column).toString() != nothing;
     case ChannelStateRole: return channelState(node);
-    case ConnectionStateRole: return node.kind == Kind::Connector ? int(node.connector()->connection) : QVariant();
+    case ConnectionStateRole:
+        return node.kind == Kind::Connector ? int(node.connector()->connection) : QVariant();
     case SeriesRole: return QVariant::fromValue(series(node));
     case TagRole:
-        return column == Name && isChannel && node.snapshot.isChangedSinceDeployed() ? changeTag(node.snapshot) : QVariant();
+        return column == Name && isChannel && node.snapshot.isChangedSinceDeployed()
+            ? changeTag(node.snapshot)
+            : QVariant();
     case TagsRole:
-        return column == Name && isChannel ? QVariant::fromValue(tagsOf(m_list.tags(), node.snapshot.id)) : QVariant();
+        return column == Name && isChannel
+            ? QVariant::fromValue(tagsOf(m_list.tags(), node.snapshot.id))
+            : QVariant();
     case IconRole:
         if (column != Name)
             return {};
-        return node.kind == Kind::Connector ? connectorIcon(*node.connector()) : isChannel ? QStringLiteral("channel") : QStringLiteral("group");
-    case HideWhenOpenRole: return column == Endpoint && isChannel && node.snapshot.problem.isEmpty();
+        return node.kind == Kind::Connector ? connectorIcon(*node.connector())
+            : isChannel                     ? u"channel"_s
+                                            : u"group"_s;
+    case HideWhenOpenRole:
+        return column == Endpoint && isChannel && node.snapshot.problem.isEmpty();
     case KindRole: return int(node.kind);
     case ChannelIdRole: return node.kind == Kind::Group ? QString() : node.channel().id;
     case GroupIdRole: return node.kind == Kind::Group ? node.group.id : QString();
@@ -342,7 +373,8 @@ QVariant DashboardModel::channelState(const Node &node) const
     if (node.kind == Kind::Channel)
         return int(node.snapshot.state);
     const ConnectorSnapshot &connector = *node.connector();
-    return connector.state == ChannelState::Started && connector.enabled ? QVariant() : int(connector.state);
+    return connector.state == ChannelState::Started && connector.enabled ? QVariant()
+                                                                         : int(connector.state);
 }
 
 QVariant DashboardModel::display(const Node &node, int column) const
@@ -350,14 +382,18 @@ QVariant DashboardModel::display(const Node &node, int column) const
     const ConnectorSnapshot *connector = node.connector();
     if (isCounter(column)) {
         // A source has no Sent count, and an undeployed channel has no current statistics.
-        const bool sourceSent = connector && connector->metaDataId == sourceMetaDataId && column == Sent;
-        const bool notRunning = node.kind != Kind::Group && m_period == Period::SinceStart && node.channel().state == ChannelState::Undeployed;
+        const bool sourceSent = connector && connector->metaDataId == sourceMetaDataId
+            && column == Sent;
+        const bool notRunning = node.kind != Kind::Group && m_period == Period::SinceStart
+            && node.channel().state == ChannelState::Undeployed;
         return sourceSent || notRunning ? nothing : grouped(valueOf(counters(node), column));
     }
     if (node.kind == Kind::Group) {
         switch (column) {
         case Name: return node.group.name;
-        case State: return node.children.size() == 1 ? tr("1 channel") : tr("%1 channels").arg(node.children.size());
+        case State:
+            return node.children.size() == 1 ? tr("1 channel")
+                                             : tr("%1 channels").arg(node.children.size());
         case LastMessage: return age(lastMessage(node), QDateTime::currentMSecsSinceEpoch());
         default: return {};
         }
@@ -370,14 +406,22 @@ QVariant DashboardModel::display(const Node &node, int column) const
             return connectionStateText(*connector);
         if (channel.enabled)
             return channelStateLabel(channel.state);
-        return channel.state == ChannelState::Undeployed ? tr("Disabled") : tr("%1, disabled").arg(channelStateLabel(channel.state));
+        return channel.state == ChannelState::Undeployed
+            ? tr("Disabled")
+            : tr("%1, disabled").arg(channelStateLabel(channel.state));
     case Endpoint:
         if (connector)
             return endpointText(*connector);
         return channel.connectors.empty() ? QString() : endpointText(channel.connectors.front());
-    case LastMessage: return connector ? QString() : age(channel.lastMessageDate, QDateTime::currentMSecsSinceEpoch());
+    case LastMessage:
+        return connector ? QString()
+                         : age(channel.lastMessageDate, QDateTime::currentMSecsSinceEpoch());
     case Revision: return connector ? QString() : QString::number(channel.revision);
-    case Deployed: return connector || channel.deployedDate == 0 ? QString() : QLocale().toString(QDateTime::fromMSecsSinceEpoch(channel.deployedDate), QLocale::ShortFormat);
+    case Deployed:
+        return connector || channel.deployedDate == 0
+            ? QString()
+            : QLocale().toString(QDateTime::fromMSecsSinceEpoch(channel.deployedDate),
+                                 QLocale::ShortFormat);
     default: return {};
     }
 }
@@ -387,7 +431,9 @@ QVariant DashboardModel::ink(const Node &node, int column) const
     if (isCounter(column)) {
         if (valueOf(counters(node), column) == 0 || display(node, column).toString() == nothing)
             return int(Token::Text2);
-        return int(column == Errors ? Token::Error : column == Queued ? Token::Warning : Token::Text);
+        return int(column == Errors       ? Token::Error
+                       : column == Queued ? Token::Warning
+                                          : Token::Text);
     }
     if (node.kind == Kind::Group)
         return int(column == Name ? Token::Text : Token::Text2);
@@ -396,12 +442,15 @@ QVariant DashboardModel::ink(const Node &node, int column) const
     case State:
         if (!connector && !node.snapshot.problem.isEmpty())
             return int(Token::Error);
-        return int(connector && connector->connection == ConnectionState::Failure ? Token::Error : Token::Text);
+        return int(connector && connector->connection == ConnectionState::Failure ? Token::Error
+                                                                                  : Token::Text);
     case Endpoint:
     case LastMessage:
     case Revision:
     case Deployed: return int(Token::Text2);
-    default: return int((connector && !connector->enabled) || !node.channel().enabled ? Token::Text2 : Token::Text);
+    default:
+        return int((connector && !connector->enabled) || !node.channel().enabled ? Token::Text2
+                                                                                 : Token::Text);
     }
 }
 
@@ -410,7 +459,8 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
     if (column == LastMinutes) {
         const QList<int> steps = series(node);
         return tr("%1 received in the last 5 minutes, at most %2 in 10 seconds")
-            .arg(grouped(std::accumulate(steps.begin(), steps.end(), 0)), grouped(*std::max_element(steps.begin(), steps.end())));
+            .arg(grouped(std::accumulate(steps.begin(), steps.end(), 0)),
+                 grouped(*std::max_element(steps.begin(), steps.end())));
     }
     if (node.kind == Kind::Group)
         return column == Name ? node.group.description : QString();
@@ -423,9 +473,16 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
         return connector ? connector->transportName : channel.description;
     case State: return connector ? QString() : channel.problem;
     case Endpoint: return display(node, column);
-    case LastMessage: return channel.lastMessageDate == 0 ? tr("No messages since startup") : dateAndTime(channel.lastMessageDate);
-    case Deployed: return connector || channel.deployedDate == 0 ? QString() : dateAndTime(channel.deployedDate);
-    default: return isCounter(column) && display(node, column).toString() != nothing ? tr("Show these messages") : QString();
+    case LastMessage:
+        return channel.lastMessageDate == 0 ? tr("No messages since startup")
+                                            : dateAndTime(channel.lastMessageDate);
+    case Deployed:
+        return connector || channel.deployedDate == 0 ? QString()
+                                                      : dateAndTime(channel.deployedDate);
+    default:
+        return isCounter(column) && display(node, column).toString() != nothing
+            ? tr("Show these messages")
+            : QString();
     }
 }
 
@@ -436,7 +493,8 @@ QVariant DashboardModel::sortValue(const Node &node, int column) const
     if (isCounter(column))
         return valueOf(counters(node), column);
     switch (column) {
-    case State: return node.kind == Kind::Group ? int(node.children.size()) : int(node.snapshot.state);
+    case State:
+        return node.kind == Kind::Group ? int(node.children.size()) : int(node.snapshot.state);
     case LastMessage: return lastMessage(node);
     case LastMinutes: {
         const QList<int> steps = series(node);
@@ -450,7 +508,8 @@ QVariant DashboardModel::sortValue(const Node &node, int column) const
 
 QString DashboardModel::filterText(const Node &channel) const
 {
-    QStringList texts{channel.snapshot.name, display(channel, State).toString(), display(channel, Endpoint).toString()};
+    QStringList texts{channel.snapshot.name, display(channel, State).toString(),
+                      display(channel, Endpoint).toString()};
     if (channel.parent->kind == Kind::Group && channel.parent != m_root.get())
         texts << channel.parent->group.name;
     for (const ChannelTag &tag : tagsOf(m_list.tags(), channel.snapshot.id))

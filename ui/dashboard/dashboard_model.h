@@ -21,7 +21,21 @@ class DashboardModel : public QAbstractItemModel
     Q_OBJECT
 
 public:
-    enum Column { Name, State, Endpoint, Received, Filtered, Queued, Sent, Errors, LastMinutes, LastMessage, Revision, Deployed, ColumnCount };
+    enum Column {
+        Name,
+        State,
+        Endpoint,
+        Received,
+        Filtered,
+        Queued,
+        Sent,
+        Errors,
+        LastMinutes,
+        LastMessage,
+        Revision,
+        Deployed,
+        ColumnCount
+    };
     /// Selects current or lifetime statistics.
     enum class Period { SinceStart, Lifetime };
     enum class Kind { Group, Channel, Connector };
@@ -36,7 +50,8 @@ public:
         FilterRole, ///< The searchable text: name, state, endpoint, group and tags.
     };
 
-    DashboardModel(const ChannelList &channels, const Activity &activity, QObject *parent = nullptr);
+    DashboardModel(const ChannelList &channels, const Activity &activity,
+                   QObject *parent = nullptr);
     ~DashboardModel() override;
 
     Period period() const { return m_period; }
@@ -49,7 +64,8 @@ public:
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;
     QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    QVariant headerData(int section, Qt::Orientation orientation,
+                        int role = Qt::DisplayRole) const override;
 
 private:
     struct Node;

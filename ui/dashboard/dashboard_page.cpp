@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/dashboard_page.h"
 
+#include "engine/base/literals.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/dashboard/dashboard_view.h"
 #include "ui/theme/fonts.h"
@@ -24,7 +25,7 @@ namespace millrace::ui {
 
 namespace {
 
-const QString foldedKey = QStringLiteral("dashboard/foldedGroups");
+const QString foldedKey = u"dashboard/foldedGroups"_s;
 
 QToolButton *makeButton(QWidget *parent, const QString &name, const QString &text)
 {
@@ -37,20 +38,14 @@ QToolButton *makeButton(QWidget *parent, const QString &name, const QString &tex
 
 } // namespace
 
-DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activity, ChannelCommands &commands,
-                             QWidget *parent)
-    : Page(parent)
-    , m_channels(channels)
-    , m_commands(commands)
-    , m_model(new DashboardModel(channels, activity, this))
-    , m_proxy(new DashboardProxy(this))
-    , m_filter(new FilterEdit(QStringLiteral("filter"), tr("Name, tag, state, port…"), this))
-    , m_period(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this))
-    , m_view(new DashboardView(this))
-    , m_empty(new QWidget(this))
-    , m_emptyText(new QLabel(m_empty))
-    , m_emptyLink(new LinkButton({}, m_empty))
-    , m_problem(new MessageBar(this))
+DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activity,
+                             ChannelCommands &commands, QWidget *parent)
+    : Page(parent), m_channels(channels), m_commands(commands),
+      m_model(new DashboardModel(channels, activity, this)), m_proxy(new DashboardProxy(this)),
+      m_filter(new FilterEdit(u"filter"_s, tr("Name, tag, state, port…"), this)),
+      m_period(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this)),
+      m_view(new DashboardView(this)), m_empty(new QWidget(this)), m_emptyText(new QLabel(m_empty)),
+      m_emptyLink(new LinkButton({}, m_empty)), m_problem(new MessageBar(this))
 {
     m_proxy->setSourceModel(m_model);
     m_proxy->setSortRole(DashboardModel::SortRole);
@@ -60,7 +55,8 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
     connectView();
 
     auto *emptyLayout = new QHBoxLayout(m_empty);
-    emptyLayout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this), scaled(12, this));
+    emptyLayout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this),
+                                    scaled(12, this));
     emptyLayout->setSpacing(scaled(4, this));
     emptyLayout->addWidget(m_emptyText, 0, Qt::AlignTop);
     emptyLayout->addWidget(m_emptyLink, 0, Qt::AlignTop);
@@ -88,7 +84,8 @@ DashboardPage::DashboardPage(const ChannelList &channels, const Activity &activi
         expandGroups();
         showEmptyState();
     });
-    connect(m_period, &SegmentedSwitch::currentChanged, this, [this](int period) { m_model->setPeriod(DashboardModel::Period(period)); });
+    connect(m_period, &SegmentedSwitch::currentChanged, this,
+            [this](int period) { m_model->setPeriod(DashboardModel::Period(period)); });
     connect(&channels, &ChannelList::listChanged, this, [this] {
         showEmptyState();
         showProblem();
@@ -125,9 +122,9 @@ QWidget *DashboardPage::makeHeader()
     auto *layout = new QHBoxLayout(header);
     layout->setContentsMargins(scaled(8, this), scaled(6, this), scaled(8, this), scaled(6, this));
     layout->setSpacing(scaled(8, this));
-    m_filter->setObjectName(QStringLiteral("dashboardFilter"));
+    m_filter->setObjectName(u"dashboardFilter"_s);
     m_filter->setFixedWidth(scaled(280, this));
-    m_period->setObjectName(QStringLiteral("dashboardPeriod"));
+    m_period->setObjectName(u"dashboardPeriod"_s);
     m_period->addSegment(tr("Current"), {}, tr("Statistics since they were last cleared"));
     m_period->addSegment(tr("Lifetime"), {}, tr("Statistics since the channel was created"));
     layout->addWidget(m_filter);
@@ -135,29 +132,32 @@ QWidget *DashboardPage::makeHeader()
     layout->addStretch();
     for (ChannelCommands::Command command : {SendMessage, Messages, Undeploy, Halt}) {
         const QString text = m_commands.action(command)->text().remove(QLatin1Char('&'));
-        auto *button = makeButton(header, QStringLiteral("dashboard.") + m_commands.action(command)->objectName(), text);
+        auto *button = makeButton(header,
+                                  u"dashboard."_s + m_commands.action(command)->objectName(), text);
         button->setDefaultAction(m_commands.action(command));
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         layout->addWidget(button);
     }
-    auto *more = makeButton(header, QStringLiteral("dashboardMore"), tr("More commands"));
-    more->setIcon(icon(QStringLiteral("more")));
+    auto *more = makeButton(header, u"dashboardMore"_s, tr("More commands"));
+    more->setIcon(icon(u"more"_s));
     more->setToolTip(tr("More commands for the selected channels"));
     more->setPopupMode(QToolButton::InstantPopup);
     auto *menu = new QMenu(more);
-    for (ChannelCommands::Command command : {Enable, Disable, ClearStatistics, RemoveMessages, Export, Remove}) {
+    for (ChannelCommands::Command command :
+         {Enable, Disable, ClearStatistics, RemoveMessages, Export, Remove}) {
         if (command == ClearStatistics || command == Export)
             menu->addSeparator();
         menu->addAction(m_commands.action(command));
     }
     more->setMenu(menu);
     layout->addWidget(more);
-    auto *columns = makeButton(header, QStringLiteral("dashboardColumns"), tr("Columns"));
-    columns->setIcon(icon(QStringLiteral("columns")));
+    auto *columns = makeButton(header, u"dashboardColumns"_s, tr("Columns"));
+    columns->setIcon(icon(u"columns"_s));
     columns->setToolTip(tr("Choose columns"));
     columns->setPopupMode(QToolButton::InstantPopup);
     auto *columnsMenu = new QMenu(columns);
-    connect(columnsMenu, &QMenu::aboutToShow, this, [this, columnsMenu] { m_view->fillColumnsMenu(columnsMenu); });
+    connect(columnsMenu, &QMenu::aboutToShow, this,
+            [this, columnsMenu] { m_view->fillColumnsMenu(columnsMenu); });
     columns->setMenu(columnsMenu);
     layout->addWidget(columns);
     return header;
@@ -165,29 +165,37 @@ QWidget *DashboardPage::makeHeader()
 
 void DashboardPage::makeConnectorActions()
 {
-    const auto make = [this](const QString &id, const QString &text, const QString &iconName, ChannelCommands::ConnectorCommand command) {
+    const auto make = [this](const QString &id, const QString &text, const QString &iconName,
+                             ChannelCommands::ConnectorCommand command) {
         auto *action = new QAction(icon(iconName), text, this);
         action->setObjectName(id);
         connect(action, &QAction::triggered, this, [this, command] { runOnConnectors(command); });
         addAction(action);
         return action;
     };
-    m_startConnector = make(QStringLiteral("dashboard.startConnector"), tr("Start connector"), QStringLiteral("start"), ChannelCommands::ConnectorCommand::Start);
-    m_stopConnector = make(QStringLiteral("dashboard.stopConnector"), tr("Stop connector"), QStringLiteral("stop"), ChannelCommands::ConnectorCommand::Stop);
+    m_startConnector = make(u"dashboard.startConnector"_s, tr("Start connector"), u"start"_s,
+                            ChannelCommands::ConnectorCommand::Start);
+    m_stopConnector = make(u"dashboard.stopConnector"_s, tr("Stop connector"), u"stop"_s,
+                           ChannelCommands::ConnectorCommand::Stop);
     refreshConnectorActions();
 }
 
 void DashboardPage::connectView()
 {
     connect(m_view, &DashboardView::cellActivated, this, &DashboardPage::openCell);
-    connect(m_view, &DashboardView::renameRequested, this, [this](const QString &id) { m_commands.run(ChannelCommands::Command::Rename, id); });
+    connect(m_view, &DashboardView::renameRequested, this,
+            [this](const QString &id) { m_commands.run(ChannelCommands::Command::Rename, id); });
     connect(m_view, &DashboardView::tagClicked, m_filter, &QLineEdit::setText);
-    connect(m_view, &DashboardView::hovered, this, [this](bool isOver) { m_proxy->setFrozen(isOver); });
+    connect(m_view, &DashboardView::hovered, this,
+            [this](bool isOver) { m_proxy->setFrozen(isOver); });
     connect(m_view, &QWidget::customContextMenuRequested, this, &DashboardPage::showMenu);
-    connect(m_view, &QTreeView::collapsed, this, [this](const QModelIndex &index) { rememberFolded(index, true); });
-    connect(m_view, &QTreeView::expanded, this, [this](const QModelIndex &index) { rememberFolded(index, false); });
+    connect(m_view, &QTreeView::collapsed, this,
+            [this](const QModelIndex &index) { rememberFolded(index, true); });
+    connect(m_view, &QTreeView::expanded, this,
+            [this](const QModelIndex &index) { rememberFolded(index, false); });
     connect(m_proxy, &QAbstractItemModel::rowsInserted, this, &DashboardPage::expandGroups);
-    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &DashboardPage::selectionChanged);
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &DashboardPage::selectionChanged);
 }
 
 void DashboardPage::showMenu(const QPoint &position)
@@ -205,7 +213,7 @@ void DashboardPage::showMenu(const QPoint &position)
 
 NavigationTarget DashboardPage::place() const
 {
-    return {QStringLiteral("dashboard"), {}, {}};
+    return {u"dashboard"_s, {}, {}};
 }
 
 void DashboardPage::goTo(const NavigationTarget &place)
@@ -215,7 +223,8 @@ void DashboardPage::goTo(const NavigationTarget &place)
         selectChannel(place.subpath[0]);
         expandChannel(place.subpath[0]);
     } else if (m_commands.selection().empty() && !m_channels.all().empty()) {
-        m_commands.setSelection({m_channels.all().front().id}); // so that the commands have something to act on
+        m_commands.setSelection(
+            {m_channels.all().front().id}); // so that the commands have something to act on
     } else if (m_commands.selection().size() == 1) {
         selectChannel(m_commands.selection().front());
     }
@@ -229,7 +238,7 @@ QString DashboardPage::title() const
 
 QString DashboardPage::iconName() const
 {
-    return QStringLiteral("columns");
+    return u"columns"_s;
 }
 
 void DashboardPage::selectChannel(const ChannelId &id)
@@ -238,7 +247,8 @@ void DashboardPage::selectChannel(const ChannelId &id)
     if (!index.isValid())
         return;
     m_following = true;
-    m_view->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    m_view->selectionModel()->setCurrentIndex(
+        index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     m_following = false;
     m_view->scrollTo(index);
 }
@@ -284,13 +294,16 @@ void DashboardPage::refreshConnectorActions()
     bool canStart = false;
     bool canStop = false;
     for (const QModelIndex &index : m_view->selectionModel()->selectedRows()) {
-        const ChannelSnapshot *channel = m_channels.find(index.data(DashboardModel::ChannelIdRole).toString());
+        const ChannelSnapshot *channel = m_channels.find(
+            index.data(DashboardModel::ChannelIdRole).toString());
         const int metaDataId = index.data(DashboardModel::MetaDataIdRole).toInt();
-        const bool channelRuns = channel && (channel->state == ChannelState::Started || channel->state == ChannelState::Paused);
+        const bool channelRuns = channel
+            && (channel->state == ChannelState::Started || channel->state == ChannelState::Paused);
         if (metaDataId < 0 || !channelRuns)
             continue;
-        const auto connector = std::find_if(channel->connectors.begin(), channel->connectors.end(),
-                                            [metaDataId](const ConnectorSnapshot &one) { return one.metaDataId == metaDataId; });
+        const auto connector = std::find_if(
+            channel->connectors.begin(), channel->connectors.end(),
+            [metaDataId](const ConnectorSnapshot &one) { return one.metaDataId == metaDataId; });
         if (connector == channel->connectors.end() || !connector->enabled)
             continue;
         (connector->state == ChannelState::Started ? canStop : canStart) = true;
@@ -302,27 +315,34 @@ void DashboardPage::refreshConnectorActions()
 void DashboardPage::runOnConnectors(ChannelCommands::ConnectorCommand command)
 {
     for (const QModelIndex &index : m_view->selectionModel()->selectedRows()) {
-        if (const int metaDataId = index.data(DashboardModel::MetaDataIdRole).toInt(); metaDataId >= 0)
-            m_commands.run(command, index.data(DashboardModel::ChannelIdRole).toString(), metaDataId);
+        if (const int metaDataId = index.data(DashboardModel::MetaDataIdRole).toInt();
+            metaDataId >= 0)
+            m_commands.run(command, index.data(DashboardModel::ChannelIdRole).toString(),
+                           metaDataId);
     }
 }
 
 void DashboardPage::showProblem()
 {
     const QModelIndexList rows = m_view->selectionModel()->selectedRows();
-    const ChannelSnapshot *channel
-        = rows.size() == 1 ? m_channels.find(rows.first().data(DashboardModel::ChannelIdRole).toString()) : nullptr;
+    const ChannelSnapshot *channel = rows.size() == 1
+        ? m_channels.find(rows.first().data(DashboardModel::ChannelIdRole).toString())
+        : nullptr;
     if (!channel || channel->problem.isEmpty()) {
         m_problem->dismiss();
         return;
     }
     // An older revision.
-    const bool runs = channel->state == ChannelState::Started || channel->state == ChannelState::Paused;
-    const QString lead = (runs ? tr("%1 was not deployed.") : tr("%1 is not running.")).arg(channel->name);
+    const bool runs = channel->state == ChannelState::Started
+        || channel->state == ChannelState::Paused;
+    const QString lead =
+        (runs ? tr("%1 was not deployed.") : tr("%1 is not running.")).arg(channel->name);
     if (m_problem->isVisible() && m_problem->text() == lead + QLatin1Char(' ') + channel->problem)
         return;
     m_problem->show(MessageBar::Kind::Error, lead, channel->problem,
-                    {{tr("Redeploy"), [this, id = channel->id] { m_commands.run(ChannelCommands::Command::Deploy, id); }}});
+                    {{tr("Redeploy"), [this, id = channel->id] {
+                          m_commands.run(ChannelCommands::Command::Deploy, id);
+                      }}});
 }
 
 void DashboardPage::showEmptyState()
@@ -331,8 +351,10 @@ void DashboardPage::showEmptyState()
     const qint64 total = qint64(m_channels.all().size());
     m_empty->setVisible(m_proxy->rowCount() == 0 || total == 0);
     m_view->setVisible(m_proxy->rowCount() > 0 || total > 0);
-    m_empty->setSizePolicy(QSizePolicy::Preferred, m_view->isHidden() ? QSizePolicy::Expanding : QSizePolicy::Maximum);
-    m_emptyText->setText(filtered ? tr("No channel matches: all %1 are hidden by “%2”.").arg(grouped(total), m_filter->text())
+    m_empty->setSizePolicy(QSizePolicy::Preferred,
+                           m_view->isHidden() ? QSizePolicy::Expanding : QSizePolicy::Maximum);
+    m_emptyText->setText(filtered ? tr("No channel matches: all %1 are hidden by “%2”.")
+                                        .arg(grouped(total), m_filter->text())
                                   : tr("No channels yet."));
     m_emptyLink->setText(filtered ? tr("Clear") : tr("Import channels…"));
     m_emptyLink->setAccessibleName(m_emptyLink->text());
@@ -342,12 +364,15 @@ void DashboardPage::showEmptyState()
 // Expands the groups that the user has not collapsed, or all groups while filtering.
 void DashboardPage::expandGroups()
 {
-    const QStringList folded = m_filter->text().isEmpty() ? QSettings().value(foldedKey).toStringList() : QStringList();
+    const QStringList folded = m_filter->text().isEmpty()
+        ? QSettings().value(foldedKey).toStringList()
+        : QStringList();
     const QSignalBlocker quiet(m_view); // Do not record this as the user's choice.
     for (int row = 0; row < m_proxy->rowCount(); ++row) {
         const QModelIndex index = m_proxy->index(row, 0);
         if (dashboardRowKind(index) == DashboardModel::Kind::Group)
-            m_view->setExpanded(index, !folded.contains(index.data(DashboardModel::GroupIdRole).toString()));
+            m_view->setExpanded(
+                index, !folded.contains(index.data(DashboardModel::GroupIdRole).toString()));
     }
 }
 
@@ -375,7 +400,8 @@ void DashboardPage::openCell(const QModelIndex &proxyIndex)
     default: break;
     }
     const int connector = proxyIndex.data(DashboardModel::MetaDataIdRole).toInt();
-    Q_EMIT messagesRequested(proxyIndex.data(DashboardModel::ChannelIdRole).toString(), statuses, statuses.empty() ? -1 : connector);
+    Q_EMIT messagesRequested(proxyIndex.data(DashboardModel::ChannelIdRole).toString(), statuses,
+                             statuses.empty() ? -1 : connector);
 }
 
 } // namespace millrace::ui

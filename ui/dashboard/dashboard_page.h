@@ -30,7 +30,8 @@ class DashboardPage : public Page
     Q_OBJECT
 
 public:
-    DashboardPage(const ChannelList &channels, const Activity &activity, ChannelCommands &commands, QWidget *parent = nullptr);
+    DashboardPage(const ChannelList &channels, const Activity &activity, ChannelCommands &commands,
+                  QWidget *parent = nullptr);
     ~DashboardPage() override;
 
     NavigationTarget place() const override;
@@ -46,7 +47,8 @@ public:
 
 Q_SIGNALS:
     /// Asks to open the Message Browser. Empty `statuses` and a `connector` of -1 match everything.
-    void messagesRequested(const QString &channelId, const std::vector<millrace::MessageStatus> &statuses, int connector);
+    void messagesRequested(const QString &channelId,
+                           const std::vector<millrace::MessageStatus> &statuses, int connector);
     void importRequested();
 
 protected:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/dashboard/dashboard_view.h"
 
+#include "engine/base/literals.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/column_width.h"
@@ -17,10 +18,9 @@ namespace millrace::ui {
 
 namespace {
 
-const QString headerKey = QStringLiteral("dashboard/header2"); // Increment when the columns change.
+const QString headerKey = u"dashboard/header2"_s; // Increment when the columns change.
 
 } // namespace
-
 
 DashboardProxy::DashboardProxy(QObject *parent) : QSortFilterProxyModel(parent)
 {
@@ -37,7 +37,9 @@ void DashboardProxy::setFilterText(const QString &text)
 bool DashboardProxy::matches(const QModelIndex &channel) const
 {
     const QString text = channel.data(DashboardModel::FilterRole).toString();
-    return std::all_of(m_words.begin(), m_words.end(), [&](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
+    return std::all_of(m_words.begin(), m_words.end(), [&](const QString &word) {
+        return text.contains(word, Qt::CaseInsensitive);
+    });
 }
 
 bool DashboardProxy::filterAcceptsRow(int row, const QModelIndex &parent) const
@@ -57,7 +59,9 @@ bool DashboardProxy::filterAcceptsRow(int row, const QModelIndex &parent) const
 
 bool DashboardProxy::lessThan(const QModelIndex &left, const QModelIndex &right) const
 {
-    const auto inOrder = [this](bool isLess) { return sortOrder() == Qt::AscendingOrder ? isLess : !isLess; };
+    const auto inOrder = [this](bool isLess) {
+        return sortOrder() == Qt::AscendingOrder ? isLess : !isLess;
+    };
     if (dashboardRowKind(left) != dashboardRowKind(right))
         return inOrder(dashboardRowKind(left) == DashboardModel::Kind::Group);
     if (dashboardRowKind(left) == DashboardModel::Kind::Connector)
@@ -67,26 +71,31 @@ bool DashboardProxy::lessThan(const QModelIndex &left, const QModelIndex &right)
     return QSortFilterProxyModel::lessThan(left, right);
 }
 
-
-QRect ChannelNameDelegate::chipsRect(const QStyleOptionViewItem &option, const QModelIndex &index) const
+QRect ChannelNameDelegate::chipsRect(const QStyleOptionViewItem &option,
+                                     const QModelIndex &index) const
 {
     return option.rect.adjusted(sizeHint(option, index).width(), 0, -scaled(8, option.font), 0);
 }
 
-void ChannelNameDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+void ChannelNameDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                                const QModelIndex &index) const
 {
     TextDelegate::paint(painter, option, index);
     const auto tags = index.data(DashboardModel::TagsRole).value<std::vector<ChannelTag>>();
     if (!tags.empty())
-        paintTagChips(painter, chipsRect(option, index), tags, option.font, Tokens::of(option.palette));
+        paintTagChips(painter, chipsRect(option, index), tags, option.font,
+                      Tokens::of(option.palette));
 }
 
-bool ChannelNameDelegate::editorEvent(QEvent *event, QAbstractItemModel *model, const QStyleOptionViewItem &option, const QModelIndex &index)
+bool ChannelNameDelegate::editorEvent(QEvent *event, QAbstractItemModel *model,
+                                      const QStyleOptionViewItem &option, const QModelIndex &index)
 {
     if (event->type() == QEvent::MouseButtonRelease) {
         const auto tags = index.data(DashboardModel::TagsRole).value<std::vector<ChannelTag>>();
         const auto *mouse = static_cast<QMouseEvent *>(event);
-        const ChannelTag *tag = mouse->button() == Qt::LeftButton ? tagChipAt(mouse->position().toPoint(), chipsRect(option, index), tags, option.font) : nullptr;
+        const ChannelTag *tag = mouse->button() == Qt::LeftButton
+            ? tagChipAt(mouse->position().toPoint(), chipsRect(option, index), tags, option.font)
+            : nullptr;
         if (tag) {
             Q_EMIT tagClicked(tag->name);
             return true;
@@ -95,10 +104,9 @@ bool ChannelNameDelegate::editorEvent(QEvent *event, QAbstractItemModel *model, 
     return TextDelegate::editorEvent(event, model, option, index);
 }
 
-
 DashboardView::DashboardView(QWidget *parent) : QTreeView(parent)
 {
-    setObjectName(QStringLiteral("dashboardTree"));
+    setObjectName(u"dashboardTree"_s);
     setAccessibleName(tr("Groups, channels and their connectors"));
     setFrameShape(QFrame::NoFrame);
     setUniformRowHeights(true);
@@ -162,11 +170,13 @@ void DashboardView::fillColumnsMenu(QMenu *menu)
         QAction *action = menu->addAction(model()->headerData(column, Qt::Horizontal).toString());
         action->setCheckable(true);
         action->setChecked(!isColumnHidden(column));
-        connect(action, &QAction::toggled, this, [this, column](bool isOn) { setColumnHidden(column, !isOn); });
+        connect(action, &QAction::toggled, this,
+                [this, column](bool isOn) { setColumnHidden(column, !isOn); });
     }
 }
 
-void DashboardView::drawRow(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+void DashboardView::drawRow(QPainter *painter, const QStyleOptionViewItem &option,
+                            const QModelIndex &index) const
 {
     if (dashboardRowKind(index) == DashboardModel::Kind::Group)
         painter->fillRect(option.rect, Tokens::of(palette())[Token::Faint]);
@@ -186,7 +196,8 @@ void DashboardView::keyPressEvent(QKeyEvent *event)
         return;
     }
     if (dashboardRowKind(currentIndex()) == DashboardModel::Kind::Group)
-        setExpanded(currentIndex().siblingAtColumn(0), !isExpanded(currentIndex().siblingAtColumn(0)));
+        setExpanded(currentIndex().siblingAtColumn(0),
+                    !isExpanded(currentIndex().siblingAtColumn(0)));
     else
         Q_EMIT cellActivated(currentIndex());
 }
@@ -197,7 +208,8 @@ bool DashboardView::viewportEvent(QEvent *event)
         Q_EMIT hovered(event->type() == QEvent::Enter);
     if (event->type() == QEvent::MouseMove) {
         const QModelIndex index = indexAt(static_cast<QMouseEvent *>(event)->position().toPoint());
-        viewport()->setCursor(index.data(LinkRole).toBool() ? Qt::PointingHandCursor : Qt::ArrowCursor);
+        viewport()->setCursor(index.data(LinkRole).toBool() ? Qt::PointingHandCursor
+                                                            : Qt::ArrowCursor);
         viewport()->update(); // the underline follows the pointer
     }
     return QTreeView::viewportEvent(event);

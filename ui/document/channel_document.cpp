@@ -14,7 +14,8 @@ class ChannelDocument::EditCommand : public QUndoCommand
 {
 public:
     EditCommand(ChannelDocument &document, const QString &text, TreeChange change, QString mergeKey)
-        : QUndoCommand(text), m_document(document), m_change(std::move(change)), m_mergeKey(std::move(mergeKey)), m_round(document.m_mergeRound)
+        : QUndoCommand(text), m_document(document), m_change(std::move(change)),
+          m_mergeKey(std::move(mergeKey)), m_round(document.m_mergeRound)
     {}
 
     void redo() override { m_document.apply(m_change, m_change.after); }
@@ -30,10 +31,13 @@ public:
         const auto &path = m_change.path;
         const auto &otherPath = other->m_change.path;
         // The first keystroke may have created the element that later ones change.
-        const bool isWithin = otherPath.size() >= path.size() && std::equal(path.begin(), path.end(), otherPath.begin());
+        const bool isWithin = otherPath.size() >= path.size()
+            && std::equal(path.begin(), path.end(), otherPath.begin());
         if (other->m_mergeKey != m_mergeKey || other->m_round != m_round || !isWithin)
             return false;
-        elementAt(m_change.after, {otherPath.begin() + std::ptrdiff_t(path.size()), otherPath.end()}) = other->m_change.after;
+        elementAt(m_change.after,
+                  {otherPath.begin() + std::ptrdiff_t(path.size()), otherPath.end()}) =
+            other->m_change.after;
         setObsolete(m_change.before == m_change.after); // The edits canceled out.
         return true;
     }
@@ -46,7 +50,8 @@ private:
 };
 
 ChannelDocument::ChannelDocument(Engine &engine, ChannelConfig channel, QObject *parent)
-    : QObject(parent), m_engine(engine), m_channel(std::move(channel)), m_stored(m_channel.document), m_saved(m_stored)
+    : QObject(parent), m_engine(engine), m_channel(std::move(channel)),
+      m_stored(m_channel.document), m_saved(m_stored)
 {}
 
 ChannelDocument::~ChannelDocument() = default;
@@ -58,7 +63,8 @@ void ChannelDocument::updateModified()
         Q_EMIT modifiedChanged(isModified);
 }
 
-Result<void> ChannelDocument::edit(const QString &text, const Change &change, const QString &mergeKey)
+Result<void> ChannelDocument::edit(const QString &text, const Change &change,
+                                   const QString &mergeKey)
 {
     PropertyTree edited = m_channel.document;
     change(edited);
@@ -106,22 +112,23 @@ void ChannelDocument::save()
         return;
     }
     m_isSaving = true;
-    whenReady(this, m_engine.saveChannel(m_channel), [this, saved = m_channel.document](const Result<void> &outcome) {
-        m_isSaving = false;
-        const bool savesAgain = std::exchange(m_savesAgain, false);
-        if (!outcome) {
-            Q_EMIT saveFailed(outcome.error());
-            return;
-        }
-        if (const auto stored = m_engine.channelConfig(id()))
-            m_stored = stored->document; // Includes the new revision.
-        m_saved = saved;
-        updateModified(); // There may have been edits during the save.
-        if (savesAgain && isModified())
-            save();
-        else
-            Q_EMIT this->saved();
-    });
+    whenReady(this, m_engine.saveChannel(m_channel),
+              [this, saved = m_channel.document](const Result<void> &outcome) {
+                  m_isSaving = false;
+                  const bool savesAgain = std::exchange(m_savesAgain, false);
+                  if (!outcome) {
+                      Q_EMIT saveFailed(outcome.error());
+                      return;
+                  }
+                  if (const auto stored = m_engine.channelConfig(id()))
+                      m_stored = stored->document; // Includes the new revision.
+                  m_saved = saved;
+                  updateModified(); // There may have been edits during the save.
+                  if (savesAgain && isModified())
+                      save();
+                  else
+                      Q_EMIT this->saved();
+              });
 }
 
 void ChannelDocument::compareWithStored()
@@ -155,7 +162,8 @@ void ChannelDocument::reload()
 
 Result<void> ChannelDocument::recover(PropertyTree document)
 {
-    return edit(tr("Recover unsaved edits"), [&document](PropertyTree &tree) { tree = std::move(document); });
+    return edit(tr("Recover unsaved edits"),
+                [&document](PropertyTree &tree) { tree = std::move(document); });
 }
 
 } // namespace millrace::ui

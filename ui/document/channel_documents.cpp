@@ -12,7 +12,8 @@ namespace millrace::ui {
 
 using namespace std::chrono_literals;
 
-ChannelDocuments::ChannelDocuments(Engine &engine, QObject *parent) : QObject(parent), m_engine(engine)
+ChannelDocuments::ChannelDocuments(Engine &engine, QObject *parent)
+    : QObject(parent), m_engine(engine)
 {
     m_recoveryTimer.setSingleShot(true);
     m_recoveryTimer.setInterval(10s);
@@ -85,7 +86,7 @@ QString ChannelDocuments::recoveryFile(const ChannelId &id) const
 {
     QString name = id;
     name.replace(QLatin1Char('/'), QLatin1Char('_')); // IDs come from untrusted files.
-    return QDir(m_engine.dataDir()).filePath(QStringLiteral("recovery/%1.xml").arg(name));
+    return QDir(m_engine.dataDir()).filePath(u"recovery/%1.xml"_s.arg(name));
 }
 
 void ChannelDocuments::writeRecoveryCopies()
@@ -101,7 +102,8 @@ void ChannelDocuments::writeRecoveryCopies()
         QSaveFile file(fileName);
         if (!QDir().mkpath(QFileInfo(fileName).path()) || !file.open(QIODevice::WriteOnly)
             || file.write(writeProperties(document->tree())) < 0 || !file.commit()) {
-            Q_EMIT recoveryFailed(tr("Unsaved edits can't be backed up in %1: %2.").arg(QDir::toNativeSeparators(fileName), file.errorString()));
+            Q_EMIT recoveryFailed(tr("Unsaved edits can't be backed up in %1: %2.")
+                                      .arg(QDir::toNativeSeparators(fileName), file.errorString()));
             continue;
         }
         changed = false;
@@ -112,8 +114,8 @@ void ChannelDocuments::writeRecoveryCopies()
 std::vector<ChannelDocuments::Recovery> ChannelDocuments::recoveries() const
 {
     std::vector<Recovery> found;
-    const QDir folder(QDir(m_engine.dataDir()).filePath(QStringLiteral("recovery")));
-    for (const QFileInfo &info : folder.entryInfoList({QStringLiteral("*.xml")}, QDir::Files)) {
+    const QDir folder(QDir(m_engine.dataDir()).filePath(u"recovery"_s));
+    for (const QFileInfo &info : folder.entryInfoList({u"*.xml"_s}, QDir::Files)) {
         QFile file(info.filePath());
         if (!file.open(QIODevice::ReadOnly))
             continue;
@@ -136,7 +138,8 @@ Result<std::shared_ptr<ChannelDocument>> ChannelDocuments::recover(const Channel
         return copy.error();
     auto document = open(id);
     if (!document)
-        return Error{ErrorCode::NotFound, tr("The channel \"%1\" is no longer in this workspace.").arg(copy->name)};
+        return Error{ErrorCode::NotFound,
+                     tr("The channel \"%1\" is no longer in this workspace.").arg(copy->name)};
     if (auto recovered = document->recover(std::move(copy->document)); !recovered)
         return recovered.error();
     m_ownCopies.insert(id);
@@ -164,4 +167,5 @@ void ChannelDocuments::discardRecovery(const ChannelId &id)
 
 } // namespace millrace::ui
 
+#include "engine/base/literals.h"
 #include "moc_channel_documents.cpp"

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/channel_edits.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 
 namespace millrace::ui {
 
 namespace {
-
 
 std::vector<PropertyTree> *destinationElements(PropertyTree &document)
 {
@@ -16,8 +17,9 @@ std::vector<PropertyTree> *destinationElements(PropertyTree &document)
 
 auto findDestination(std::vector<PropertyTree> &destinations, MetaDataId metaDataId)
 {
-    return std::find_if(destinations.begin(), destinations.end(),
-                        [&](const PropertyTree &element) { return element.number("metaDataId", -1) == metaDataId; });
+    return std::find_if(destinations.begin(), destinations.end(), [&](const PropertyTree &element) {
+        return element.number("metaDataId", -1) == metaDataId;
+    });
 }
 
 MetaDataId takeNextId(PropertyTree &document)
@@ -40,7 +42,8 @@ PropertyTree element(const QByteArray &name)
 }
 
 // Returns a transformer without steps that has the same inbound and outbound data type.
-PropertyTree emptyTransformer(const QByteArray &name, const QByteArray &dataType, const PropertyTree *properties)
+PropertyTree emptyTransformer(const QByteArray &name, const QByteArray &dataType,
+                              const PropertyTree *properties)
 {
     PropertyTree transformer = element(name);
     transformer.children.push_back({"elements", {}, {}, {}});
@@ -82,29 +85,39 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
     properties.attributes.insert(properties.attributes.begin(), {"class", type.propertiesClass});
     for (const PropertySpec &spec : type.properties)
         properties.set(spec.key, spec.defaultValue);
-    for (const char *shared : {"sourceConnectorProperties", "destinationConnectorProperties", "pollConnectorProperties", "listenerConnectorProperties"}) {
+    for (const char *shared : {"sourceConnectorProperties", "destinationConnectorProperties",
+                               "pollConnectorProperties", "listenerConnectorProperties"}) {
         if (PropertyTree *part = properties.child(shared))
             part->attributes = {{"version", fileVersion}};
     }
     // Millrace does not use this setting, but OIE does not deploy a connector without it.
     for (const char *part : {"sourceConnectorProperties", "destinationConnectorProperties"}) {
         if (PropertyTree *shared = properties.child(part))
-            shared->children.push_back({"resourceIds", {{"class", "linked-hash-map"}}, {},
-                                        {{"entry", {}, {}, {{"string", {}, "Default Resource", {}}, {"string", {}, "[Default Resource]", {}}}}}});
+            shared->children.push_back({"resourceIds",
+                                        {{"class", "linked-hash-map"}},
+                                        {},
+                                        {{"entry",
+                                          {},
+                                          {},
+                                          {{"string", {}, "Default Resource", {}},
+                                           {"string", {}, "[Default Resource]", {}}}}}});
     }
     if (PropertyTree *frame = properties.child("transmissionModeProperties"))
-        frame->attributes = {{"class", "com.mirth.connect.model.transmission.framemode.FrameModeProperties"}};
+        frame->attributes = {
+            {"class", "com.mirth.connect.model.transmission.framemode.FrameModeProperties"}};
     return properties;
 }
 
-void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type, const ConnectorTypeInfo *before)
+void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type,
+                      const ConnectorTypeInfo *before)
 {
     PropertyTree *connector = connectorElement(document, metaDataId);
     if (!connector)
         return;
     PropertyTree properties = defaultProperties(type);
     if (PropertyTree *old = connector->child("properties")) {
-        for (const char *shared : {"sourceConnectorProperties", "destinationConnectorProperties", "pollConnectorProperties", "listenerConnectorProperties"}) {
+        for (const char *shared : {"sourceConnectorProperties", "destinationConnectorProperties",
+                                   "pollConnectorProperties", "listenerConnectorProperties"}) {
             PropertyTree *target = properties.child(shared);
             const PropertyTree *kept = old->child(shared);
             if (target && kept)
@@ -113,8 +126,11 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
         // Carry over only customized values, because defaults such as the response differ between
         // types.
         for (const PropertySpec &spec : before ? before->properties : std::vector<PropertySpec>()) {
-            const auto same = std::find_if(type.properties.begin(), type.properties.end(), [&](const PropertySpec &other) { return other.key == spec.key; });
-            if (same != type.properties.end() && old->value(spec.key, spec.defaultValue).trimmed() == spec.defaultValue)
+            const auto same = std::find_if(
+                type.properties.begin(), type.properties.end(),
+                [&](const PropertySpec &other) { return other.key == spec.key; });
+            if (same != type.properties.end()
+                && old->value(spec.key, spec.defaultValue).trimmed() == spec.defaultValue)
                 properties.set(same->key, same->defaultValue);
         }
         *old = std::move(properties);
@@ -136,7 +152,8 @@ void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescrip
     const QByteArray family = QByteArray(type.propertiesClass).replace("DataTypeProperties", "");
     for (PropertyTree &part : properties.children) {
         if (!part.children.empty())
-            part.attributes = {{"class", family + part.name.left(1).toUpper() + part.name.mid(1)}, {"version", fileVersion}};
+            part.attributes = {{"class", family + part.name.left(1).toUpper() + part.name.mid(1)},
+                               {"version", fileVersion}};
     }
     if (PropertyTree *old = transformer.child(properties.name))
         *old = std::move(properties);
@@ -144,15 +161,18 @@ void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescrip
         transformer.children.push_back(std::move(properties));
 }
 
-MetaDataId addDestination(PropertyTree &document, const QString &name, const ConnectorTypeInfo &type)
+MetaDataId addDestination(PropertyTree &document, const QString &name,
+                          const ConnectorTypeInfo &type)
 {
     const MetaDataId id = takeNextId(document);
     PropertyTree connector = element("connector");
     connector.set("metaDataId", QByteArray::number(id));
     connector.set("name", name.toUtf8());
     connector.children.push_back(defaultProperties(type));
-    const QByteArray dataType = document.value("sourceConnector/transformer/outboundDataType", "HL7V2").trimmed();
-    const PropertyTree *properties = document.find("sourceConnector/transformer/outboundProperties");
+    const QByteArray dataType =
+        document.value("sourceConnector/transformer/outboundDataType", "HL7V2").trimmed();
+    const PropertyTree *properties = document.find(
+        "sourceConnector/transformer/outboundProperties");
     connector.children.push_back(emptyTransformer("transformer", dataType, properties));
     connector.children.push_back(emptyTransformer("responseTransformer", dataType, properties));
     PropertyTree filter = element("filter");
@@ -234,17 +254,22 @@ void setAttachmentHandler(PropertyTree &document, const AttachmentHandlerConfig 
     PropertyTree &entries = made(element, "properties");
     entries.children.clear();
     for (auto it = handler.properties.begin(); it != handler.properties.end(); ++it)
-        entries.children.push_back({"entry", {}, {}, {{"string", {}, it.key().toUtf8(), {}}, {"string", {}, it.value().toUtf8(), {}}}});
+        entries.children.push_back(
+            {"entry",
+             {},
+             {},
+             {{"string", {}, it.key().toUtf8(), {}}, {"string", {}, it.value().toUtf8(), {}}}});
 }
 
 QString freeDestinationName(const ChannelConfig &channel, const QString &base)
 {
     const auto isTaken = [&](const QString &name) {
-        return std::any_of(channel.destinations.begin(), channel.destinations.end(),
-                           [&](const ConnectorConfig &destination) { return destination.name == name; });
+        return std::any_of(
+            channel.destinations.begin(), channel.destinations.end(),
+            [&](const ConnectorConfig &destination) { return destination.name == name; });
     };
     for (int number = 1;; ++number) {
-        const QString name = QStringLiteral("%1 %2").arg(base).arg(number);
+        const QString name = u"%1 %2"_s.arg(base).arg(number);
         if (!isTaken(name))
             return name;
     }

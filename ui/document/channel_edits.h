@@ -16,7 +16,8 @@ PropertyTree *connectorElement(PropertyTree &document, MetaDataId metaDataId);
 PropertyTree defaultProperties(const ConnectorTypeInfo &type);
 /// Changes the connector's type. Customized settings that both types share are kept; the others get
 /// their defaults. `before` is the current type, or null if that is unsupported.
-void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type, const ConnectorTypeInfo *before);
+void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type,
+                      const ConnectorTypeInfo *before);
 
 /// One side of a transformer.
 enum class DataSide { Inbound, Outbound };
@@ -24,7 +25,8 @@ enum class DataSide { Inbound, Outbound };
 void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescription &type);
 
 /// Appends a destination that uses the source's outbound data type. Returns its ID.
-MetaDataId addDestination(PropertyTree &document, const QString &name, const ConnectorTypeInfo &type);
+MetaDataId addDestination(PropertyTree &document, const QString &name,
+                          const ConnectorTypeInfo &type);
 /// Inserts a copy after the destination. Returns the new ID, or 0 if there is no such destination.
 MetaDataId cloneDestination(PropertyTree &document, MetaDataId metaDataId, const QString &name);
 void removeDestination(PropertyTree &document, MetaDataId metaDataId);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/step_edits.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/script_elements.h"
 #include "ui/document/channel_edits.h"
 
@@ -29,7 +30,8 @@ QByteArray partName(StepPart part)
 PropertyTree *listElement(PropertyTree &document, const StepList &list)
 {
     PropertyTree *connector = connectorElement(document, list.connector);
-    if (!connector || (list.connector == sourceMetaDataId && list.part == StepPart::ResponseTransformer))
+    if (!connector
+        || (list.connector == sourceMetaDataId && list.part == StepPart::ResponseTransformer))
         return nullptr;
     const QByteArray name = partName(list.part);
     if (!connector->child(name))
@@ -64,8 +66,11 @@ void setOperator(PropertyTree &rule, const QByteArray &name)
         known->text = name;
         return;
     }
-    const auto enabled = std::find_if(rule.children.begin(), rule.children.end(), [](const PropertyTree &child) { return child.name == "enabled"; });
-    rule.children.insert(enabled == rule.children.end() ? enabled : enabled + 1, {"operator", {}, name, {}});
+    const auto enabled = std::find_if(
+        rule.children.begin(), rule.children.end(),
+        [](const PropertyTree &child) { return child.name == "enabled"; });
+    rule.children.insert(enabled == rule.children.end() ? enabled : enabled + 1,
+                         {"operator", {}, name, {}});
 }
 
 // The first rule has no operator, the others must.
@@ -73,7 +78,8 @@ void normalizeOperator(PropertyTree &rule, bool isFirst)
 {
     const QByteArray name = rule.value("operator").trimmed();
     if (isFirst)
-        std::erase_if(rule.children, [](const PropertyTree &child) { return child.name == "operator"; });
+        std::erase_if(rule.children,
+                      [](const PropertyTree &child) { return child.name == "operator"; });
     else if (name != "AND" && name != "OR")
         setOperator(rule, "AND");
 }
@@ -141,7 +147,8 @@ bool insert(PropertyTree &list, const StepPath &to, std::vector<PropertyTree> st
     if (!around)
         return false;
     const auto row = std::clamp<qsizetype>(to.back(), 0, qsizetype(around->children.size()));
-    around->children.insert(around->children.begin() + row, std::make_move_iterator(steps.begin()), std::make_move_iterator(steps.end()));
+    around->children.insert(around->children.begin() + row, std::make_move_iterator(steps.begin()),
+                            std::make_move_iterator(steps.end()));
     return true;
 }
 
@@ -160,7 +167,9 @@ StepPath takeMark(PropertyTree &list)
     for (size_t row = 0; row < list.children.size(); ++row) {
         PropertyTree &step = list.children[row];
         StepPath path{int(row)};
-        if (std::erase_if(step.attributes, [](const auto &attribute) { return attribute.first == movedMark; }) > 0)
+        if (std::erase_if(step.attributes,
+                          [](const auto &attribute) { return attribute.first == movedMark; })
+            > 0)
             return path;
         if (PropertyTree *children = childList(step)) {
             const StepPath rest = takeMark(*children);
@@ -183,7 +192,7 @@ QString stepPathText(const StepPath &path)
 {
     QString text;
     for (const int row : path)
-        text += (text.isEmpty() ? QString() : QStringLiteral("-")) + QString::number(row);
+        text += (text.isEmpty() ? QString() : u"-"_s) + QString::number(row);
     return text;
 }
 
@@ -201,11 +210,13 @@ StepPath stepPath(const QString &text)
 
 const PropertyTree *stepHolder(const PropertyTree &document, const StepList &list)
 {
-    const PropertyTree *connector = connectorElement(const_cast<PropertyTree &>(document), list.connector);
+    const PropertyTree *connector = connectorElement(const_cast<PropertyTree &>(document),
+                                                     list.connector);
     return connector ? connector->child(partName(list.part)) : nullptr;
 }
 
-const PropertyTree *stepElement(const PropertyTree &document, const StepList &list, const StepPath &path)
+const PropertyTree *stepElement(const PropertyTree &document, const StepList &list,
+                                const StepPath &path)
 {
     return stepElement(const_cast<PropertyTree &>(document), list, path);
 }
@@ -213,11 +224,13 @@ const PropertyTree *stepElement(const PropertyTree &document, const StepList &li
 PropertyTree *stepElement(PropertyTree &document, const StepList &list, const StepPath &path)
 {
     const PropertyTree *holder = stepHolder(document, list);
-    PropertyTree *elements = holder ? const_cast<PropertyTree *>(holder->child("elements")) : nullptr;
+    PropertyTree *elements = holder ? const_cast<PropertyTree *>(holder->child("elements"))
+                                    : nullptr;
     return elements ? at(*elements, path) : nullptr;
 }
 
-std::vector<const PropertyTree *> enclosingIterators(const PropertyTree &document, const StepList &list, StepPath path)
+std::vector<const PropertyTree *> enclosingIterators(const PropertyTree &document,
+                                                     const StepList &list, StepPath path)
 {
     std::vector<const PropertyTree *> iterators;
     while (path.size() > 1) {
@@ -228,7 +241,8 @@ std::vector<const PropertyTree *> enclosingIterators(const PropertyTree &documen
     return iterators;
 }
 
-StepPath stepPathOf(const PropertyTree &document, const StepList &list, const QString &sequenceNumber)
+StepPath stepPathOf(const PropertyTree &document, const StepList &list,
+                    const QString &sequenceNumber)
 {
     const std::function<StepPath(StepPath)> find = [&](StepPath around) {
         StepPath path = around;
@@ -236,7 +250,8 @@ StepPath stepPathOf(const PropertyTree &document, const StepList &list, const QS
         for (const PropertyTree *step; (step = stepElement(document, list, path)); ++path.back()) {
             if (step->trimmed("sequenceNumber") == sequenceNumber)
                 return path;
-            if (const StepPath inner = stepChildren(*step) ? find(path) : StepPath(); !inner.empty())
+            if (const StepPath inner = stepChildren(*step) ? find(path) : StepPath();
+                !inner.empty())
                 return inner;
         }
         return StepPath();
@@ -250,7 +265,8 @@ const PropertyTree *stepChildren(const PropertyTree &step)
     return stepKind(step.name) == StepKind::Iterator ? step.find("properties/children") : nullptr;
 }
 
-void insertSteps(PropertyTree &document, const StepList &list, const StepPath &at, std::vector<PropertyTree> steps)
+void insertSteps(PropertyTree &document, const StepList &list, const StepPath &at,
+                 std::vector<PropertyTree> steps)
 {
     PropertyTree *elements = listElement(document, list);
     if (!elements)
@@ -274,14 +290,16 @@ void removeSteps(PropertyTree &document, const StepList &list, const std::vector
     number(*elements);
 }
 
-StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths, const StepPath &to)
+StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths,
+                   const StepPath &to)
 {
     PropertyTree *elements = listElement(document, list);
     if (!elements || to.empty())
         return {};
     const std::vector<StepPath> moved = outermost(paths);
     const StepPath around(to.begin(), to.end() - 1);
-    if (std::any_of(moved.begin(), moved.end(), [&](const StepPath &path) { return contains(path, around); }))
+    if (std::any_of(moved.begin(), moved.end(),
+                    [&](const StepPath &path) { return contains(path, around); }))
         return {};
     PropertyTree sorted = *elements;
     sort(sorted);
@@ -289,7 +307,13 @@ StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vect
     std::vector<PropertyTree> taken;
     for (const StepPath &path : moved) {
         if (PropertyTree *step = at(sorted, path))
-            taken.push_back(std::exchange(*step, PropertyTree{{}, {}, {}, {PropertyTree{"sequenceNumber", {}, step->value("sequenceNumber"), {}}}}));
+            taken.push_back(std::exchange(
+                *step,
+                PropertyTree{
+                    {},
+                    {},
+                    {},
+                    {PropertyTree{"sequenceNumber", {}, step->value("sequenceNumber"), {}}}}));
     }
     if (taken.empty())
         return {};
@@ -303,7 +327,8 @@ StepPath moveSteps(PropertyTree &document, const StepList &list, const std::vect
     return first;
 }
 
-StepPath adjacentStepPath(const PropertyTree &document, const StepList &list, const StepPath &path, int direction)
+StepPath adjacentStepPath(const PropertyTree &document, const StepList &list, const StepPath &path,
+                          int direction)
 {
     if (path.empty() || !stepElement(document, list, path))
         return {};
@@ -326,7 +351,8 @@ StepPath adjacentStepPath(const PropertyTree &document, const StepList &list, co
     return around; // out of the Iterator
 }
 
-StepPath duplicateSteps(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths)
+StepPath duplicateSteps(PropertyTree &document, const StepList &list,
+                        const std::vector<StepPath> &paths)
 {
     PropertyTree *elements = listElement(document, list);
     const std::vector<StepPath> originals = outermost(paths);
@@ -346,13 +372,15 @@ StepPath duplicateSteps(PropertyTree &document, const StepList &list, const std:
     return behind;
 }
 
-void setStepEnabled(PropertyTree &document, const StepList &list, const StepPath &path, bool enabled)
+void setStepEnabled(PropertyTree &document, const StepList &list, const StepPath &path,
+                    bool enabled)
 {
     if (PropertyTree *step = stepElement(document, list, path))
         step->set("enabled", enabled ? "true" : "false");
 }
 
-void renameStep(PropertyTree &document, const StepList &list, const StepPath &path, const QString &name)
+void renameStep(PropertyTree &document, const StepList &list, const StepPath &path,
+                const QString &name)
 {
     if (PropertyTree *step = stepElement(document, list, path))
         step->set("name", name.toUtf8());
@@ -381,7 +409,8 @@ void setStepKind(PropertyTree &document, const StepList &list, const StepPath &p
     *step = std::move(changed);
 }
 
-QByteArray copySteps(const PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths)
+QByteArray copySteps(const PropertyTree &document, const StepList &list,
+                     const std::vector<StepPath> &paths)
 {
     PropertyTree copies{"list", {}, {}, {}};
     for (const StepPath &path : outermost(paths)) {
@@ -401,29 +430,40 @@ Result<std::vector<PropertyTree>> stepsIn(const PropertyTree &element, StepPart 
         list = PropertyTree{"list", {}, {}, {element}};
     sort(list);
     const auto all = list.children.size();
-    std::erase_if(list.children, [](const PropertyTree &step) { return !step.name.endsWith("Step") && !step.name.endsWith("Rule"); });
+    std::erase_if(list.children, [](const PropertyTree &step) {
+        return !step.name.endsWith("Step") && !step.name.endsWith("Rule");
+    });
     if (list.children.empty())
-        return Error{ErrorCode::Invalid, all == 0 ? StepEditsTr::tr("The content is empty.") : StepEditsTr::tr("No steps or rules were found.")};
-    std::erase_if(list.children, [&](const PropertyTree &step) { return isRule(step.name) != (part == StepPart::Filter); });
+        return Error{ErrorCode::Invalid,
+                     all == 0 ? StepEditsTr::tr("The content is empty.")
+                              : StepEditsTr::tr("No steps or rules were found.")};
+    std::erase_if(list.children, [&](const PropertyTree &step) {
+        return isRule(step.name) != (part == StepPart::Filter);
+    });
     if (list.children.empty())
-        return Error{ErrorCode::Invalid, part == StepPart::Filter ? StepEditsTr::tr("Transformer steps can't be added to a filter.")
-                                                                  : StepEditsTr::tr("Filter rules can't be added to a transformer.")};
+        return Error{ErrorCode::Invalid,
+                     part == StepPart::Filter
+                         ? StepEditsTr::tr("Transformer steps can't be added to a filter.")
+                         : StepEditsTr::tr("Filter rules can't be added to a transformer.")};
     return std::move(list.children);
 }
 
-void setMessageTemplate(PropertyTree &document, const StepList &list, TemplateSide side, const QByteArray &content)
+void setMessageTemplate(PropertyTree &document, const StepList &list, TemplateSide side,
+                        const QByteArray &content)
 {
     StepList holder = list;
     if (holder.part == StepPart::Filter)
         holder.part = StepPart::Transformer;
     if (!listElement(document, holder))
         return;
-    PropertyTree *transformer = connectorElement(document, holder.connector)->child(partName(holder.part));
+    PropertyTree *transformer =
+        connectorElement(document, holder.connector)->child(partName(holder.part));
     const QByteArray name = side == TemplateSide::Inbound ? "inboundTemplate" : "outboundTemplate";
     PropertyTree *element = transformer->child(name);
     if (!element) {
-        const auto elements = std::find_if(transformer->children.begin(), transformer->children.end(),
-                                           [](const PropertyTree &child) { return child.name == "elements"; });
+        const auto elements = std::find_if(
+            transformer->children.begin(), transformer->children.end(),
+            [](const PropertyTree &child) { return child.name == "elements"; });
         element = &*transformer->children.insert(elements + 1, {name, {}, {}, {}});
     }
     element->attributes = {{"encoding", "base64"}};

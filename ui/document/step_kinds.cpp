@@ -12,7 +12,6 @@ namespace millrace::ui {
 
 namespace {
 
-
 using Defaults = std::vector<std::pair<QByteArray, QByteArray>>;
 
 struct Kind
@@ -29,30 +28,77 @@ struct Kind
 const std::vector<Kind> &kinds()
 {
     static const std::vector<Kind> table{
-        {StepKind::RuleBuilder, "", "com.mirth.connect.plugins.rulebuilder.RuleBuilderRule", QT_TRANSLATE_NOOP("StepKind", "Rule Builder"), "rule",
+        {StepKind::RuleBuilder,
+         "",
+         "com.mirth.connect.plugins.rulebuilder.RuleBuilderRule",
+         QT_TRANSLATE_NOOP("StepKind", "Rule Builder"),
+         "rule",
          {{"field", ""}, {"condition", "EXISTS"}, {"values", ""}}},
-        {StepKind::Mapper, "com.mirth.connect.plugins.mapper.MapperStep", "", QT_TRANSLATE_NOOP("StepKind", "Mapper"), "mapper",
-         {{"variable", ""}, {"mapping", ""}, {"defaultValue", ""}, {"replacements", ""}, {"scope", "CHANNEL"}}},
-        {StepKind::MessageBuilder, "com.mirth.connect.plugins.messagebuilder.MessageBuilderStep", "", QT_TRANSLATE_NOOP("StepKind", "Message Builder"),
-         "lines", {{"messageSegment", ""}, {"mapping", ""}, {"defaultValue", ""}, {"replacements", ""}}},
-        {StepKind::JavaScript, "com.mirth.connect.plugins.javascriptstep.JavaScriptStep", "com.mirth.connect.plugins.javascriptrule.JavaScriptRule",
-         QT_TRANSLATE_NOOP("StepKind", "JavaScript"), "code", {{"script", ""}}},
-        {StepKind::Xslt, "com.mirth.connect.plugins.xsltstep.XsltStep", "", QT_TRANSLATE_NOOP("StepKind", "XSLT"), "braces",
-         {{"sourceXml", ""}, {"resultVariable", ""}, {"template", ""}, {"useCustomFactory", "false"}, {"customFactory", ""}}},
-        {StepKind::ExternalScript, "com.mirth.connect.plugins.scriptfilestep.ExternalScriptStep", "com.mirth.connect.plugins.scriptfilerule.ExternalScriptRule",
-         QT_TRANSLATE_NOOP("StepKind", "External Script"), "external", {{"scriptPath", ""}}},
-        {StepKind::DestinationSetFilter, "com.mirth.connect.plugins.destinationsetfilter.DestinationSetFilterStep", "",
-         QT_TRANSLATE_NOOP("StepKind", "Destination Set Filter"), "filter",
-         {{"behavior", "REMOVE"}, {"metaDataIds", ""}, {"field", ""}, {"condition", "EXISTS"}, {"values", ""}}},
-        {StepKind::Iterator, "com.mirth.connect.model.IteratorStep", "com.mirth.connect.model.IteratorRule", QT_TRANSLATE_NOOP("StepKind", "Iterator"), "iterator",
-         {{"properties/target", ""}, {"properties/indexVariable", "i"}, {"properties/prefixSubstitutions", ""}, {"properties/children", ""}}},
+        {StepKind::Mapper,
+         "com.mirth.connect.plugins.mapper.MapperStep",
+         "",
+         QT_TRANSLATE_NOOP("StepKind", "Mapper"),
+         "mapper",
+         {{"variable", ""},
+          {"mapping", ""},
+          {"defaultValue", ""},
+          {"replacements", ""},
+          {"scope", "CHANNEL"}}},
+        {StepKind::MessageBuilder,
+         "com.mirth.connect.plugins.messagebuilder.MessageBuilderStep",
+         "",
+         QT_TRANSLATE_NOOP("StepKind", "Message Builder"),
+         "lines",
+         {{"messageSegment", ""}, {"mapping", ""}, {"defaultValue", ""}, {"replacements", ""}}},
+        {StepKind::JavaScript,
+         "com.mirth.connect.plugins.javascriptstep.JavaScriptStep",
+         "com.mirth.connect.plugins.javascriptrule.JavaScriptRule",
+         QT_TRANSLATE_NOOP("StepKind", "JavaScript"),
+         "code",
+         {{"script", ""}}},
+        {StepKind::Xslt,
+         "com.mirth.connect.plugins.xsltstep.XsltStep",
+         "",
+         QT_TRANSLATE_NOOP("StepKind", "XSLT"),
+         "braces",
+         {{"sourceXml", ""},
+          {"resultVariable", ""},
+          {"template", ""},
+          {"useCustomFactory", "false"},
+          {"customFactory", ""}}},
+        {StepKind::ExternalScript,
+         "com.mirth.connect.plugins.scriptfilestep.ExternalScriptStep",
+         "com.mirth.connect.plugins.scriptfilerule.ExternalScriptRule",
+         QT_TRANSLATE_NOOP("StepKind", "External Script"),
+         "external",
+         {{"scriptPath", ""}}},
+        {StepKind::DestinationSetFilter,
+         "com.mirth.connect.plugins.destinationsetfilter.DestinationSetFilterStep",
+         "",
+         QT_TRANSLATE_NOOP("StepKind", "Destination Set Filter"),
+         "filter",
+         {{"behavior", "REMOVE"},
+          {"metaDataIds", ""},
+          {"field", ""},
+          {"condition", "EXISTS"},
+          {"values", ""}}},
+        {StepKind::Iterator,
+         "com.mirth.connect.model.IteratorStep",
+         "com.mirth.connect.model.IteratorRule",
+         QT_TRANSLATE_NOOP("StepKind", "Iterator"),
+         "iterator",
+         {{"properties/target", ""},
+          {"properties/indexVariable", "i"},
+          {"properties/prefixSubstitutions", ""},
+          {"properties/children", ""}}},
     };
     return table;
 }
 
 const Kind *find(StepKind kind)
 {
-    const auto found = std::find_if(kinds().begin(), kinds().end(), [&](const Kind &row) { return row.kind == kind; });
+    const auto found = std::find_if(kinds().begin(), kinds().end(),
+                                    [&](const Kind &row) { return row.kind == kind; });
     return found == kinds().end() ? nullptr : &*found;
 }
 
@@ -63,7 +109,8 @@ std::vector<StepKind> stepKinds(StepPart part, MetaDataId connector)
     std::vector<StepKind> result;
     for (const Kind &row : kinds()) {
         const bool exists = !(part == StepPart::Filter ? row.ruleClass : row.stepClass).isEmpty();
-        const bool fits = row.kind != StepKind::DestinationSetFilter || connector == sourceMetaDataId;
+        const bool fits = row.kind != StepKind::DestinationSetFilter
+            || connector == sourceMetaDataId;
         if (exists && fits)
             result.push_back(row.kind);
     }
@@ -107,7 +154,8 @@ PropertyTree newStep(StepKind kind, StepPart part)
 QString stepKindName(StepKind kind)
 {
     const Kind *row = find(kind);
-    return row ? QCoreApplication::translate("StepKind", row->name) : QCoreApplication::translate("StepKind", "Unknown type");
+    return row ? QCoreApplication::translate("StepKind", row->name)
+               : QCoreApplication::translate("StepKind", "Unknown type");
 }
 
 QString stepKindIcon(StepKind kind)

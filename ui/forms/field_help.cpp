@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/field_help.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 
@@ -44,23 +45,23 @@ protected:
         painter.fillRect(rect(), tokens[Token::Window]);
         painter.fillRect(QRect(0, 0, 1, height()), tokens[Token::Line]);
         const int side = scaled(16, this);
-        paintIcon(&painter, QRect(side, side, side, side), QStringLiteral("info"), tokens[Token::Text2]);
+        paintIcon(&painter, QRect(side, side, side, side), u"info"_s, tokens[Token::Text2]);
     }
 };
 
 // Long names break anywhere rather than be cut.
 QString breakable(QString text)
 {
-    return text.replace(QLatin1Char('/'), QStringLiteral("/\u200b"));
+    return text.replace(QLatin1Char('/'), u"/\u200b"_s);
 }
 
 } // namespace
 
 FieldHelp::FieldHelp(QWidget *parent)
-    : QScrollArea(parent), m_title(new QLabel(this)), m_text(new QLabel(this)), m_variablesTitle(new QLabel(tr("Variables"), this)),
-      m_variables(new VariableList(this))
+    : QScrollArea(parent), m_title(new QLabel(this)), m_text(new QLabel(this)),
+      m_variablesTitle(new QLabel(tr("Variables"), this)), m_variables(new VariableList(this))
 {
-    setObjectName(QStringLiteral("fieldHelp"));
+    setObjectName(u"fieldHelp"_s);
     setFixedWidth(scaled(columnWidth, this));
     setFrameShape(QFrame::NoFrame);
     setWidgetResizable(true);
@@ -106,10 +107,12 @@ FieldHelp::FieldHelp(QWidget *parent)
 
     m_variablesTitle->setFont(semibold(font()));
     layout->addWidget(m_variablesTitle);
-    m_variables->setObjectName(QStringLiteral("templateVariables"));
+    m_variables->setObjectName(u"templateVariables"_s);
     m_variables->setAccessibleName(tr("Variables for templates"));
-    m_variables->setToolTip(tr("Drag a variable into a field, or double-click to insert it at the cursor"));
-    m_variables->setFocusPolicy(Qt::TabFocus); // a click leaves the field its selection, which the variable replaces
+    m_variables->setToolTip(
+        tr("Drag a variable into a field, or double-click to insert it at the cursor"));
+    m_variables->setFocusPolicy(
+        Qt::TabFocus); // a click leaves the field its selection, which the variable replaces
     m_variables->setFrameShape(QFrame::NoFrame);
     m_variables->setFont(code);
     m_variables->setDragEnabled(true);
@@ -120,7 +123,8 @@ FieldHelp::FieldHelp(QWidget *parent)
     m_variables->viewport()->setAutoFillBackground(false);
     m_variables->setMinimumHeight(scaled(leastList, this));
     layout->addWidget(m_variables, 1);
-    connect(m_variables, &QListWidget::itemActivated, this, [this](QListWidgetItem *item) { Q_EMIT variableChosen(item->text()); });
+    connect(m_variables, &QListWidget::itemActivated, this,
+            [this](QListWidgetItem *item) { Q_EMIT variableChosen(item->text()); });
 }
 
 void FieldHelp::setField(const PropertySpec &spec)
@@ -156,7 +160,9 @@ void FieldHelp::setVariables(const std::vector<TemplateVariable> &variables)
 
 QString FieldHelp::text() const
 {
-    return QStringList{m_title->text(), m_text->text(), m_facts[0]->text(), m_facts[1]->text(), m_facts[2]->text()}.join(QLatin1Char('\n'));
+    return QStringList{m_title->text(), m_text->text(), m_facts[0]->text(), m_facts[1]->text(),
+                       m_facts[2]->text()}
+        .join(QLatin1Char('\n'));
 }
 
 } // namespace millrace::ui

@@ -16,7 +16,8 @@ struct FormGroupsTr
 
 FormGroup emptyGroupOf(const PropertySpec &spec)
 {
-    const QByteArray head = spec.key.contains('/') ? spec.key.left(spec.key.indexOf('/')) : QByteArray();
+    const QByteArray head = spec.key.contains('/') ? spec.key.left(spec.key.indexOf('/'))
+                                                   : QByteArray();
     if (head == "destinationConnectorProperties")
         return {FormGroupsTr::tr("Queue and response"), FormColumn::Right, {}};
     if (head == "sourceConnectorProperties")
@@ -33,8 +34,9 @@ FormGroup emptyGroupOf(const PropertySpec &spec)
         return {FormGroupsTr::tr("Response generation"), FormColumn::Right, {}};
     if (head == "responseValidationProperties")
         return {FormGroupsTr::tr("Response validation"), FormColumn::Right, {}};
-    const bool isContent = spec.kind == PropertyKind::MultiLine || spec.kind == PropertyKind::Script || spec.kind == PropertyKind::Encoding
-        || spec.key == "dataTypeBinary" || spec.key == "binary" || spec.key == "contentType" || spec.key == "multipart";
+    const bool isContent = spec.kind == PropertyKind::MultiLine || spec.kind == PropertyKind::Script
+        || spec.kind == PropertyKind::Encoding || spec.key == "dataTypeBinary"
+        || spec.key == "binary" || spec.key == "contentType" || spec.key == "multipart";
     if (isContent)
         return {FormGroupsTr::tr("Content"), FormColumn::Right, {}};
     return {FormGroupsTr::tr("Connection"), FormColumn::Left, {}};
@@ -47,16 +49,21 @@ std::vector<FormGroup> formGroups(const std::vector<PropertySpec> &specs)
     std::vector<FormGroup> groups;
     for (const PropertySpec &spec : specs) {
         FormGroup group = emptyGroupOf(spec);
-        auto found = std::find_if(groups.begin(), groups.end(), [&](const FormGroup &other) { return other.title == group.title; });
+        auto found = std::find_if(groups.begin(), groups.end(), [&](const FormGroup &other) {
+            return other.title == group.title;
+        });
         if (found == groups.end()) {
             groups.push_back(std::move(group));
             found = groups.end() - 1;
         }
         found->specs.push_back(spec);
     }
-    const bool isLeftEmpty = std::none_of(groups.begin(), groups.end(), [](const FormGroup &group) { return group.column == FormColumn::Left; });
+    const bool isLeftEmpty = std::none_of(groups.begin(), groups.end(), [](const FormGroup &group) {
+        return group.column == FormColumn::Left;
+    });
     if (isLeftEmpty && !groups.empty())
-        groups.back().column = FormColumn::Left; // the connector's own settings come behind the shared ones
+        groups.back().column =
+            FormColumn::Left; // the connector's own settings come behind the shared ones
     return groups;
 }
 

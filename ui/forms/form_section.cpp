@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/form_section.h"
 
+#include "engine/base/literals.h"
 #include "ui/forms/property_check.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
-#include "ui/widgets/error_line.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/error_line.h"
 
 #include <QGridLayout>
 #include <QKeyEvent>
@@ -23,9 +24,9 @@ constexpr double labelGap = 16;
 constexpr double mostLabel = 176;
 } // namespace
 
-
 FormRow::FormRow(PropertyField *field, QWidget *parent)
-    : QWidget(parent), m_field(field), m_label(new ColorLabel(Token::Text2, this)), m_error(new ErrorLine(this))
+    : QWidget(parent), m_field(field), m_label(new ColorLabel(Token::Text2, this)),
+      m_error(new ErrorLine(this))
 {
     m_label->setText(field->hasOwnLabel() ? QString() : specText(field->spec().label));
     m_label->setWordWrap(true);
@@ -34,7 +35,7 @@ FormRow::FormRow(PropertyField *field, QWidget *parent)
     m_label->setBuddy(field);
     field->setMinimumHeight(scaled(controlHeight, this));
     field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
-    m_error->setObjectName(QStringLiteral("problem.") + QString::fromUtf8(field->spec().key));
+    m_error->setObjectName(u"problem."_s + QString::fromUtf8(field->spec().key));
     m_error->hide();
     auto *layout = new QGridLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -50,7 +51,8 @@ int FormRow::labelHint() const
 {
     if (m_field->hasOwnLabel())
         return 0;
-    return std::min(m_label->fontMetrics().horizontalAdvance(m_label->text()) + 2, scaled(mostLabel, this));
+    return std::min(m_label->fontMetrics().horizontalAdvance(m_label->text()) + 2,
+                    scaled(mostLabel, this));
 }
 
 void FormRow::setLabelWidth(int width)
@@ -68,7 +70,6 @@ void FormRow::setProblem(const QString &sentence)
     m_error->setVisible(!sentence.isEmpty());
     m_field->setProblem(sentence);
 }
-
 
 MoreLine::MoreLine(QWidget *parent) : QAbstractButton(parent)
 {
@@ -107,7 +108,7 @@ void MoreLine::paintEvent(QPaintEvent *)
     const int textWidth = fontMetrics().horizontalAdvance(text());
     const int left = std::max(0, m_labelWidth - textWidth - side - scaled(6, this));
     paintIcon(&painter, QRect(left, (height() - side) / 2, side, side),
-              isChecked() ? QStringLiteral("chevron-down") : QStringLiteral("chevron-right"), tokens[Token::Text2]);
+              isChecked() ? u"chevron-down"_s : u"chevron-right"_s, tokens[Token::Text2]);
     painter.setPen(tokens[Token::Text]);
     QFont lead = font();
     lead.setUnderline(underMouse());
@@ -119,10 +120,13 @@ void MoreLine::paintEvent(QPaintEvent *)
         painter.setPen(tokens[Token::Text2]);
         const int start = std::max(m_labelWidth, textRect.right()) + scaled(labelGap, this);
         const QRect rest(start, 0, width() - start, height());
-        painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, fontMetrics().elidedText(m_summary, Qt::ElideRight, rest.width()));
+        painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter,
+                         fontMetrics().elidedText(m_summary, Qt::ElideRight, rest.width()));
     }
     if (hasFocus())
-        paintFocusRing(&painter, QRect(left - scaled(2, this), scaled(2, this), textRect.right() - left + scaled(6, this), height() - scaled(4, this)),
+        paintFocusRing(&painter,
+                       QRect(left - scaled(2, this), scaled(2, this),
+                             textRect.right() - left + scaled(6, this), height() - scaled(4, this)),
                        tokens[Token::Accent], 3);
 }
 
@@ -134,7 +138,6 @@ void MoreLine::keyPressEvent(QKeyEvent *event)
         QAbstractButton::keyPressEvent(event);
 }
 
-
 FormSection::FormSection(const QString &title, FormColumn column, QWidget *parent)
     : QWidget(parent), m_column(column), m_layout(new QVBoxLayout(this)), m_more(new MoreLine(this))
 {
@@ -145,14 +148,15 @@ FormSection::FormSection(const QString &title, FormColumn column, QWidget *paren
     heading->setVisible(!title.isEmpty());
     m_layout->addWidget(heading);
     m_layout->addWidget(m_more);
-    m_more->setObjectName(QStringLiteral("more.") + title);
+    m_more->setObjectName(u"more."_s + title);
     connect(m_more, &QAbstractButton::toggled, this, &FormSection::showRows);
 }
 
 void FormSection::addRow(FormRow *row)
 {
     // Common rows precede the More line and rare ones follow it.
-    const auto firstRare = std::find_if(m_rows.begin(), m_rows.end(), [this](const FormRow *other) { return isRare(*other); });
+    const auto firstRare = std::find_if(m_rows.begin(), m_rows.end(),
+                                        [this](const FormRow *other) { return isRare(*other); });
     if (isRare(*row)) {
         m_layout->addWidget(row);
         m_rows.push_back(row);
@@ -184,7 +188,8 @@ QWidgetList FormSection::focusOrder() const
                 order += widget;
         }
     };
-    const auto firstRare = std::find_if(m_rows.begin(), m_rows.end(), [this](const FormRow *row) { return isRare(*row); });
+    const auto firstRare = std::find_if(m_rows.begin(), m_rows.end(),
+                                        [this](const FormRow *row) { return isRare(*row); });
     std::for_each(m_rows.begin(), firstRare, [&add](const FormRow *row) { add(*row); });
     order += m_more;
     std::for_each(firstRare, m_rows.end(), [&add](const FormRow *row) { add(*row); });
@@ -198,7 +203,7 @@ void FormSection::refresh(const PropertyTree &properties)
         if (isRare(*row) && row->isWanted())
             brief += briefText(row->spec(), properties);
     }
-    m_more->setSummary(brief.join(QStringLiteral(" · ")));
+    m_more->setSummary(brief.join(u" · "_s));
     m_more->setVisible(!brief.isEmpty());
     showRows();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/list_fields.h"
 
+#include "engine/base/literals.h"
 #include "ui/forms/property_check.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/link_button.h"
@@ -49,14 +50,16 @@ void setNameValues(PropertyTree &list, const Rows &rows)
 {
     list.children.clear();
     for (const QStringList &row : rows) {
-        const auto sameName = std::find_if(list.children.begin(), list.children.end(),
-                                           [&](const PropertyTree &entry) { return entry.value("string") == row[0].toUtf8(); });
+        const auto sameName = std::find_if(
+            list.children.begin(), list.children.end(),
+            [&](const PropertyTree &entry) { return entry.value("string") == row[0].toUtf8(); });
         if (sameName != list.children.end()) {
             sameName->child("list")->children.push_back(textElement("string", row[1]));
             continue;
         }
         PropertyTree values{"list", {}, {}, {textElement("string", row[1])}};
-        list.children.push_back({"entry", {}, {}, {textElement("string", row[0]), std::move(values)}});
+        list.children.push_back(
+            {"entry", {}, {}, {textElement("string", row[0]), std::move(values)}});
     }
 }
 
@@ -118,7 +121,8 @@ void writeRows(PropertyKind kind, PropertyTree &list, const Rows &rows)
 } // namespace
 
 RowsField::RowsField(PropertySpec fieldSpec, QWidget *parent)
-    : PropertyField(std::move(fieldSpec), parent), m_table(new QTableWidget(this)), m_remove(new LinkButton(tr("Remove"), this))
+    : PropertyField(std::move(fieldSpec), parent), m_table(new QTableWidget(this)),
+      m_remove(new LinkButton(tr("Remove"), this))
 {
     const PropertyKind kind = spec().kind;
     QStringList headers;
@@ -137,15 +141,16 @@ RowsField::RowsField(PropertySpec fieldSpec, QWidget *parent)
     m_table->verticalHeader()->setDefaultSectionSize(scaled(24, this));
     m_table->setShowGrid(false);
     m_table->setTabKeyNavigation(false);
-    m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed | QAbstractItemView::AnyKeyPressed
+    m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed
+                             | QAbstractItemView::AnyKeyPressed
                              | QAbstractItemView::SelectedClicked);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     adopt(m_table);
 
     auto *add = new LinkButton(tr("Add"), this);
-    adopt(add, QStringLiteral("add"), tr("Add to %1").arg(specText(spec().label)));
-    adopt(m_remove, QStringLiteral("remove"), tr("Remove from %1").arg(specText(spec().label)));
+    adopt(add, u"add"_s, tr("Add to %1").arg(specText(spec().label)));
+    adopt(m_remove, u"remove"_s, tr("Remove from %1").arg(specText(spec().label)));
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(add);
     buttons->addWidget(m_remove);
@@ -198,7 +203,8 @@ RowsField::Rows RowsField::rows() const
             const QTableWidgetItem *item = m_table->item(row, column);
             texts += item ? item->text() : QString();
         }
-        if (std::any_of(texts.begin(), texts.end(), [](const QString &text) { return !text.isEmpty(); }))
+        if (std::any_of(texts.begin(), texts.end(),
+                        [](const QString &text) { return !text.isEmpty(); }))
             rows.push_back(texts);
     }
     return rows;
@@ -239,7 +245,8 @@ bool RowsField::insertVariable(const QString &text)
 
 bool RowsField::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == m_table && event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Delete) {
+    if (watched == m_table && event->type() == QEvent::KeyPress
+        && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Delete) {
         removeRow();
         return true;
     }
@@ -249,8 +256,11 @@ bool RowsField::eventFilter(QObject *watched, QEvent *event)
 void RowsField::fitHeight()
 {
     const int rows = std::clamp(m_table->rowCount(), fewestRows, mostRows);
-    const int header = m_table->horizontalHeader()->isVisibleTo(m_table) ? m_table->horizontalHeader()->sizeHint().height() : 0;
-    m_table->setFixedHeight(header + rows * m_table->verticalHeader()->defaultSectionSize() + 2 * m_table->frameWidth());
+    const int header = m_table->horizontalHeader()->isVisibleTo(m_table)
+        ? m_table->horizontalHeader()->sizeHint().height()
+        : 0;
+    m_table->setFixedHeight(header + rows * m_table->verticalHeader()->defaultSectionSize()
+                            + 2 * m_table->frameWidth());
     m_remove->setVisible(m_table->rowCount() > 0);
 }
 

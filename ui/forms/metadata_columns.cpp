@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/metadata_columns.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
@@ -21,8 +22,9 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr MetaDataColumnType columnTypes[] = {MetaDataColumnType::String, MetaDataColumnType::Number, MetaDataColumnType::Boolean,
-                                              MetaDataColumnType::Timestamp};
+constexpr MetaDataColumnType columnTypes[] = {
+    MetaDataColumnType::String, MetaDataColumnType::Number, MetaDataColumnType::Boolean,
+    MetaDataColumnType::Timestamp};
 
 QString typeTitle(MetaDataColumnType type)
 {
@@ -46,10 +48,11 @@ class TypeDelegate : public QStyledItemDelegate
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
-    QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &, const QModelIndex &) const override
+    QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &,
+                          const QModelIndex &) const override
     {
         auto *box = new QComboBox(parent);
-        box->setObjectName(QStringLiteral("metaDataColumnType"));
+        box->setObjectName(u"metaDataColumnType"_s);
         box->setAccessibleName(MetaDataColumnsTable::tr("Type"));
         for (const MetaDataColumnType type : columnTypes)
             box->addItem(typeTitle(type), int(type));
@@ -60,10 +63,12 @@ public:
         auto *box = static_cast<QComboBox *>(editor);
         box->setCurrentIndex(box->findData(index.data(Qt::UserRole)));
     }
-    void setModelData(QWidget *editor, QAbstractItemModel *model, const QModelIndex &index) const override
+    void setModelData(QWidget *editor, QAbstractItemModel *model,
+                      const QModelIndex &index) const override
     {
         const auto *box = static_cast<QComboBox *>(editor);
-        model->setItemData(index, {{Qt::UserRole, box->currentData()}, {Qt::DisplayRole, box->currentText()}});
+        model->setItemData(
+            index, {{Qt::UserRole, box->currentData()}, {Qt::DisplayRole, box->currentText()}});
     }
 };
 
@@ -71,31 +76,35 @@ public:
 
 QString metaDataColumnProblem(const std::vector<MetaDataColumn> &columns)
 {
-    static const QRegularExpression identifier(QStringLiteral("^[A-Za-z][A-Za-z0-9_]*$"));
+    static const QRegularExpression identifier(u"^[A-Za-z][A-Za-z0-9_]*$"_s);
     std::set<QString> names;
     for (const MetaDataColumn &column : columns) {
         const QString name = column.name.toUpper();
         if (name.isEmpty())
             return MetaDataColumnsTable::tr("A column has no name. Use letters, digits and _.");
         if (!identifier.match(name).hasMatch())
-            return MetaDataColumnsTable::tr("%1 is not a valid column name. Use letters, digits and _, beginning with a letter.").arg(name);
+            return MetaDataColumnsTable::tr("%1 is not a valid column name. Use letters, digits "
+                                            "and _, beginning with a letter.")
+                .arg(name);
         if (name == QLatin1String("MESSAGE_ID") || name == QLatin1String("METADATA_ID"))
-            return MetaDataColumnsTable::tr("%1 is a reserved column name. Use another name.").arg(name);
+            return MetaDataColumnsTable::tr("%1 is a reserved column name. Use another name.")
+                .arg(name);
         if (!names.insert(name).second)
-            return MetaDataColumnsTable::tr("%1 is used twice. Column names must be unique.").arg(name);
+            return MetaDataColumnsTable::tr("%1 is used twice. Column names must be unique.")
+                .arg(name);
     }
     return {};
 }
 
 MetaDataColumnsTable::MetaDataColumnsTable(const QString &titleText, QWidget *parent)
-    : QWidget(parent), m_table(new QTableWidget(0, 3, this)), m_remove(new LinkButton(tr("Remove"), this)),
-      m_problem(new ErrorLine(this))
+    : QWidget(parent), m_table(new QTableWidget(0, 3, this)),
+      m_remove(new LinkButton(tr("Remove"), this)), m_problem(new ErrorLine(this))
 {
     auto *title = new QLabel(titleText, this);
     title->setFont(semibold(font()));
     auto *addLink = new LinkButton(tr("Add column"), this);
-    addLink->setObjectName(QStringLiteral("addMetaDataColumn"));
-    m_remove->setObjectName(QStringLiteral("removeMetaDataColumn"));
+    addLink->setObjectName(u"addMetaDataColumn"_s);
+    m_remove->setObjectName(u"removeMetaDataColumn"_s);
     m_remove->setAccessibleName(tr("Remove column"));
     auto *heading = new QHBoxLayout;
     heading->addWidget(title);
@@ -103,7 +112,7 @@ MetaDataColumnsTable::MetaDataColumnsTable(const QString &titleText, QWidget *pa
     heading->addWidget(m_remove);
     heading->addWidget(addLink);
 
-    m_table->setObjectName(QStringLiteral("metaDataColumns"));
+    m_table->setObjectName(u"metaDataColumns"_s);
     m_table->setAccessibleName(titleText);
     m_table->setHorizontalHeaderLabels({tr("Column"), tr("Type"), tr("Variable mapping")});
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
@@ -116,10 +125,11 @@ MetaDataColumnsTable::MetaDataColumnsTable(const QString &titleText, QWidget *pa
     m_table->setShowGrid(false);
     m_table->setTabKeyNavigation(false);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed | QAbstractItemView::AnyKeyPressed
+    m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed
+                             | QAbstractItemView::AnyKeyPressed
                              | QAbstractItemView::SelectedClicked);
     m_table->installEventFilter(this);
-    m_problem->setObjectName(QStringLiteral("metaDataColumnsProblem"));
+    m_problem->setObjectName(u"metaDataColumnsProblem"_s);
     m_problem->hide();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -138,10 +148,14 @@ MetaDataColumnsTable::MetaDataColumnsTable(const QString &titleText, QWidget *pa
 
 std::vector<MetaDataColumn> MetaDataColumnsTable::columns() const
 {
-    const auto text = [this](int row, int column) { return m_table->item(row, column) ? m_table->item(row, column)->text().trimmed() : QString(); };
+    const auto text = [this](int row, int column) {
+        return m_table->item(row, column) ? m_table->item(row, column)->text().trimmed()
+                                          : QString();
+    };
     std::vector<MetaDataColumn> columns;
     for (int row = 0; row < m_table->rowCount(); ++row) {
-        const MetaDataColumn column{text(row, 0).toUpper(), typeAt(m_table->item(row, 1)), text(row, 2)};
+        const MetaDataColumn column{text(row, 0).toUpper(), typeAt(m_table->item(row, 1)),
+                                    text(row, 2)};
         if (!column.name.isEmpty() || !column.mappingName.isEmpty())
             columns.push_back(column);
     }
@@ -211,7 +225,8 @@ void MetaDataColumnsTable::remove()
 
 bool MetaDataColumnsTable::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == m_table && event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Delete) {
+    if (watched == m_table && event->type() == QEvent::KeyPress
+        && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Delete) {
         remove();
         return true;
     }
@@ -221,7 +236,8 @@ bool MetaDataColumnsTable::eventFilter(QObject *watched, QEvent *event)
 void MetaDataColumnsTable::fitHeight()
 {
     const int rows = std::clamp(m_table->rowCount(), 1, 8);
-    m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + rows * m_table->verticalHeader()->defaultSectionSize()
+    m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height()
+                            + rows * m_table->verticalHeader()->defaultSectionSize()
                             + 2 * m_table->frameWidth());
     m_table->setVisible(m_table->rowCount() > 0);
     m_remove->setVisible(m_table->rowCount() > 0);

@@ -2,6 +2,7 @@
 #include "ui/forms/property_check.h"
 
 #include "engine/base/cron_schedule.h"
+#include "engine/base/literals.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -15,7 +16,8 @@ namespace {
 constexpr int mostPorts = 65535;
 
 // Marks a validator message of the engine for translation.
-[[maybe_unused]] constexpr const char *sentences[] = {QT_TRANSLATE_NOOP("PropertySpec", "A value is required.")};
+[[maybe_unused]] constexpr const char *sentences[] = {
+    QT_TRANSLATE_NOOP("PropertySpec", "A value is required.")};
 
 struct PropertyCheckTr
 {
@@ -24,7 +26,8 @@ struct PropertyCheckTr
 
 const PropertySpec *findSpec(const std::vector<PropertySpec> &specs, const QByteArray &key)
 {
-    const auto found = std::find_if(specs.begin(), specs.end(), [&](const PropertySpec &spec) { return spec.key == key; });
+    const auto found = std::find_if(specs.begin(), specs.end(),
+                                    [&](const PropertySpec &spec) { return spec.key == key; });
     return found == specs.end() ? nullptr : &*found;
 }
 
@@ -45,10 +48,13 @@ std::optional<QString> portProblem(const PropertySpec &spec, const QByteArray &v
     const int port = value.trimmed().toInt(&isNumber);
     if (isNumber && port >= least && port <= mostPorts)
         return std::nullopt;
-    const QString allowed = PropertyCheckTr::tr("Use %1–%2%3.").arg(QString::number(least), QString::number(mostPorts), orVariable(spec));
+    const QString allowed = PropertyCheckTr::tr("Use %1–%2%3.")
+                                .arg(QString::number(least), QString::number(mostPorts),
+                                     orVariable(spec));
     if (value.trimmed().isEmpty())
         return PropertyCheckTr::tr("A port is required. %1").arg(allowed);
-    return PropertyCheckTr::tr("%1 is not a port. %2").arg(QString::fromUtf8(value.trimmed()), allowed);
+    return PropertyCheckTr::tr("%1 is not a port. %2")
+        .arg(QString::fromUtf8(value.trimmed()), allowed);
 }
 
 std::optional<QString> numberProblem(const PropertySpec &spec, const QByteArray &value)
@@ -57,25 +63,29 @@ std::optional<QString> numberProblem(const PropertySpec &spec, const QByteArray 
     value.trimmed().toLongLong(&isNumber);
     if (isNumber || (value.trimmed().isEmpty() && spec.defaultValue.isEmpty()))
         return std::nullopt;
-    return PropertyCheckTr::tr("\"%1\" is not a number. Use digits only%2.").arg(QString::fromUtf8(value.trimmed()), orVariable(spec));
+    return PropertyCheckTr::tr("\"%1\" is not a number. Use digits only%2.")
+        .arg(QString::fromUtf8(value.trimmed()), orVariable(spec));
 }
 
 std::optional<QString> choiceProblem(const PropertySpec &spec, const QByteArray &value)
 {
     const QByteArray chosen = value.trimmed();
-    if (std::any_of(spec.choices.begin(), spec.choices.end(), [&](const PropertyChoice &choice) { return choice.value == chosen; }))
+    if (std::any_of(spec.choices.begin(), spec.choices.end(),
+                    [&](const PropertyChoice &choice) { return choice.value == chosen; }))
         return std::nullopt;
     QStringList labels;
     for (const PropertyChoice &choice : spec.choices)
         labels += specText(choice.label);
-    return PropertyCheckTr::tr("\"%1\" is not supported. Choose %2.").arg(QString::fromUtf8(chosen), labels.join(PropertyCheckTr::tr(" or ")));
+    return PropertyCheckTr::tr("\"%1\" is not supported. Choose %2.")
+        .arg(QString::fromUtf8(chosen), labels.join(PropertyCheckTr::tr(" or ")));
 }
 
 std::optional<QString> cronProblem(const PropertySpec &spec, const PropertyTree &properties)
 {
     const PropertyTree *jobs = properties.find(spec.key);
     if (!jobs || jobs->children.empty())
-        return PropertyCheckTr::tr("Add a cron expression, such as 0 0/5 * * * ? for every five minutes.");
+        return PropertyCheckTr::tr(
+            "Add a cron expression, such as 0 0/5 * * * ? for every five minutes.");
     for (const PropertyTree &job : jobs->children) {
         const QString expression = job.trimmed("expression");
         if (const auto parsed = CronSchedule::parse(expression); !parsed)
@@ -89,7 +99,8 @@ std::optional<QString> weekDaysProblem(const PropertySpec &spec, const PropertyT
     const PropertyTree *days = properties.find(spec.key);
     if (!days || days->children.size() < 8)
         return std::nullopt;
-    if (std::any_of(days->children.begin() + 1, days->children.end(), [](const PropertyTree &day) { return day.text.trimmed() != "true"; }))
+    if (std::any_of(days->children.begin() + 1, days->children.end(),
+                    [](const PropertyTree &day) { return day.text.trimmed() != "true"; }))
         return std::nullopt;
     return PropertyCheckTr::tr("All days are excluded. Keep at least one day active.");
 }
@@ -101,7 +112,8 @@ std::optional<QString> numberListProblem(const PropertySpec &spec, const Propert
         bool isNumber = false;
         item.text.trimmed().toInt(&isNumber);
         if (!isNumber)
-            return PropertyCheckTr::tr("\"%1\" is not a number. Use digits only.").arg(QString::fromUtf8(item.text.trimmed()));
+            return PropertyCheckTr::tr("\"%1\" is not a number. Use digits only.")
+                .arg(QString::fromUtf8(item.text.trimmed()));
     }
     return std::nullopt;
 }
@@ -110,7 +122,8 @@ std::optional<QString> numberListProblem(const PropertySpec &spec, const Propert
 
 QString specText(const QString &text)
 {
-    return text.isEmpty() ? text : QCoreApplication::translate("PropertySpec", text.toUtf8().constData());
+    return text.isEmpty() ? text
+                          : QCoreApplication::translate("PropertySpec", text.toUtf8().constData());
 }
 
 QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &properties)
@@ -118,13 +131,16 @@ QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &propertie
     return properties.value(spec.key, spec.defaultValue);
 }
 
-bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs, const PropertyTree &properties)
+bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs,
+             const PropertyTree &properties)
 {
     if (spec.shownWhenKey.isEmpty())
         return true;
     const PropertySpec *other = findSpec(specs, spec.shownWhenKey);
-    const QByteArray value = (other ? propertyValue(*other, properties) : properties.value(spec.shownWhenKey)).trimmed();
-    const bool fits = std::find(spec.shownWhenValues.begin(), spec.shownWhenValues.end(), value) != spec.shownWhenValues.end();
+    const QByteArray value =
+        (other ? propertyValue(*other, properties) : properties.value(spec.shownWhenKey)).trimmed();
+    const bool fits = std::find(spec.shownWhenValues.begin(), spec.shownWhenValues.end(), value)
+        != spec.shownWhenValues.end();
     return fits && (!other || isShown(*other, specs, properties));
 }
 
@@ -151,7 +167,8 @@ std::optional<QString> propertyProblem(const PropertySpec &spec, const PropertyT
     return problem ? std::optional(specText(*problem)) : std::nullopt;
 }
 
-std::vector<PropertyProblem> propertyProblems(const std::vector<PropertySpec> &specs, const PropertyTree &properties)
+std::vector<PropertyProblem> propertyProblems(const std::vector<PropertySpec> &specs,
+                                              const PropertyTree &properties)
 {
     std::vector<PropertyProblem> problems;
     for (const PropertySpec &spec : specs) {
@@ -167,7 +184,9 @@ QString acceptedText(const PropertySpec &spec)
 {
     QStringList accepted;
     switch (spec.kind) {
-    case PropertyKind::Port: accepted += QStringLiteral("%1–%2").arg(spec.defaultValue == "0" ? 0 : 1).arg(mostPorts); break;
+    case PropertyKind::Port:
+        accepted += u"%1–%2"_s.arg(spec.defaultValue == "0" ? 0 : 1).arg(mostPorts);
+        break;
     case PropertyKind::Number:
     case PropertyKind::NumberList: accepted += PropertyCheckTr::tr("whole numbers"); break;
     case PropertyKind::Duration: accepted += PropertyCheckTr::tr("milliseconds"); break;
@@ -190,8 +209,8 @@ QString acceptedText(const PropertySpec &spec)
     case PropertyKind::TextList: accepted += PropertyCheckTr::tr("text"); break;
     }
     if (spec.use == PropertyUse::Template)
-        accepted += QStringLiteral("${…}");
-    return accepted.join(QStringLiteral(", "));
+        accepted += u"${…}"_s;
+    return accepted.join(u", "_s);
 }
 
 QString valueText(const PropertySpec &spec, const QByteArray &value)
@@ -199,7 +218,7 @@ QString valueText(const PropertySpec &spec, const QByteArray &value)
     if (spec.kind == PropertyKind::Flag)
         return value.trimmed() == "true" ? PropertyCheckTr::tr("on") : PropertyCheckTr::tr("off");
     if (spec.kind == PropertyKind::Password)
-        return value.isEmpty() ? PropertyCheckTr::tr("empty") : QStringLiteral("•••");
+        return value.isEmpty() ? PropertyCheckTr::tr("empty") : u"•••"_s;
     for (const PropertyChoice &choice : spec.choices) {
         if (choice.value == value.trimmed())
             return specText(choice.label);
@@ -216,13 +235,15 @@ QString briefText(const PropertySpec &spec, const PropertyTree &properties)
 {
     const PropertyTree *element = properties.find(spec.key);
     const QString label = specText(spec.label);
-    const bool isList = spec.kind == PropertyKind::NameValues || spec.kind == PropertyKind::TextList || spec.kind == PropertyKind::NumberList
-        || spec.kind == PropertyKind::CronJobs || spec.kind == PropertyKind::WeekDays;
+    const bool isList = spec.kind == PropertyKind::NameValues || spec.kind == PropertyKind::TextList
+        || spec.kind == PropertyKind::NumberList || spec.kind == PropertyKind::CronJobs
+        || spec.kind == PropertyKind::WeekDays;
     if (isList) {
         const size_t count = element ? element->children.size() : 0;
-        return count == 0 ? PropertyCheckTr::tr("%1: none").arg(label) : QStringLiteral("%1: %2").arg(label).arg(count);
+        return count == 0 ? PropertyCheckTr::tr("%1: none").arg(label)
+                          : u"%1: %2"_s.arg(label).arg(count);
     }
-    return QStringLiteral("%1: %2").arg(label, valueText(spec, propertyValue(spec, properties)));
+    return u"%1: %2"_s.arg(label, valueText(spec, propertyValue(spec, properties)));
 }
 
 } // namespace millrace::ui

@@ -25,11 +25,13 @@ QString specText(const QString &text);
 QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &properties);
 /// Returns whether the property applies: the one it depends on, if any, is shown and has a matching
 /// value.
-bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs, const PropertyTree &properties);
+bool isShown(const PropertySpec &spec, const std::vector<PropertySpec> &specs,
+             const PropertyTree &properties);
 /// Returns an error message if the property's value is invalid.
 std::optional<QString> propertyProblem(const PropertySpec &spec, const PropertyTree &properties);
 /// Returns the problems of all shown properties, in the order of `specs`.
-std::vector<PropertyProblem> propertyProblems(const std::vector<PropertySpec> &specs, const PropertyTree &properties);
+std::vector<PropertyProblem> propertyProblems(const std::vector<PropertySpec> &specs,
+                                              const PropertyTree &properties);
 
 /// Describes the accepted values, such as "1–65535, ${…}".
 QString acceptedText(const PropertySpec &spec);

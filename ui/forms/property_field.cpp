@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/property_field.h"
 
+#include "engine/base/literals.h"
 #include "ui/forms/list_fields.h"
 #include "ui/forms/property_check.h"
 #include "ui/forms/script_field.h"
@@ -17,11 +18,13 @@
 
 namespace millrace::ui {
 
-PropertyField::PropertyField(PropertySpec spec, QWidget *parent) : QWidget(parent), m_spec(std::move(spec)) {}
+PropertyField::PropertyField(PropertySpec spec, QWidget *parent)
+    : QWidget(parent), m_spec(std::move(spec))
+{}
 
 void PropertyField::adopt(QWidget *editor, const QString &part, const QString &accessibleName)
 {
-    const QString name = QStringLiteral("field.") + QString::fromUtf8(m_spec.key);
+    const QString name = u"field."_s + QString::fromUtf8(m_spec.key);
     editor->setObjectName(part.isEmpty() ? name : name + QLatin1Char('.') + part);
     editor->setAccessibleName(accessibleName.isEmpty() ? specText(m_spec.label) : accessibleName);
     editor->installEventFilter(this);
@@ -35,7 +38,8 @@ void PropertyField::adopt(QWidget *editor, const QString &part, const QString &a
 void PropertyField::setProblem(const QString &sentence)
 {
     for (QWidget *part : m_parts) {
-        if (part->property("invalid").toBool() == !sentence.isEmpty() && part->accessibleDescription() == sentence)
+        if (part->property("invalid").toBool() == !sentence.isEmpty()
+            && part->accessibleDescription() == sentence)
             continue;
         part->setProperty("invalid", !sentence.isEmpty());
         part->setAccessibleDescription(sentence);
@@ -54,7 +58,8 @@ bool PropertyField::eventFilter(QObject *watched, QEvent *event)
         Q_EMIT entered();
     } else if (event->type() == QEvent::FocusOut) {
         const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
-        if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason && reason != Qt::MenuBarFocusReason)
+        if (reason != Qt::PopupFocusReason && reason != Qt::ActiveWindowFocusReason
+            && reason != Qt::MenuBarFocusReason)
             Q_EMIT left();
     }
     // Scrolling the form with the wheel must not change a combo box under the pointer.
@@ -62,15 +67,20 @@ bool PropertyField::eventFilter(QObject *watched, QEvent *event)
         event->ignore();
         return true;
     }
-    const bool isText = qobject_cast<QLineEdit *>(watched) || qobject_cast<QPlainTextEdit *>(watched);
+    const bool isText = qobject_cast<QLineEdit *>(watched)
+        || qobject_cast<QPlainTextEdit *>(watched);
     return (isText && forwardUndoShortcut(event)) || QWidget::eventFilter(watched, event);
 }
 
-PropertyField *makePropertyField(const PropertySpec &spec, const std::vector<PropertySpec> &siblings, const ChannelList &channels, QWidget *parent)
+PropertyField *makePropertyField(const PropertySpec &spec,
+                                 const std::vector<PropertySpec> &siblings,
+                                 const ChannelList &channels, QWidget *parent)
 {
     if (spec.key.endsWith("queueEnabled")) {
         const QByteArray prefix = spec.key.chopped(int(qstrlen("queueEnabled")));
-        const auto sendFirst = std::find_if(siblings.begin(), siblings.end(), [&](const PropertySpec &other) { return other.key == prefix + "sendFirst"; });
+        const auto sendFirst = std::find_if(
+            siblings.begin(), siblings.end(),
+            [&](const PropertySpec &other) { return other.key == prefix + "sendFirst"; });
         if (sendFirst != siblings.end())
             return new QueueField(spec, *sendFirst, parent);
     }

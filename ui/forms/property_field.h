@@ -59,6 +59,8 @@ private:
 
 /// Creates the field for the kind of `spec`, owned by `parent`. `siblings` are all specs of the
 /// form, for fields that edit two properties. `channels` must outlive the field.
-PropertyField *makePropertyField(const PropertySpec &spec, const std::vector<PropertySpec> &siblings, const ChannelList &channels, QWidget *parent);
+PropertyField *makePropertyField(const PropertySpec &spec,
+                                 const std::vector<PropertySpec> &siblings,
+                                 const ChannelList &channels, QWidget *parent);
 
 } // namespace millrace::ui

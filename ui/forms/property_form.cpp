@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/property_form.h"
 
+#include "engine/base/literals.h"
 #include "ui/document/channel_document.h"
 #include "ui/forms/form_section.h"
 #include "ui/theme/fonts.h"
@@ -119,7 +120,7 @@ void PropertyForm::take(FormRow &row)
             if (m_afterEdit)
                 m_afterEdit(*properties, field.spec());
         },
-        QStringLiteral("field:%1:%2").arg(m_subject, QString::fromUtf8(field.spec().key)));
+        u"field:%1:%2"_s.arg(m_subject, QString::fromUtf8(field.spec().key)));
     m_edited = nullptr;
     m_found.erase(field.spec().key); // It referred to the previous value.
     if (!done) {
@@ -172,9 +173,11 @@ void PropertyForm::refresh()
     }
     for (FormSection *section : m_sections) {
         section->refresh(*tree);
-        const bool hidesProblem = std::any_of(section->rows().begin(), section->rows().end(), [](const FormRow *row) {
-            return row->isWanted() && row->hasProblem() && row->spec().rank == PropertyRank::Rare;
-        });
+        const bool hidesProblem = std::any_of(section->rows().begin(), section->rows().end(),
+                                              [](const FormRow *row) {
+                                                  return row->isWanted() && row->hasProblem()
+                                                      && row->spec().rank == PropertyRank::Rare;
+                                              });
         if (hidesProblem)
             section->unfold();
     }
@@ -204,7 +207,8 @@ bool PropertyForm::goTo(const QByteArray &key)
 
 PropertyField *PropertyForm::field(const QByteArray &key) const
 {
-    const auto found = std::find_if(m_rows.begin(), m_rows.end(), [&](const FormRow *row) { return row->spec().key == key; });
+    const auto found = std::find_if(m_rows.begin(), m_rows.end(),
+                                    [&](const FormRow *row) { return row->spec().key == key; });
     return found == m_rows.end() ? nullptr : (*found)->field();
 }
 
@@ -235,7 +239,9 @@ void PropertyForm::chain()
 {
     std::vector<FormSection *> sections = m_sections;
     if (m_hasTwoColumns)
-        std::stable_partition(sections.begin(), sections.end(), [](const FormSection *section) { return section->column() == FormColumn::Left; });
+        std::stable_partition(sections.begin(), sections.end(), [](const FormSection *section) {
+            return section->column() == FormColumn::Left;
+        });
     QWidget *before = m_before;
     for (const FormSection *section : sections) {
         for (QWidget *widget : section->focusOrder()) {

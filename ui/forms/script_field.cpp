@@ -13,7 +13,8 @@ namespace {
 constexpr double editorHeight = 264; // a dozen lines; longer ones scroll
 } // namespace
 
-ScriptField::ScriptField(PropertySpec fieldSpec, QWidget *parent) : PropertyField(std::move(fieldSpec), parent), m_script(new ScriptEditor(this))
+ScriptField::ScriptField(PropertySpec fieldSpec, QWidget *parent)
+    : PropertyField(std::move(fieldSpec), parent), m_script(new ScriptEditor(this))
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/template_variables.h"
 
+#include "engine/base/literals.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -19,8 +21,8 @@ struct TemplateVariablesTr
 // channelMap.put('mrn', …), $c("mrn", …) and their like.
 void collectFromScript(const QString &script, std::set<QString> &names)
 {
-    static const QRegularExpression put(
-        QStringLiteral(R"((?:(?:channel|connector|source|response|global|globalChannel)Map\.put\(|\$(?:c|co|s|r|g|gc)\()\s*['"]([^'"]+)['"]\s*,)"));
+    static const QRegularExpression put(QStringLiteral(
+        R"((?:(?:channel|connector|source|response|global|globalChannel)Map\.put\(|\$(?:c|co|s|r|g|gc)\()\s*['"]([^'"]+)['"]\s*,)"));
     for (auto match = put.globalMatch(script); match.hasNext();)
         names.insert(match.next().captured(1));
 }
@@ -39,7 +41,9 @@ void collectFromElements(const std::vector<ScriptElement> &elements, VariableSou
 
 qsizetype VariableSources::bytes() const
 {
-    return std::accumulate(scripts.begin(), scripts.end(), qsizetype(0), [](qsizetype sum, const QByteArray &script) { return sum + script.size(); });
+    return std::accumulate(
+        scripts.begin(), scripts.end(), qsizetype(0),
+        [](qsizetype sum, const QByteArray &script) { return sum + script.size(); });
 }
 
 VariableSources variableSources(const ChannelConfig &channel)
@@ -69,19 +73,19 @@ std::vector<TemplateVariable> templateVariables(const VariableSources &texts)
 
     std::vector<TemplateVariable> variables;
     for (const QString &name : names)
-        variables.push_back({QStringLiteral("${%1}").arg(name), TemplateVariablesTr::tr("Set by this channel")});
+        variables.push_back({u"${%1}"_s.arg(name), TemplateVariablesTr::tr("Set by this channel")});
     const TemplateVariable always[] = {
-        {QStringLiteral("${message.encodedData}"), TemplateVariablesTr::tr("Encoded data")},
-        {QStringLiteral("${message.transformedData}"), TemplateVariablesTr::tr("Transformed data")},
-        {QStringLiteral("${message.rawData}"), TemplateVariablesTr::tr("Raw data of this connector")},
-        {QStringLiteral("${message.messageId}"), TemplateVariablesTr::tr("Message ID")},
-        {QStringLiteral("${originalFilename}"), TemplateVariablesTr::tr("Original file name")},
-        {QStringLiteral("${channelName}"), TemplateVariablesTr::tr("Channel name")},
-        {QStringLiteral("${channelId}"), TemplateVariablesTr::tr("Channel ID")},
-        {QStringLiteral("${date.get('yyyyMMddHHmmss')}"), TemplateVariablesTr::tr("Formatted current time")},
-        {QStringLiteral("${SYSTIME}"), TemplateVariablesTr::tr("Current time in milliseconds")},
-        {QStringLiteral("${UUID}"), TemplateVariablesTr::tr("Unique ID")},
-        {QStringLiteral("${COUNT}"), TemplateVariablesTr::tr("Incrementing counter")},
+        {u"${message.encodedData}"_s, TemplateVariablesTr::tr("Encoded data")},
+        {u"${message.transformedData}"_s, TemplateVariablesTr::tr("Transformed data")},
+        {u"${message.rawData}"_s, TemplateVariablesTr::tr("Raw data of this connector")},
+        {u"${message.messageId}"_s, TemplateVariablesTr::tr("Message ID")},
+        {u"${originalFilename}"_s, TemplateVariablesTr::tr("Original file name")},
+        {u"${channelName}"_s, TemplateVariablesTr::tr("Channel name")},
+        {u"${channelId}"_s, TemplateVariablesTr::tr("Channel ID")},
+        {u"${date.get('yyyyMMddHHmmss')}"_s, TemplateVariablesTr::tr("Formatted current time")},
+        {u"${SYSTIME}"_s, TemplateVariablesTr::tr("Current time in milliseconds")},
+        {u"${UUID}"_s, TemplateVariablesTr::tr("Unique ID")},
+        {u"${COUNT}"_s, TemplateVariablesTr::tr("Incrementing counter")},
     };
     variables.insert(variables.end(), std::begin(always), std::end(always));
     return variables;

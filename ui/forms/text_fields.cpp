@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/text_fields.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
@@ -27,7 +28,8 @@ constexpr int mostLines = 14;
 
 bool isNumeric(PropertyKind kind)
 {
-    return kind == PropertyKind::Number || kind == PropertyKind::Port || kind == PropertyKind::Duration;
+    return kind == PropertyKind::Number || kind == PropertyKind::Port
+        || kind == PropertyKind::Duration;
 }
 
 // A text pane with the border of a field: red while it is invalid, accent while it has the focus.
@@ -56,7 +58,8 @@ protected:
             painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
             const bool isInvalid = property("invalid").toBool();
             if (isInvalid || hasFocus())
-                paintFocusRing(&painter, rect(), tokens[isInvalid ? Token::Error : Token::Accent], 4);
+                paintFocusRing(&painter, rect(), tokens[isInvalid ? Token::Error : Token::Accent],
+                               4);
             return true;
         }
         return QPlainTextEdit::event(event);
@@ -75,7 +78,8 @@ protected:
 
 } // namespace
 
-LineField::LineField(PropertySpec fieldSpec, QWidget *parent) : PropertyField(std::move(fieldSpec), parent), m_line(new QLineEdit(this))
+LineField::LineField(PropertySpec fieldSpec, QWidget *parent)
+    : PropertyField(std::move(fieldSpec), parent), m_line(new QLineEdit(this))
 {
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -96,9 +100,9 @@ LineField::LineField(PropertySpec fieldSpec, QWidget *parent) : PropertyField(st
         layout->addWidget(unit);
     } else if (kind == PropertyKind::Folder) {
         auto *choose = new QToolButton(this);
-        choose->setIcon(icon(QStringLiteral("folder")));
+        choose->setIcon(icon(u"folder"_s));
         choose->setToolTip(tr("Choose a folder"));
-        adopt(choose, QStringLiteral("choose"), tr("Choose a folder"));
+        adopt(choose, u"choose"_s, tr("Choose a folder"));
         connect(choose, &QToolButton::clicked, this, &LineField::chooseFolder);
         layout->addWidget(choose);
     }
@@ -170,7 +174,7 @@ void MultiLineField::read(const PropertyTree &properties)
 {
     // The editor normalizes line endings, so the stored text is kept until the user edits it.
     QString text = QString::fromUtf8(properties.value(spec().key, spec().defaultValue));
-    text.replace(QStringLiteral("\r\n"), QStringLiteral("\n")).replace(QLatin1Char('\r'), QLatin1Char('\n'));
+    text.replace(u"\r\n"_s, u"\n"_s).replace(QLatin1Char('\r'), QLatin1Char('\n'));
     if (m_text->toPlainText() == text)
         return;
     const QSignalBlocker blocker(m_text);

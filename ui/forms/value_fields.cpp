@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/value_fields.h"
 
-#include "ui/forms/property_check.h"
+#include "engine/base/literals.h"
 #include "ui/core/channel_list.h"
+#include "ui/forms/property_check.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/segmented_switch.h"
 
@@ -39,10 +40,10 @@ void addBox(QHBoxLayout *layout, QComboBox *box)
 
 } // namespace
 
-
-FlagField::FlagField(PropertySpec fieldSpec, QWidget *parent) : PropertyField(std::move(fieldSpec), parent), m_box(new QCheckBox(this))
+FlagField::FlagField(PropertySpec fieldSpec, QWidget *parent)
+    : PropertyField(std::move(fieldSpec), parent), m_box(new QCheckBox(this))
 {
-    m_box->setText(specText(spec().label).replace(QLatin1Char('&'), QStringLiteral("&&")));
+    m_box->setText(specText(spec().label).replace(QLatin1Char('&'), u"&&"_s));
     QHBoxLayout *layout = rowLayout(this);
     layout->addWidget(m_box);
     layout->addStretch();
@@ -60,8 +61,8 @@ void FlagField::write(PropertyTree &properties) const
     properties.set(spec().key, m_box->isChecked() ? "true" : "false");
 }
 
-
-ChoiceField::ChoiceField(PropertySpec fieldSpec, QWidget *parent) : PropertyField(std::move(fieldSpec), parent), m_box(new QComboBox(this))
+ChoiceField::ChoiceField(PropertySpec fieldSpec, QWidget *parent)
+    : PropertyField(std::move(fieldSpec), parent), m_box(new QComboBox(this))
 {
     for (const PropertyChoice &choice : spec().choices)
         m_box->addItem(specText(choice.label), choice.value);
@@ -102,7 +103,7 @@ EditableChoiceField::EditableChoiceField(PropertySpec fieldSpec, QWidget *parent
     addBox(rowLayout(this), m_box);
     m_box->setMinimumContentsLength(18);
     adopt(m_box);
-    adopt(m_box->lineEdit(), QStringLiteral("text"));
+    adopt(m_box->lineEdit(), u"text"_s);
     connect(m_box, &QComboBox::activated, this, &PropertyField::edited);
     connect(m_box->lineEdit(), &QLineEdit::textEdited, this, &PropertyField::edited);
 }
@@ -130,7 +131,8 @@ void EditableChoiceField::read(const PropertyTree &properties)
 void EditableChoiceField::write(PropertyTree &properties) const
 {
     const int row = m_box->findText(m_box->currentText());
-    properties.set(spec().key, row < 0 ? m_box->currentText().toUtf8() : m_box->itemData(row).toByteArray());
+    properties.set(spec().key,
+                   row < 0 ? m_box->currentText().toUtf8() : m_box->itemData(row).toByteArray());
 }
 
 bool EditableChoiceField::insertVariable(const QString &text)
@@ -142,10 +144,12 @@ bool EditableChoiceField::insertVariable(const QString &text)
     return true;
 }
 
-EncodingField::EncodingField(PropertySpec fieldSpec, QWidget *parent) : EditableChoiceField(std::move(fieldSpec), parent)
+EncodingField::EncodingField(PropertySpec fieldSpec, QWidget *parent)
+    : EditableChoiceField(std::move(fieldSpec), parent)
 {
     addChoice(tr("Default (UTF-8)"), "DEFAULT_ENCODING");
-    for (const char *name : {"UTF-8", "ISO-8859-1", "US-ASCII", "UTF-16", "UTF-16BE", "UTF-16LE", "windows-1252", "ISO-8859-15"})
+    for (const char *name : {"UTF-8", "ISO-8859-1", "US-ASCII", "UTF-16", "UTF-16BE", "UTF-16LE",
+                             "windows-1252", "ISO-8859-15"})
         addChoice(QString::fromLatin1(name), name);
 }
 
@@ -171,9 +175,9 @@ void ChannelField::fill()
     read(shown);
 }
 
-
 WeekDaysField::WeekDaysField(PropertySpec fieldSpec, QWidget *parent)
-    : PropertyField(std::move(fieldSpec), parent), m_days(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
+    : PropertyField(std::move(fieldSpec), parent),
+      m_days(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
 {
     QHBoxLayout *layout = rowLayout(this);
     layout->addWidget(m_days);
@@ -181,8 +185,9 @@ WeekDaysField::WeekDaysField(PropertySpec fieldSpec, QWidget *parent)
     for (int day = 0; day < 7; ++day) { // from Sunday
         const int qtDay = day == 0 ? 7 : day;
         m_days->addSegment(locale().dayName(qtDay, QLocale::ShortFormat));
-        adopt(m_days->segment(day), day == 0 ? QString() : QString::number(day),
-              tr("%1, %2").arg(specText(spec().label), locale().dayName(qtDay, QLocale::LongFormat)));
+        adopt(
+            m_days->segment(day), day == 0 ? QString() : QString::number(day),
+            tr("%1, %2").arg(specText(spec().label), locale().dayName(qtDay, QLocale::LongFormat)));
     }
     connect(m_days, &SegmentedSwitch::toggled, this, [this] {
         if (!m_isReading)
@@ -195,7 +200,9 @@ void WeekDaysField::read(const PropertyTree &properties)
     const PropertyTree *list = properties.find(spec().key);
     m_isReading = true;
     for (size_t day = 0; day < 7; ++day)
-        m_days->setOn(int(day), list && day + 1 < list->children.size() && list->children[day + 1].text.trimmed() == "true");
+        m_days->setOn(int(day),
+                      list && day + 1 < list->children.size()
+                          && list->children[day + 1].text.trimmed() == "true");
     m_isReading = false;
 }
 
@@ -212,7 +219,6 @@ void WeekDaysField::write(PropertyTree &properties) const
     }
 }
 
-
 QueueField::QueueField(PropertySpec queueEnabled, PropertySpec sendFirst, QWidget *parent)
     : PropertyField(std::move(queueEnabled), parent), m_sendFirst(std::move(sendFirst)),
       m_switch(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this))
@@ -220,9 +226,10 @@ QueueField::QueueField(PropertySpec queueEnabled, PropertySpec sendFirst, QWidge
     QHBoxLayout *layout = rowLayout(this);
     layout->addWidget(m_switch);
     layout->addStretch();
-    const QString parts[] = {QString(), QStringLiteral("onFailure"), QStringLiteral("always")};
+    const QString parts[] = {QString(), u"onFailure"_s, u"always"_s};
     const QString texts[] = {tr("Never"), tr("On failure"), tr("Always")};
-    const QString tips[] = {tr("Messages that can't be sent are marked as errors"), tr("Messages that can't be sent immediately are queued"),
+    const QString tips[] = {tr("Messages that can't be sent are marked as errors"),
+                            tr("Messages that can't be sent immediately are queued"),
                             tr("All messages are queued")};
     for (int at = 0; at < 3; ++at) {
         m_switch->addSegment(texts[at], {}, tips[at]);

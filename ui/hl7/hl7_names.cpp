@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/hl7/hl7_names.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/icons.h"
 
 #include <QByteArray>
@@ -42,7 +43,7 @@ Table readTable()
 {
     useResources();
     Table table;
-    QFile file(QStringLiteral(":/hl7/names.txt"));
+    QFile file(u":/hl7/names.txt"_s);
     if (!file.open(QIODevice::ReadOnly))
         qFatal("the names of HL7 are not in the program");
     table.text = file.readAll();
@@ -52,7 +53,8 @@ Table readTable()
         if (kind == 'V' || kind == 'S' || kind == 'T') {
             const QList<QByteArray> cells = table.text.mid(at, end - at).split('\t');
             if (kind == 'V') {
-                table.versions.push_back(table.versions.empty() ? Version() : table.versions.back());
+                table.versions.push_back(table.versions.empty() ? Version()
+                                                                : table.versions.back());
                 table.versions.back().number = QVersionNumber::fromString(QLatin1String(cells[1]));
             } else {
                 const QByteArray key = kind + cells[1];
@@ -88,7 +90,10 @@ Hl7Element partOf(const Version &version, const QByteArray &key, int number)
         const QByteArrayView line(text.constData() + at, end - at);
         if (line.startsWith(wanted)) {
             const QList<QByteArray> cells = line.toByteArray().split('\t');
-            return {QString::fromLatin1(cells[4]), QString::fromLatin1(cells[1]), {}, cells[3].toInt(),
+            return {QString::fromLatin1(cells[4]),
+                    QString::fromLatin1(cells[1]),
+                    {},
+                    cells[3].toInt(),
                     cells[2].isEmpty() ? Hl7Element::Use::Optional : Hl7Element::Use(cells[2][0])};
         }
         at = end + 1;
@@ -123,17 +128,19 @@ QString useText(Hl7Element::Use use)
 
 QString Hl7Element::text() const
 {
-    return isEmpty() ? QString() : name + QStringLiteral(" · ") + dataType;
+    return isEmpty() ? QString() : name + u" · "_s + dataType;
 }
 
 QString Hl7Element::description() const
 {
     if (isEmpty())
         return {};
-    QStringList facts{inType.isEmpty() ? dataType : Hl7NamesTr::tr("%1 in %2").arg(dataType, inType), useText(use)};
+    QStringList facts{inType.isEmpty() ? dataType
+                                       : Hl7NamesTr::tr("%1 in %2").arg(dataType, inType),
+                      useText(use)};
     if (table > 0)
         facts += Hl7NamesTr::tr("table %1").arg(table, 4, 10, QLatin1Char('0'));
-    return name + QStringLiteral(" · ") + facts.join(QStringLiteral(", "));
+    return name + u" · "_s + facts.join(u", "_s);
 }
 
 Hl7Names::Hl7Names(const QString &version)
@@ -141,8 +148,9 @@ Hl7Names::Hl7Names(const QString &version)
     const QVersionNumber wanted = QVersionNumber::fromString(version.trimmed());
     const QVersionNumber number = wanted.isNull() ? QVersionNumber(2, 5, 1) : wanted;
     const std::vector<Version> &versions = table().versions;
-    const auto newer = std::find_if(versions.begin(), versions.end(),
-                                    [&number](const Version &candidate) { return candidate.number > number; });
+    const auto newer = std::find_if(
+        versions.begin(), versions.end(),
+        [&number](const Version &candidate) { return candidate.number > number; });
     m_version = std::max<qsizetype>(0, newer - versions.begin() - 1);
 }
 
@@ -154,12 +162,14 @@ Hl7Names Hl7Names::ofMessage(QStringView text)
     if (header >= 0 && header + 4 < text.size() && text[header + 3] != QLatin1Char('>')) {
         const QChar separator = text[header + 3];
         QStringView segment = text.sliced(header);
-        const auto end = std::find_if(segment.begin(), segment.end(),
-                                      [](QChar c) { return c == QLatin1Char('\r') || c == QLatin1Char('\n'); });
+        const auto end = std::find_if(segment.begin(), segment.end(), [](QChar c) {
+            return c == QLatin1Char('\r') || c == QLatin1Char('\n');
+        });
         const auto fields = segment.first(end - segment.begin()).split(separator);
         version = fields.size() > 11 ? fields[11] : QStringView();
-        const auto digits = std::find_if(version.begin(), version.end(),
-                                         [](QChar c) { return !c.isDigit() && c != QLatin1Char('.'); });
+        const auto digits = std::find_if(version.begin(), version.end(), [](QChar c) {
+            return !c.isDigit() && c != QLatin1Char('.');
+        });
         version = version.first(digits - version.begin());
     } else if (const qsizetype tag = text.indexOf(QLatin1String("<MSH.12.1>")); tag >= 0) {
         const QStringView rest = text.sliced(tag + 10);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/problems/problem_list.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/document/channel_documents.h"
 
@@ -15,33 +16,36 @@ namespace {
 
 ProblemList::Count counted(const std::vector<ChannelProblem> &problems)
 {
-    const auto errors = int(std::count_if(problems.begin(), problems.end(), [](const ChannelProblem &problem) { return problem.isError(); }));
+    const auto errors = int(
+        std::count_if(problems.begin(), problems.end(),
+                      [](const ChannelProblem &problem) { return problem.isError(); }));
     return {errors, int(problems.size()) - errors};
 }
 
 QString stepsPart(ProblemPart part)
 {
     switch (part) {
-    case ProblemPart::Filter: return QStringLiteral("filter");
-    case ProblemPart::ResponseTransformer: return QStringLiteral("response");
-    default: return QStringLiteral("transformer");
+    case ProblemPart::Filter: return u"filter"_s;
+    case ProblemPart::ResponseTransformer: return u"response"_s;
+    default: return u"transformer"_s;
     }
 }
 
 QString summaryItem(const ProblemLocation &place)
 {
     switch (place.part) {
-    case ProblemPart::Storage: return QStringLiteral("storage");
-    case ProblemPart::DataTypes: return QStringLiteral("dataTypes");
-    case ProblemPart::Attachments: return QStringLiteral("attachments");
-    case ProblemPart::Dependencies: return QStringLiteral("dependencies");
+    case ProblemPart::Storage: return u"storage"_s;
+    case ProblemPart::DataTypes: return u"dataTypes"_s;
+    case ProblemPart::Attachments: return u"attachments"_s;
+    case ProblemPart::Dependencies: return u"dependencies"_s;
     default: return place.item;
     }
 }
 
 } // namespace
 
-ProblemList::ProblemList(Engine &engine, ChannelDocuments &documents, QObject *parent) : QObject(parent), m_engine(engine), m_documents(documents)
+ProblemList::ProblemList(Engine &engine, ChannelDocuments &documents, QObject *parent)
+    : QObject(parent), m_engine(engine), m_documents(documents)
 {
     m_editTimer.setSingleShot(true);
     m_editTimer.setInterval(300ms);
@@ -51,7 +55,8 @@ ProblemList::ProblemList(Engine &engine, ChannelDocuments &documents, QObject *p
     });
     connect(&engine, &Engine::channelListChanged, this, &ProblemList::channelListChanged);
     connect(&engine, &Engine::channelsChanged, this, &ProblemList::channelsChanged);
-    connect(&engine, &Engine::workspaceChanged, this, &ProblemList::checkAll); // code templates, the configuration map
+    connect(&engine, &Engine::workspaceChanged, this,
+            &ProblemList::checkAll); // code templates, the configuration map
     connect(&documents, &ChannelDocuments::opened, this, &ProblemList::watch);
     for (const auto &document : documents.all())
         watch(document.get());
@@ -97,35 +102,41 @@ QString ProblemList::channelName(const ChannelId &id) const
 
 QString ProblemList::countText(const Count &count)
 {
-    const QString errors = count.errors == 1 ? tr("1 error") : tr("%n errors", nullptr, count.errors);
-    const QString warnings = count.warnings == 1 ? tr("1 warning") : tr("%n warnings", nullptr, count.warnings);
-    return count.errors == 0 ? warnings : count.warnings == 0 ? errors : tr("%1, %2").arg(errors, warnings);
+    const QString errors = count.errors == 1 ? tr("1 error")
+                                             : tr("%n errors", nullptr, count.errors);
+    const QString warnings = count.warnings == 1 ? tr("1 warning")
+                                                 : tr("%n warnings", nullptr, count.warnings);
+    return count.errors == 0  ? warnings
+        : count.warnings == 0 ? errors
+                              : tr("%1, %2").arg(errors, warnings);
 }
 
 NavigationTarget ProblemList::placeOf(const ChannelId &id, const ChannelProblem &problem)
 {
     const ProblemLocation &place = problem.place;
-    const QString page = QStringLiteral("channel");
+    const QString page = u"channel"_s;
     switch (place.part) {
     case ProblemPart::Summary:
     case ProblemPart::Storage:
     case ProblemPart::DataTypes:
     case ProblemPart::Attachments:
-    case ProblemPart::Dependencies:
-        return {page, id, {QStringLiteral("summary"), summaryItem(place)}};
+    case ProblemPart::Dependencies: return {page, id, {u"summary"_s, summaryItem(place)}};
     case ProblemPart::Properties:
         if (place.connector == sourceMetaDataId)
-            return {page, id, {QStringLiteral("source"), place.item}};
-        return {page, id, {QStringLiteral("destinations"), QString::number(place.connector.value_or(0)), place.item}};
+            return {page, id, {u"source"_s, place.item}};
+        return {page,
+                id,
+                {u"destinations"_s, QString::number(place.connector.value_or(0)), place.item}};
     case ProblemPart::Scripts:
-        return {page, id, {QStringLiteral("scripts"), place.item, QString::number(place.line)}};
+        return {page, id, {u"scripts"_s, place.item, QString::number(place.line)}};
     case ProblemPart::Filter:
     case ProblemPart::Transformer:
-    case ProblemPart::ResponseTransformer:
-        break;
+    case ProblemPart::ResponseTransformer: break;
     }
-    return {QStringLiteral("steps"), id,
-            {QString::number(place.connector.value_or(0)), stepsPart(place.part), place.item, QString::number(place.line)}};
+    return {u"steps"_s,
+            id,
+            {QString::number(place.connector.value_or(0)), stepsPart(place.part), place.item,
+             QString::number(place.line)}};
 }
 
 void ProblemList::watch(ChannelDocument *document)
@@ -137,7 +148,9 @@ void ProblemList::watch(ChannelDocument *document)
         m_editTimer.start();
     });
     // Closing the document discards its unsaved edits.
-    connect(document, &QObject::destroyed, this, [this, id] { check(id, Turn::Next); }, Qt::QueuedConnection);
+    connect(
+        document, &QObject::destroyed, this, [this, id] { check(id, Turn::Next); },
+        Qt::QueuedConnection);
 }
 
 void ProblemList::channelListChanged()
@@ -180,7 +193,10 @@ void ProblemList::channelsChanged(const std::vector<ChannelSnapshot> &changed)
     if (!runOthers)
         return;
     for (const auto &[id, entry] : m_entries) {
-        if (std::any_of(entry.problems.begin(), entry.problems.end(), [](const ChannelProblem &problem) { return problem.kind == ProblemKind::PortClash; }))
+        if (std::any_of(entry.problems.begin(), entry.problems.end(),
+                        [](const ChannelProblem &problem) {
+                            return problem.kind == ProblemKind::PortClash;
+                        }))
             check(id, Turn::Last);
     }
 }
@@ -213,15 +229,18 @@ void ProblemList::checkNext()
         const ChannelId id = m_waiting.front();
         m_waiting.pop_front();
         const auto found = m_entries.find(id);
-        const std::optional<ChannelConfig> channel = found == m_entries.end() ? std::nullopt : config(id);
+        const std::optional<ChannelConfig> channel = found == m_entries.end() ? std::nullopt
+                                                                              : config(id);
         if (!channel)
             continue;
         m_isChecking = true;
-        whenReady(this, m_engine.checkChannel(*channel), [this, id, round = found->second.round](const std::vector<ChannelProblem> &problems) {
-            m_isChecking = false;
-            take(id, round, problems);
-            checkNext();
-        });
+        whenReady(
+            this, m_engine.checkChannel(*channel),
+            [this, id, round = found->second.round](const std::vector<ChannelProblem> &problems) {
+                m_isChecking = false;
+                take(id, round, problems);
+                checkNext();
+            });
     }
 }
 
@@ -270,25 +289,29 @@ std::optional<ChannelConfig> ProblemList::config(const ChannelId &id) const
 QString ProblemList::blockedBecause(const ChannelId &id) const
 {
     const ChannelProblem *error = firstError(problemsOf(id));
-    return error ? tr("The channel can be saved, but not deployed. %1").arg(error->sentence()) : QString();
+    return error ? tr("The channel can be saved, but not deployed. %1").arg(error->sentence())
+                 : QString();
 }
 
 void ProblemList::checkDestinations(const ChannelId &id)
 {
     const auto found = m_entries.find(id);
-    const std::optional<ChannelConfig> channel = found == m_entries.end() ? std::nullopt : config(id);
+    const std::optional<ChannelConfig> channel = found == m_entries.end() ? std::nullopt
+                                                                          : config(id);
     if (!channel)
         return;
     ++m_destinationChecks;
     Q_EMIT destinationsChecked();
-    whenReady(this, m_engine.checkDestinations(*channel), [this, id, round = found->second.round](const std::vector<ChannelProblem> &problems) {
-        --m_destinationChecks;
-        if (const auto entry = m_entries.find(id); entry != m_entries.end() && entry->second.round == round) {
-            entry->second.unreachable = problems;
-            publish(id, entry->second);
-        }
-        Q_EMIT destinationsChecked();
-    });
+    whenReady(this, m_engine.checkDestinations(*channel),
+              [this, id, round = found->second.round](const std::vector<ChannelProblem> &problems) {
+                  --m_destinationChecks;
+                  if (const auto entry = m_entries.find(id);
+                      entry != m_entries.end() && entry->second.round == round) {
+                      entry->second.unreachable = problems;
+                      publish(id, entry->second);
+                  }
+                  Q_EMIT destinationsChecked();
+              });
 }
 
 } // namespace millrace::ui

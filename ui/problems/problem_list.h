@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/services/engine.h"
 #include "engine/model/channel_problem.h"
+#include "engine/services/engine.h"
 #include "ui/core/navigation_target.h"
 
 #include <QObject>
@@ -102,7 +102,7 @@ private:
     ChannelDocuments &m_documents;
     std::map<ChannelId, Entry> m_entries;
     std::deque<ChannelId> m_waiting; ///< Has no duplicates.
-    std::set<ChannelId> m_edited;    // wait for m_editTimer
+    std::set<ChannelId> m_edited; // wait for m_editTimer
     QTimer m_editTimer;
     bool m_isChecking = false;
     int m_destinationChecks = 0;

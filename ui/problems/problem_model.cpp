@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/problems/problem_model.h"
 
+#include "engine/base/literals.h"
 #include "ui/widgets/cell_delegates.h"
 
 #include <algorithm>
@@ -18,7 +19,8 @@ QString beginningLarge(QString text)
 
 } // namespace
 
-ProblemModel::ProblemModel(const ProblemList &problems, QObject *parent) : QAbstractItemModel(parent), m_problems(problems)
+ProblemModel::ProblemModel(const ProblemList &problems, QObject *parent)
+    : QAbstractItemModel(parent), m_problems(problems)
 {
     connect(&problems, &ProblemList::changed, this, &ProblemModel::refresh);
     for (const ChannelId &id : problems.channels())
@@ -45,8 +47,9 @@ void ProblemModel::refresh(const ChannelId &id)
 
 void ProblemModel::insert(Group group)
 {
-    const auto place = std::find_if(m_groups.begin(), m_groups.end(),
-                                    [&](const Group &other) { return group.name.compare(other.name, Qt::CaseInsensitive) < 0; });
+    const auto place = std::find_if(m_groups.begin(), m_groups.end(), [&](const Group &other) {
+        return group.name.compare(other.name, Qt::CaseInsensitive) < 0;
+    });
     const int row = int(place - m_groups.begin());
     beginInsertRows({}, row, row);
     m_groups.insert(place, std::move(group));
@@ -60,10 +63,12 @@ void ProblemModel::replace(int row, std::vector<ChannelProblem> now)
     if (shown == now)
         return;
     const QModelIndex group = index(row, 0);
-    const auto alike = int(std::mismatch(shown.begin(), shown.end(), now.begin(), now.end()).first - shown.begin());
+    const auto alike = int(std::mismatch(shown.begin(), shown.end(), now.begin(), now.end()).first
+                           - shown.begin());
     const auto most = int(std::min(shown.size(), now.size())) - alike;
     int tail = 0;
-    while (tail < most && shown[shown.size() - 1 - size_t(tail)] == now[now.size() - 1 - size_t(tail)])
+    while (tail < most
+           && shown[shown.size() - 1 - size_t(tail)] == now[now.size() - 1 - size_t(tail)])
         ++tail;
     if (const int last = int(shown.size()) - tail; last > alike) {
         beginRemoveRows(group, alike, last - 1);
@@ -80,13 +85,15 @@ void ProblemModel::replace(int row, std::vector<ChannelProblem> now)
 
 int ProblemModel::rowOf(const ChannelId &id) const
 {
-    const auto found = std::find_if(m_groups.begin(), m_groups.end(), [&](const Group &group) { return group.id == id; });
+    const auto found = std::find_if(m_groups.begin(), m_groups.end(),
+                                    [&](const Group &group) { return group.id == id; });
     return found == m_groups.end() ? -1 : int(found - m_groups.begin());
 }
 
 int ProblemModel::rowOfKey(quintptr key) const
 {
-    const auto found = std::find_if(m_groups.begin(), m_groups.end(), [&](const Group &group) { return group.key == key; });
+    const auto found = std::find_if(m_groups.begin(), m_groups.end(),
+                                    [&](const Group &group) { return group.key == key; });
     return found == m_groups.end() ? -1 : int(found - m_groups.begin());
 }
 
@@ -108,7 +115,7 @@ NavigationTarget ProblemModel::placeAt(const QModelIndex &index) const
     if (!index.isValid())
         return {};
     if (isChannel(index))
-        return {QStringLiteral("channel"), channelAt(index), {}};
+        return {u"channel"_s, channelAt(index), {}};
     const Group &group = m_groups[size_t(rowOfKey(index.internalId()))];
     return ProblemList::placeOf(group.id, group.problems[size_t(index.row())]);
 }
@@ -117,7 +124,8 @@ QModelIndex ProblemModel::index(int row, int column, const QModelIndex &parent) 
 {
     if (!hasIndex(row, column, parent))
         return {};
-    return createIndex(row, column, parent.isValid() ? m_groups[size_t(parent.row())].key : quintptr(0));
+    return createIndex(row, column,
+                       parent.isValid() ? m_groups[size_t(parent.row())].key : quintptr(0));
 }
 
 QModelIndex ProblemModel::parent(const QModelIndex &index) const
@@ -132,7 +140,9 @@ int ProblemModel::rowCount(const QModelIndex &parent) const
 {
     if (!parent.isValid())
         return int(m_groups.size());
-    return isChannel(parent) && parent.column() == 0 ? int(m_groups[size_t(parent.row())].problems.size()) : 0;
+    return isChannel(parent) && parent.column() == 0
+        ? int(m_groups[size_t(parent.row())].problems.size())
+        : 0;
 }
 
 int ProblemModel::columnCount(const QModelIndex &) const
@@ -153,16 +163,19 @@ QVariant ProblemModel::data(const QModelIndex &index, int role) const
 QVariant ProblemModel::groupData(const Group &group, int column, int role) const
 {
     switch (role) {
-    case Qt::DisplayRole: return column == ProblemColumn ? group.name : ProblemList::countText(m_problems.countOf(group.id));
+    case Qt::DisplayRole:
+        return column == ProblemColumn ? group.name
+                                       : ProblemList::countText(m_problems.countOf(group.id));
     case BoldRole: return column == ProblemColumn;
     case TextColorTokenRole: return int(column == ProblemColumn ? Token::Text : Token::Text2);
-    case IconRole: return column == ProblemColumn ? QStringLiteral("channel") : QString();
+    case IconRole: return column == ProblemColumn ? u"channel"_s : QString();
     case ChannelIdRole: return group.id;
     default: return {};
     }
 }
 
-QVariant ProblemModel::problemData(const Group &group, const ChannelProblem &problem, int column, int role) const
+QVariant ProblemModel::problemData(const Group &group, const ChannelProblem &problem, int column,
+                                   int role) const
 {
     const QString where = problem.where.isEmpty() ? tr("Channel") : problem.where;
     switch (role) {
@@ -178,7 +191,7 @@ QVariant ProblemModel::problemData(const Group &group, const ChannelProblem &pro
     case IconRole:
         if (column != ProblemColumn)
             return {};
-        return problem.isError() ? QStringLiteral("error") : QStringLiteral("warning");
+        return problem.isError() ? u"error"_s : u"warning"_s;
     case IconColorTokenRole: return int(problem.isError() ? Token::Error : Token::Warning);
     case IsErrorRole: return problem.isError();
     case ChannelIdRole: return group.id;

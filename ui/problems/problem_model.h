@@ -26,7 +26,10 @@ public:
     ChannelId channelAt(const QModelIndex &index) const;
     /// Returns the location of a problem, or the channel's editor for a channel row.
     NavigationTarget placeAt(const QModelIndex &index) const;
-    bool isChannel(const QModelIndex &index) const { return index.isValid() && index.internalId() == 0; }
+    bool isChannel(const QModelIndex &index) const
+    {
+        return index.isValid() && index.internalId() == 0;
+    }
     /// Returns the channel's row, or an invalid index if it has no problems.
     QModelIndex indexOf(const ChannelId &id) const;
 
@@ -51,7 +54,8 @@ private:
     int rowOf(const ChannelId &id) const; ///< Returns -1 if not listed.
     int rowOfKey(quintptr key) const;
     QVariant groupData(const Group &group, int column, int role) const;
-    QVariant problemData(const Group &group, const ChannelProblem &problem, int column, int role) const;
+    QVariant problemData(const Group &group, const ChannelProblem &problem, int column,
+                         int role) const;
 
     const ProblemList &m_problems;
     std::vector<Group> m_groups;

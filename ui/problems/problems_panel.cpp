@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/problems/problems_panel.h"
 
+#include "engine/base/literals.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -27,7 +28,7 @@ namespace millrace::ui {
 
 namespace {
 
-const QString headerKey = QStringLiteral("problems/header1");
+const QString headerKey = u"problems/header1"_s;
 
 enum Severity { Errors, Warnings };
 
@@ -37,7 +38,10 @@ enum Severity { Errors, Warnings };
 class ProblemProxy : public QSortFilterProxyModel
 {
 public:
-    explicit ProblemProxy(QObject *parent) : QSortFilterProxyModel(parent) { setRecursiveFilteringEnabled(true); }
+    explicit ProblemProxy(QObject *parent) : QSortFilterProxyModel(parent)
+    {
+        setRecursiveFilteringEnabled(true);
+    }
 
     void setText(const QString &text)
     {
@@ -59,7 +63,9 @@ protected:
         if (!m_isShown[problem.data(ProblemModel::IsErrorRole).toBool() ? Errors : Warnings])
             return false;
         const QString text = problem.data(ProblemModel::SearchRole).toString();
-        return std::all_of(m_words.begin(), m_words.end(), [&](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
+        return std::all_of(m_words.begin(), m_words.end(), [&](const QString &word) {
+            return text.contains(word, Qt::CaseInsensitive);
+        });
     }
 
 private:
@@ -67,19 +73,15 @@ private:
     std::array<bool, 2> m_isShown{true, true};
 };
 
-ProblemsPanel::ProblemsPanel(ProblemList &problems, const ChannelCommands &commands, QWidget *parent)
-    : QWidget(parent)
-    , m_problems(problems)
-    , m_commands(commands)
-    , m_model(new ProblemModel(problems, this))
-    , m_proxy(new ProblemProxy(this))
-    , m_filter(new FilterEdit(QStringLiteral("filter"), tr("Filter these problems"), this))
-    , m_severities(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
-    , m_check(new QPushButton(tr("Check destinations"), this))
-    , m_view(new QTreeView(this))
-    , m_empty(new QWidget(this))
-    , m_emptyText(new QLabel(m_empty))
-    , m_emptyLink(new LinkButton({}, m_empty))
+ProblemsPanel::ProblemsPanel(ProblemList &problems, const ChannelCommands &commands,
+                             QWidget *parent)
+    : QWidget(parent), m_problems(problems), m_commands(commands),
+      m_model(new ProblemModel(problems, this)), m_proxy(new ProblemProxy(this)),
+      m_filter(new FilterEdit(u"filter"_s, tr("Filter these problems"), this)),
+      m_severities(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this)),
+      m_check(new QPushButton(tr("Check destinations"), this)), m_view(new QTreeView(this)),
+      m_empty(new QWidget(this)), m_emptyText(new QLabel(m_empty)),
+      m_emptyLink(new LinkButton({}, m_empty))
 {
     m_proxy->setSourceModel(m_model);
     auto *layout = new QVBoxLayout(this);
@@ -93,11 +95,13 @@ ProblemsPanel::ProblemsPanel(ProblemList &problems, const ChannelCommands &comma
     connect(&problems, &ProblemList::changed, this, &ProblemsPanel::refresh);
     connect(&problems, &ProblemList::destinationsChecked, this, &ProblemsPanel::refresh);
     connect(&commands, &ChannelCommands::selectionChanged, this, &ProblemsPanel::refresh);
-    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &ProblemsPanel::refresh);
-    connect(m_proxy, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &channel, int first, int last) {
-        for (int row = first; row <= last && !channel.isValid(); ++row)
-            m_view->expand(m_proxy->index(row, 0));
-    });
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &ProblemsPanel::refresh);
+    connect(m_proxy, &QAbstractItemModel::rowsInserted, this,
+            [this](const QModelIndex &channel, int first, int last) {
+                for (int row = first; row <= last && !channel.isValid(); ++row)
+                    m_view->expand(m_proxy->index(row, 0));
+            });
     m_view->expandAll();
     refresh();
 }
@@ -109,16 +113,16 @@ ProblemsPanel::~ProblemsPanel()
 
 void ProblemsPanel::makeHeader()
 {
-    m_filter->setObjectName(QStringLiteral("problemsFilter"));
+    m_filter->setObjectName(u"problemsFilter"_s);
     m_filter->setMinimumWidth(scaled(280, this));
     m_filter->setMaximumWidth(scaled(420, this));
-    m_severities->setObjectName(QStringLiteral("problemsSeverities"));
-    m_severities->addSegment(tr("Errors"), QStringLiteral("error"), tr("Errors prevent deployment"));
-    m_severities->addSegment(tr("Warnings"), QStringLiteral("warning"), tr("Likely mistakes"));
+    m_severities->setObjectName(u"problemsSeverities"_s);
+    m_severities->addSegment(tr("Errors"), u"error"_s, tr("Errors prevent deployment"));
+    m_severities->addSegment(tr("Warnings"), u"warning"_s, tr("Likely mistakes"));
     for (const int severity : {Errors, Warnings})
         m_severities->setOn(severity, true);
-    m_check->setObjectName(QStringLiteral("checkDestinations"));
-    m_check->setIcon(icon(QStringLiteral("plug")));
+    m_check->setObjectName(u"checkDestinations"_s);
+    m_check->setIcon(icon(u"plug"_s));
 
     auto *row = new QHBoxLayout;
     row->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
@@ -144,7 +148,7 @@ void ProblemsPanel::makeHeader()
 
 void ProblemsPanel::makeView()
 {
-    m_view->setObjectName(QStringLiteral("problemsTree"));
+    m_view->setObjectName(u"problemsTree"_s);
     m_view->setAccessibleName(tr("Problems"));
     m_view->setModel(m_proxy);
     m_view->setFrameShape(QFrame::NoFrame);
@@ -175,7 +179,7 @@ void ProblemsPanel::makeView()
     m_empty->setBackgroundRole(QPalette::Base);
     m_empty->setAutoFillBackground(true);
     m_emptyText->setForegroundRole(QPalette::PlaceholderText);
-    m_emptyLink->setObjectName(QStringLiteral("problemsEmptyLink"));
+    m_emptyLink->setObjectName(u"problemsEmptyLink"_s);
     auto *row = new QHBoxLayout;
     row->setSpacing(scaled(8, this));
     row->addWidget(m_emptyText);
@@ -199,7 +203,8 @@ void ProblemsPanel::makeView()
 
 void ProblemsPanel::activate(const QModelIndex &index)
 {
-    if (const NavigationTarget place = m_model->placeAt(m_proxy->mapToSource(index)); !place.isNull())
+    if (const NavigationTarget place = m_model->placeAt(m_proxy->mapToSource(index));
+        !place.isNull())
         Q_EMIT navigationRequested(place);
 }
 
@@ -219,13 +224,15 @@ void ProblemsPanel::copySelected() const
 {
     QStringList lines;
     for (const QModelIndex &index : m_view->selectionModel()->selectedRows())
-        lines << index.siblingAtColumn(ProblemModel::WhereColumn).data().toString() + QLatin1Char('\t') + index.data().toString();
+        lines << index.siblingAtColumn(ProblemModel::WhereColumn).data().toString()
+                + QLatin1Char('\t') + index.data().toString();
     QGuiApplication::clipboard()->setText(lines.join(QLatin1Char('\n')));
 }
 
 ChannelId ProblemsPanel::currentChannel() const
 {
-    if (const ChannelId id = m_model->channelAt(m_proxy->mapToSource(m_view->currentIndex())); !id.isEmpty())
+    if (const ChannelId id = m_model->channelAt(m_proxy->mapToSource(m_view->currentIndex()));
+        !id.isEmpty())
         return id;
     return m_commands.selection().size() == 1 ? m_commands.selection().front() : ChannelId();
 }
@@ -239,8 +246,11 @@ void ProblemsPanel::checkDestinations()
 void ProblemsPanel::refresh()
 {
     const ProblemList::Count count = m_problems.count();
-    m_severities->setText(Errors, count.errors > 0 ? tr("Errors %1").arg(grouped(count.errors)) : tr("Errors"));
-    m_severities->setText(Warnings, count.warnings > 0 ? tr("Warnings %1").arg(grouped(count.warnings)) : tr("Warnings"));
+    m_severities->setText(
+        Errors, count.errors > 0 ? tr("Errors %1").arg(grouped(count.errors)) : tr("Errors"));
+    m_severities->setText(Warnings,
+                          count.warnings > 0 ? tr("Warnings %1").arg(grouped(count.warnings))
+                                             : tr("Warnings"));
     m_severities->setIconColorToken(Errors, count.errors > 0 ? Token::Error : Token::Text);
     m_severities->setIconColorToken(Warnings, count.warnings > 0 ? Token::Warning : Token::Text);
 
@@ -249,12 +259,15 @@ void ProblemsPanel::refresh()
     const bool isBusy = m_problems.isCheckingDestinations();
     m_check->setEnabled(!name.isEmpty() && !isBusy);
     m_check->setText(isBusy ? tr("Checking destinations…") : tr("Check destinations"));
-    m_check->setToolTip(name.isEmpty() ? tr("Select a channel to test the connections to its destinations")
-                                       : tr("Open a test connection to each destination of %1").arg(name));
+    m_check->setToolTip(name.isEmpty()
+                            ? tr("Select a channel to test the connections to its destinations")
+                            : tr("Open a test connection to each destination of %1").arg(name));
 
     const bool isEmpty = m_proxy->rowCount() == 0;
     const bool isFiltered = m_model->rowCount() > 0;
-    m_emptyText->setText(isFiltered ? tr("No problems match the filter (%1 hidden).").arg(grouped(count.total())) : tr("No problems were found in the channels."));
+    m_emptyText->setText(
+        isFiltered ? tr("No problems match the filter (%1 hidden).").arg(grouped(count.total()))
+                   : tr("No problems were found in the channels."));
     m_emptyLink->setText(isFiltered ? tr("Show all") : tr("Check destinations of %1").arg(name));
     m_emptyLink->setAccessibleName(m_emptyLink->text());
     m_emptyLink->setVisible(isFiltered || m_check->isEnabled());

@@ -27,7 +27,8 @@ class ProblemsPanel : public QWidget
 
 public:
     /// `problems` and `commands` must outlive the panel.
-    ProblemsPanel(ProblemList &problems, const ChannelCommands &commands, QWidget *parent = nullptr);
+    ProblemsPanel(ProblemList &problems, const ChannelCommands &commands,
+                  QWidget *parent = nullptr);
     ~ProblemsPanel() override;
 
     QTreeView *view() const { return m_view; }

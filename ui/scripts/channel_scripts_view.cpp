@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/channel_scripts_view.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/script_text.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
@@ -23,8 +24,10 @@ struct Part
 };
 
 const std::array parts{
-    Part{"preprocessor", "preprocessingScript", &ChannelScripts::preprocessing, CodeContext::Preprocessor},
-    Part{"postprocessor", "postprocessingScript", &ChannelScripts::postprocessing, CodeContext::Postprocessor},
+    Part{"preprocessor", "preprocessingScript", &ChannelScripts::preprocessing,
+         CodeContext::Preprocessor},
+    Part{"postprocessor", "postprocessingScript", &ChannelScripts::postprocessing,
+         CodeContext::Postprocessor},
     Part{"deploy", "deployScript", &ChannelScripts::deploy, CodeContext::Deploy},
     Part{"undeploy", "undeployScript", &ChannelScripts::undeploy, CodeContext::Undeploy},
 };
@@ -32,14 +35,21 @@ const std::array parts{
 std::vector<ScriptPart> partsOfChannel()
 {
     const std::array<std::pair<QString, QString>, 4> words{{
-        {ChannelScriptsView::tr("Preprocessor"), ChannelScriptsView::tr("Runs on each raw message. The return value replaces the message.")},
-        {ChannelScriptsView::tr("Postprocessor"), ChannelScriptsView::tr("Runs after all destinations. The return value can be used as the response.")},
-        {ChannelScriptsView::tr("Deploy"), ChannelScriptsView::tr("Runs once, when the channel is deployed.")},
-        {ChannelScriptsView::tr("Undeploy"), ChannelScriptsView::tr("Runs once, when the channel is undeployed.")},
+        {ChannelScriptsView::tr("Preprocessor"),
+         ChannelScriptsView::tr(
+             "Runs on each raw message. The return value replaces the message.")},
+        {ChannelScriptsView::tr("Postprocessor"),
+         ChannelScriptsView::tr(
+             "Runs after all destinations. The return value can be used as the response.")},
+        {ChannelScriptsView::tr("Deploy"),
+         ChannelScriptsView::tr("Runs once, when the channel is deployed.")},
+        {ChannelScriptsView::tr("Undeploy"),
+         ChannelScriptsView::tr("Runs once, when the channel is undeployed.")},
     }};
     std::vector<ScriptPart> result;
     for (size_t i = 0; i < parts.size(); ++i)
-        result.push_back({QString::fromLatin1(parts[i].id), words[i].first, words[i].second, parts[i].context});
+        result.push_back(
+            {QString::fromLatin1(parts[i].id), words[i].first, words[i].second, parts[i].context});
     return result;
 }
 
@@ -47,11 +57,12 @@ constexpr int namesDelay = 500; // Milliseconds after the last edit.
 
 } // namespace
 
-ChannelScriptsView::ChannelScriptsView(ChannelDocument &document, const Engine &engine, QWidget *parent)
+ChannelScriptsView::ChannelScriptsView(ChannelDocument &document, const Engine &engine,
+                                       QWidget *parent)
     : QWidget(parent), m_document(document), m_engine(engine),
-      m_scripts(new ScriptSet(partsOfChannel(), QStringLiteral("channelScripts/splitter"), this))
+      m_scripts(new ScriptSet(partsOfChannel(), u"channelScripts/splitter"_s, this))
 {
-    setObjectName(QStringLiteral("channelScripts"));
+    setObjectName(u"channelScripts"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_scripts);
@@ -90,15 +101,17 @@ void ChannelScriptsView::edited(int index)
     const Part &part = parts[size_t(index)];
     const QByteArray text = m_scripts->script(index).toUtf8();
     const Result<void> done = m_document.edit(
-        tr("Edit %1 script").arg(QString::fromLatin1(part.id)), [&](PropertyTree &document) { document.set(part.element, text); },
-        QStringLiteral("script/") + QString::fromLatin1(part.id));
+        tr("Edit %1 script").arg(QString::fromLatin1(part.id)),
+        [&](PropertyTree &document) { document.set(part.element, text); },
+        u"script/"_s + QString::fromLatin1(part.id));
     if (!done)
         Q_EMIT editFailed(done.error().message);
 }
 
 void ChannelScriptsView::updateCompletions()
 {
-    const std::vector<CodeTemplate> templates = codeTemplatesOf(m_document.id(), m_engine.codeTemplateLibraries());
+    const std::vector<CodeTemplate> templates = codeTemplatesOf(m_document.id(),
+                                                                m_engine.codeTemplateLibraries());
     for (size_t i = 0; i < parts.size() && templates != m_templates; ++i)
         m_scripts->editor(int(i))->setFunctions(functionsOf(templates, parts[i].context));
     m_templates = templates;
@@ -106,10 +119,12 @@ void ChannelScriptsView::updateCompletions()
     if (texts == m_keyTexts)
         return;
     m_keyTexts = texts;
-    runInlineOrAsync(this, texts.bytes(), [texts] { return variablesOf(texts); }, [this, round = ++m_variablesRound](const QStringList &variables) {
-        for (size_t i = 0; i < parts.size() && round == m_variablesRound; ++i)
-            m_scripts->editor(int(i))->setVariables(variables);
-    });
+    runInlineOrAsync(
+        this, texts.bytes(), [texts] { return variablesOf(texts); },
+        [this, round = ++m_variablesRound](const QStringList &variables) {
+            for (size_t i = 0; i < parts.size() && round == m_variablesRound; ++i)
+                m_scripts->editor(int(i))->setVariables(variables);
+        });
 }
 
 QStringList ChannelScriptsView::subpath() const

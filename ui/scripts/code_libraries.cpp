@@ -20,22 +20,26 @@ template<typename T>
 QString freeName(const std::vector<T> &items, const QString &base)
 {
     const auto isTaken = [&](const QString &name) {
-        return std::any_of(items.begin(), items.end(), [&](const T &item) { return item.name.compare(name, Qt::CaseInsensitive) == 0; });
+        return std::any_of(items.begin(), items.end(), [&](const T &item) {
+            return item.name.compare(name, Qt::CaseInsensitive) == 0;
+        });
     };
     QString name = base;
     for (int number = 2; isTaken(name); ++number)
-        name = QStringLiteral("%1 %2").arg(base).arg(number);
+        name = u"%1 %2"_s.arg(base).arg(number);
     return name;
 }
 
 template<typename T>
 T *findById(std::vector<T> &items, const QString &id)
 {
-    const auto found = std::find_if(items.begin(), items.end(), [&](const T &item) { return item.id == id; });
+    const auto found = std::find_if(items.begin(), items.end(),
+                                    [&](const T &item) { return item.id == id; });
     return found == items.end() ? nullptr : &*found;
 }
 
-constexpr char newFunction[] = "/**\n * What it does, in a sentence.\n */\nfunction newFunction(value) {\n    return value;\n}\n";
+constexpr char newFunction[] = "/**\n * What it does, in a sentence.\n */\nfunction "
+                               "newFunction(value) {\n    return value;\n}\n";
 
 } // namespace
 
@@ -57,7 +61,8 @@ class CodeLibraries::EditCommand : public QUndoCommand
 {
 public:
     EditCommand(CodeLibraries &owner, const QString &text, Libraries after, QString mergeKey)
-        : QUndoCommand(text), m_owner(owner), m_before(owner.m_libraries), m_after(std::move(after)), m_mergeKey(std::move(mergeKey)), m_round(owner.m_round)
+        : QUndoCommand(text), m_owner(owner), m_before(owner.m_libraries),
+          m_after(std::move(after)), m_mergeKey(std::move(mergeKey)), m_round(owner.m_round)
     {}
 
     void redo() override { m_owner.apply(m_after); }
@@ -85,7 +90,9 @@ private:
     const int m_round;
 };
 
-CodeLibraries::CodeLibraries(Engine &engine, QObject *parent) : QObject(parent), m_engine(engine), m_libraries(engine.codeTemplateLibraries()), m_stored(m_libraries)
+CodeLibraries::CodeLibraries(Engine &engine, QObject *parent)
+    : QObject(parent), m_engine(engine), m_libraries(engine.codeTemplateLibraries()),
+      m_stored(m_libraries)
 {
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &CodeLibraries::modifiedChanged);
     connect(&m_saving, &QFutureWatcherBase::finished, this, &CodeLibraries::saveFinished);
@@ -109,7 +116,8 @@ const CodeTemplate *CodeLibraries::codeTemplate(const QString &id) const
 const CodeTemplateLibrary *CodeLibraries::libraryOf(const QString &templateId) const
 {
     for (const CodeTemplateLibrary &library : m_libraries) {
-        if (std::any_of(library.templates.begin(), library.templates.end(), [&](const CodeTemplate &one) { return one.id == templateId; }))
+        if (std::any_of(library.templates.begin(), library.templates.end(),
+                        [&](const CodeTemplate &one) { return one.id == templateId; }))
             return &library;
     }
     return nullptr;
@@ -149,7 +157,9 @@ QString CodeLibraries::addTemplate(const QString &libraryId)
     added.name = freeName(owner->templates, tr("New template"));
     added.code = newFunction;
     added.contexts = allCodeContexts();
-    edit(tr("Add a code template"), [&](Libraries &libraries) { findLibrary(libraries, libraryId)->templates.push_back(added); });
+    edit(tr("Add a code template"), [&](Libraries &libraries) {
+        findLibrary(libraries, libraryId)->templates.push_back(added);
+    });
     return added.id;
 }
 
@@ -166,13 +176,15 @@ QString CodeLibraries::duplicateTemplate(const QString &id)
     copy.document = {};
     edit(tr("Duplicate a code template"), [&](Libraries &libraries) {
         std::vector<CodeTemplate> &templates = findLibrary(libraries, libraryId)->templates;
-        const auto at = std::find_if(templates.begin(), templates.end(), [&](const CodeTemplate &one) { return one.id == id; });
+        const auto at = std::find_if(templates.begin(), templates.end(),
+                                     [&](const CodeTemplate &one) { return one.id == id; });
         templates.insert(std::next(at), copy);
     });
     return copy.id;
 }
 
-QString CodeLibraries::importTemplates(const QString &libraryId, std::vector<CodeTemplate> templates, Known known)
+QString CodeLibraries::importTemplates(const QString &libraryId,
+                                       std::vector<CodeTemplate> templates, Known known)
 {
     QString first;
     edit(tr("Import code templates"), [&](Libraries &libraries) {
@@ -191,7 +203,8 @@ QString CodeLibraries::importTemplates(const QString &libraryId, std::vector<Cod
                 const QString id = same->id;
                 std::vector<CodeTemplate> others; // Includes templates added by this import.
                 for (const CodeTemplateLibrary &library : libraries) {
-                    if (std::any_of(library.templates.begin(), library.templates.end(), [&id](const CodeTemplate &one) { return one.id == id; }))
+                    if (std::any_of(library.templates.begin(), library.templates.end(),
+                                    [&id](const CodeTemplate &one) { return one.id == id; }))
                         others = library.templates;
                 }
                 std::erase_if(others, [&id](const CodeTemplate &one) { return one.id == id; });
@@ -209,11 +222,14 @@ QString CodeLibraries::importTemplates(const QString &libraryId, std::vector<Cod
 void CodeLibraries::remove(const QString &id)
 {
     const bool isLibrary = library(id);
-    edit(isLibrary ? tr("Delete a library") : tr("Delete a code template"), [&](Libraries &libraries) {
-        std::erase_if(libraries, [&](const CodeTemplateLibrary &one) { return one.id == id; });
-        for (CodeTemplateLibrary &one : libraries)
-            std::erase_if(one.templates, [&](const CodeTemplate &codeTemplate) { return codeTemplate.id == id; });
-    });
+    edit(isLibrary ? tr("Delete a library") : tr("Delete a code template"),
+         [&](Libraries &libraries) {
+             std::erase_if(libraries, [&](const CodeTemplateLibrary &one) { return one.id == id; });
+             for (CodeTemplateLibrary &one : libraries)
+                 std::erase_if(one.templates, [&](const CodeTemplate &codeTemplate) {
+                     return codeTemplate.id == id;
+                 });
+         });
 }
 
 void CodeLibraries::save()
@@ -250,4 +266,5 @@ void CodeLibraries::reload()
 
 } // namespace millrace::ui
 
+#include "engine/base/literals.h"
 #include "moc_code_libraries.cpp"

@@ -54,7 +54,8 @@ public:
     enum class Known { Replace, Copy };
     /// Appends the templates to the library, or replaces existing ones as `known` specifies.
     /// Returns the resulting ID of the first.
-    QString importTemplates(const QString &libraryId, std::vector<CodeTemplate> templates, Known known);
+    QString importTemplates(const QString &libraryId, std::vector<CodeTemplate> templates,
+                            Known known);
 
     /// Saves asynchronously, then emits saved() or saveFailed(). Ignored while a save is running.
     void save();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/code_library_form.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/channel_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/error_line.h"
@@ -18,11 +19,13 @@
 
 namespace millrace::ui {
 
-CodeLibraryForm::CodeLibraryForm(CodeLibraries &libraries, const ChannelList &channels, QWidget *parent)
+CodeLibraryForm::CodeLibraryForm(CodeLibraries &libraries, const ChannelList &channels,
+                                 QWidget *parent)
     : QWidget(parent), m_libraries(libraries), m_channelList(channels)
 {
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this), scaled(16, this));
+    layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
+                               scaled(16, this));
     layout->setSpacing(scaled(16, this));
     layout->addWidget(buildFields());
     layout->addWidget(buildChannels(), 1);
@@ -39,15 +42,15 @@ QWidget *CodeLibraryForm::buildFields()
     layout->setSpacing(scaled(4, this));
     auto *nameLabel = new QLabel(tr("Name"), fields);
     m_name = new QLineEdit(fields);
-    m_name->setObjectName(QStringLiteral("libraryName"));
+    m_name->setObjectName(u"libraryName"_s);
     m_name->setMaximumWidth(scaled(480, this));
     nameLabel->setBuddy(m_name);
     m_nameProblem = new ErrorLine(fields);
-    m_nameProblem->setObjectName(QStringLiteral("libraryNameProblem"));
+    m_nameProblem->setObjectName(u"libraryNameProblem"_s);
     m_nameProblem->hide();
     auto *descriptionLabel = new QLabel(tr("Description"), fields);
     m_description = new QPlainTextEdit(fields);
-    m_description->setObjectName(QStringLiteral("libraryDescription"));
+    m_description->setObjectName(u"libraryDescription"_s);
     m_description->setTabChangesFocus(true);
     m_description->setMaximumSize(scaled(480, this), scaled(72, this));
     descriptionLabel->setBuddy(m_description);
@@ -60,12 +63,18 @@ QWidget *CodeLibraryForm::buildFields()
     layout->addWidget(descriptionLabel);
     layout->addWidget(m_description);
     connect(m_name, &QLineEdit::textEdited, this, [this](const QString &name) {
-        edit(tr("Rename a library"), [name](CodeTemplateLibrary &library) { library.name = name; }, QStringLiteral("name"));
+        edit(
+            tr("Rename a library"), [name](CodeTemplateLibrary &library) { library.name = name; },
+            u"name"_s);
     });
     connect(m_name, &QLineEdit::editingFinished, &m_libraries, &CodeLibraries::endMerging);
     connect(m_description, &QPlainTextEdit::textChanged, this, [this] {
-        edit(tr("Edit library description"), [text = m_description->toPlainText()](CodeTemplateLibrary &library) { library.description = text; },
-             QStringLiteral("description"));
+        edit(
+            tr("Edit library description"),
+            [text = m_description->toPlainText()](CodeTemplateLibrary &library) {
+                library.description = text;
+            },
+            u"description"_s);
     });
     return fields;
 }
@@ -77,16 +86,16 @@ QWidget *CodeLibraryForm::buildChannels()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(8, this));
     m_channelsTitle = new QLabel(section);
-    m_channelsTitle->setObjectName(QStringLiteral("libraryChannelsTitle"));
+    m_channelsTitle->setObjectName(u"libraryChannelsTitle"_s);
     m_channelsTitle->setFont(semibold(font()));
     m_newChannels = new QCheckBox(tr("Include new channels"), section);
-    m_newChannels->setObjectName(QStringLiteral("libraryNewChannels"));
-    m_filter = new FilterEdit(QStringLiteral("search"), tr("Filter by name"), section);
-    m_filter->setObjectName(QStringLiteral("libraryChannelFilter"));
+    m_newChannels->setObjectName(u"libraryNewChannels"_s);
+    m_filter = new FilterEdit(u"search"_s, tr("Filter by name"), section);
+    m_filter->setObjectName(u"libraryChannelFilter"_s);
     m_filter->setAccessibleName(tr("Filter channels"));
     m_filter->setMaximumWidth(scaled(480, this));
     m_channels = new QListWidget(section);
-    m_channels->setObjectName(QStringLiteral("libraryChannels"));
+    m_channels->setObjectName(u"libraryChannels"_s);
     m_channels->setAccessibleName(tr("Channels that use this library"));
     m_channels->setMaximumWidth(scaled(480, this));
     layout->addWidget(m_channelsTitle);
@@ -103,10 +112,12 @@ QWidget *CodeLibraryForm::buildChannels()
         });
     });
     connect(m_channels, &QListWidget::itemChanged, this, [this](const QListWidgetItem *item) {
-        edit(tr("Change a library's channels"), [id = item->data(Qt::UserRole).toString(), on = item->checkState() == Qt::Checked](CodeTemplateLibrary &library) {
-            if (library.isEnabledFor(id) != on)
-                library.setEnabledFor(id, on);
-        });
+        edit(tr("Change a library's channels"),
+             [id = item->data(Qt::UserRole).toString(),
+              on = item->checkState() == Qt::Checked](CodeTemplateLibrary &library) {
+                 if (library.isEnabledFor(id) != on)
+                     library.setEnabledFor(id, on);
+             });
     });
     return section;
 }
@@ -130,7 +141,8 @@ void CodeLibraryForm::fillChannels()
 void CodeLibraryForm::filterChannels()
 {
     for (int row = 0; row < m_channels->count(); ++row)
-        m_channels->item(row)->setHidden(!m_channels->item(row)->text().contains(m_filter->text(), Qt::CaseInsensitive));
+        m_channels->item(row)->setHidden(
+            !m_channels->item(row)->text().contains(m_filter->text(), Qt::CaseInsensitive));
 }
 
 void CodeLibraryForm::setLibrary(const QString &id)
@@ -147,14 +159,19 @@ void CodeLibraryForm::selectName()
     m_name->selectAll();
 }
 
-void CodeLibraryForm::edit(const QString &text, const std::function<void(CodeTemplateLibrary &)> &change, const QString &mergeKey)
+void CodeLibraryForm::edit(const QString &text,
+                           const std::function<void(CodeTemplateLibrary &)> &change,
+                           const QString &mergeKey)
 {
     if (m_isShowing)
         return;
-    m_libraries.edit(text, [&](CodeLibraries::Libraries &libraries) {
-        if (CodeTemplateLibrary *library = findLibrary(libraries, m_id))
-            change(*library);
-    }, mergeKey.isEmpty() ? QString() : mergeKey + m_id);
+    m_libraries.edit(
+        text,
+        [&](CodeLibraries::Libraries &libraries) {
+            if (CodeTemplateLibrary *library = findLibrary(libraries, m_id))
+                change(*library);
+        },
+        mergeKey.isEmpty() ? QString() : mergeKey + m_id);
 }
 
 void CodeLibraryForm::showLibrary()
@@ -181,7 +198,10 @@ void CodeLibraryForm::showChannels(const CodeTemplateLibrary &library)
         item->setCheckState(isOn ? Qt::Checked : Qt::Unchecked);
         on += isOn ? 1 : 0;
     }
-    m_channelsTitle->setText(m_channels->count() == 0 ? tr("Channels") : tr("Enabled for %1 of %2 channels").arg(on).arg(m_channels->count()));
+    m_channelsTitle->setText(
+        m_channels->count() == 0
+            ? tr("Channels")
+            : tr("Enabled for %1 of %2 channels").arg(on).arg(m_channels->count()));
 }
 
 void CodeLibraryForm::showNameProblem()
@@ -191,7 +211,11 @@ void CodeLibraryForm::showNameProblem()
     QString problem;
     if (name.isEmpty())
         problem = tr("A library needs a name.");
-    else if (std::count_if(all.begin(), all.end(), [&](const CodeTemplateLibrary &one) { return one.name.compare(name, Qt::CaseInsensitive) == 0; }) > 1)
+    else if (std::count_if(all.begin(), all.end(),
+                           [&](const CodeTemplateLibrary &one) {
+                               return one.name.compare(name, Qt::CaseInsensitive) == 0;
+                           })
+             > 1)
         problem = tr("A library named \"%1\" already exists.").arg(name);
     m_nameProblem->setText(problem);
     m_nameProblem->setVisible(!problem.isEmpty());

@@ -27,7 +27,8 @@ class CodeLibraryForm : public QWidget
 
 public:
     /// `libraries` and `channels` must outlive the form.
-    CodeLibraryForm(CodeLibraries &libraries, const ChannelList &channels, QWidget *parent = nullptr);
+    CodeLibraryForm(CodeLibraries &libraries, const ChannelList &channels,
+                    QWidget *parent = nullptr);
 
     /// Shows the given library. An unknown ID leaves the fields unchanged.
     void setLibrary(const QString &id);
@@ -42,7 +43,8 @@ private:
     void fillChannels();
     void showChannels(const CodeTemplateLibrary &library);
     void filterChannels();
-    void edit(const QString &text, const std::function<void(CodeTemplateLibrary &)> &change, const QString &mergeKey = {});
+    void edit(const QString &text, const std::function<void(CodeTemplateLibrary &)> &change,
+              const QString &mergeKey = {});
 
     CodeLibraries &m_libraries;
     const ChannelList &m_channelList;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/code_template_form.h"
 
+#include "engine/base/literals.h"
 #include "ui/code/channel_names.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
@@ -27,8 +28,10 @@ QString typeText(CodeTemplateType type)
 {
     switch (type) {
     case CodeTemplateType::Function: return CodeTemplateForm::tr("Functions that scripts call.");
-    case CodeTemplateType::CompiledCode: return CodeTemplateForm::tr("Runs before each script in its contexts.");
-    case CodeTemplateType::DragAndDropCode: return CodeTemplateForm::tr("Text to drag into scripts.");
+    case CodeTemplateType::CompiledCode:
+        return CodeTemplateForm::tr("Runs before each script in its contexts.");
+    case CodeTemplateType::DragAndDropCode:
+        return CodeTemplateForm::tr("Text to drag into scripts.");
     }
     return {};
 }
@@ -55,9 +58,11 @@ std::vector<std::pair<QString, std::vector<ContextRow>>> contextRows()
           {CodeContext::Attachment, CodeTemplateForm::tr("Attachment handler")},
           {CodeContext::Batch, CodeTemplateForm::tr("Batch splitter")}}},
         {CodeTemplateForm::tr("Source"),
-         {{CodeContext::SourceReceiver, CodeTemplateForm::tr("JavaScript Reader")}, {CodeContext::SourceFilterTransformer, CodeTemplateForm::tr("Filter and transformer")}}},
+         {{CodeContext::SourceReceiver, CodeTemplateForm::tr("JavaScript Reader")},
+          {CodeContext::SourceFilterTransformer, CodeTemplateForm::tr("Filter and transformer")}}},
         {CodeTemplateForm::tr("Destinations"),
-         {{CodeContext::DestinationFilterTransformer, CodeTemplateForm::tr("Filter and transformer")},
+         {{CodeContext::DestinationFilterTransformer,
+           CodeTemplateForm::tr("Filter and transformer")},
           {CodeContext::DestinationDispatcher, CodeTemplateForm::tr("JavaScript Writer")},
           {CodeContext::ResponseTransformer, CodeTemplateForm::tr("Response transformer")}}},
     };
@@ -65,7 +70,8 @@ std::vector<std::pair<QString, std::vector<ContextRow>>> contextRows()
 
 } // namespace
 
-CodeTemplateForm::CodeTemplateForm(CodeLibraries &libraries, QWidget *parent) : QWidget(parent), m_libraries(libraries), m_editor(new ScriptEditor(this))
+CodeTemplateForm::CodeTemplateForm(CodeLibraries &libraries, QWidget *parent)
+    : QWidget(parent), m_libraries(libraries), m_editor(new ScriptEditor(this))
 {
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -81,12 +87,17 @@ CodeTemplateForm::CodeTemplateForm(CodeLibraries &libraries, QWidget *parent) : 
     line->setFrameShadow(QFrame::Plain);
     layout->addWidget(line);
     layout->addWidget(buildContexts());
-    m_editor->setObjectName(QStringLiteral("templateCode"));
+    m_editor->setObjectName(u"templateCode"_s);
     m_editor->setLabel(tr("Template code"));
     m_editor->setUndo(ScriptEditor::Undo::External);
     connect(m_editor, &ScriptEditor::typingPaused, &m_libraries, &CodeLibraries::endMerging);
     connect(m_editor, &ScriptEditor::textEdited, this, [this] {
-        edit(tr("Edit code"), [code = m_editor->text().toUtf8()](CodeTemplate &codeTemplate) { codeTemplate.code = code; }, QStringLiteral("code"));
+        edit(
+            tr("Edit code"),
+            [code = m_editor->text().toUtf8()](CodeTemplate &codeTemplate) {
+                codeTemplate.code = code;
+            },
+            u"code"_s);
     });
     connect(&m_libraries, &CodeLibraries::changed, this, &CodeTemplateForm::showTemplate);
 }
@@ -100,12 +111,12 @@ QWidget *CodeTemplateForm::buildHeader()
     auto *line = new QHBoxLayout;
     line->setSpacing(scaled(8, this));
     m_name = new QLineEdit(header);
-    m_name->setObjectName(QStringLiteral("templateName"));
+    m_name->setObjectName(u"templateName"_s);
     m_name->setAccessibleName(tr("Name"));
     m_name->setPlaceholderText(tr("Name"));
     m_name->setMinimumWidth(scaled(120, this)); // Below this width the page scrolls.
     m_type = new QComboBox(header);
-    m_type->setObjectName(QStringLiteral("templateType"));
+    m_type->setObjectName(u"templateType"_s);
     m_type->setAccessibleName(tr("Type"));
     m_type->addItem(tr("Function"), int(CodeTemplateType::Function));
     m_type->addItem(tr("Compiled code"), int(CodeTemplateType::CompiledCode));
@@ -116,16 +127,21 @@ QWidget *CodeTemplateForm::buildHeader()
     line->addWidget(m_type);
     line->addWidget(m_typeText, 3);
     m_nameProblem = new ErrorLine(header);
-    m_nameProblem->setObjectName(QStringLiteral("templateNameProblem"));
+    m_nameProblem->setObjectName(u"templateNameProblem"_s);
     m_nameProblem->hide();
     rows->addLayout(line);
     rows->addWidget(m_nameProblem);
     connect(m_name, &QLineEdit::textEdited, this, [this](const QString &name) {
-        edit(tr("Rename a code template"), [name](CodeTemplate &codeTemplate) { codeTemplate.name = name; }, QStringLiteral("name"));
+        edit(
+            tr("Rename a code template"),
+            [name](CodeTemplate &codeTemplate) { codeTemplate.name = name; }, u"name"_s);
     });
     connect(m_name, &QLineEdit::editingFinished, &m_libraries, &CodeLibraries::endMerging);
     connect(m_type, &QComboBox::activated, this, [this] {
-        edit(tr("Change the type"), [type = CodeTemplateType(m_type->currentData().toInt())](CodeTemplate &codeTemplate) { codeTemplate.type = type; });
+        edit(tr("Change the type"),
+             [type = CodeTemplateType(m_type->currentData().toInt())](CodeTemplate &codeTemplate) {
+                 codeTemplate.type = type;
+             });
     });
     return header;
 }
@@ -134,7 +150,8 @@ QWidget *CodeTemplateForm::buildContexts()
 {
     auto *column = new QWidget;
     auto *layout = new QVBoxLayout(column);
-    layout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this), scaled(12, this));
+    layout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this),
+                               scaled(12, this));
     layout->setSpacing(scaled(4, this));
     auto *title = new QLabel(tr("Context"), column);
     title->setFont(semibold(font()));
@@ -149,12 +166,12 @@ QWidget *CodeTemplateForm::buildContexts()
             connect(box, &QCheckBox::clicked, this, &CodeTemplateForm::contextsClicked);
             return box;
         };
-        group.all = add(groupText, QStringLiteral("contexts%1").arg(++number));
+        group.all = add(groupText, u"contexts%1"_s.arg(++number));
         group.all->setFont(semibold(font()));
         layout->addWidget(group.all);
         for (const ContextRow &row : rows) {
             auto *box = add(row.text, QString::fromLatin1(codeContextName(row.context)));
-            box->setAccessibleName(groupText + QStringLiteral(": ") + row.text);
+            box->setAccessibleName(groupText + u": "_s + row.text);
             auto *indented = new QHBoxLayout;
             indented->addSpacing(scaled(20, this));
             indented->addWidget(box);
@@ -165,7 +182,7 @@ QWidget *CodeTemplateForm::buildContexts()
     }
     layout->addStretch(1);
     auto *area = new QScrollArea(this);
-    area->setObjectName(QStringLiteral("contextArea"));
+    area->setObjectName(u"contextArea"_s);
     area->setFrameShape(QFrame::NoFrame);
     area->setWidgetResizable(true);
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -189,14 +206,18 @@ void CodeTemplateForm::selectName()
     m_name->selectAll();
 }
 
-void CodeTemplateForm::edit(const QString &text, const std::function<void(CodeTemplate &)> &change, const QString &mergeKey)
+void CodeTemplateForm::edit(const QString &text, const std::function<void(CodeTemplate &)> &change,
+                            const QString &mergeKey)
 {
     if (m_isShowing)
         return;
-    m_libraries.edit(text, [&](CodeLibraries::Libraries &libraries) {
-        if (CodeTemplate *codeTemplate = findTemplate(libraries, m_id))
-            change(*codeTemplate);
-    }, mergeKey.isEmpty() ? QString() : mergeKey + m_id);
+    m_libraries.edit(
+        text,
+        [&](CodeLibraries::Libraries &libraries) {
+            if (CodeTemplate *codeTemplate = findTemplate(libraries, m_id))
+                change(*codeTemplate);
+        },
+        mergeKey.isEmpty() ? QString() : mergeKey + m_id);
 }
 
 void CodeTemplateForm::showTemplate()
@@ -209,7 +230,9 @@ void CodeTemplateForm::showTemplate()
         m_name->setText(codeTemplate->name);
     m_type->setCurrentIndex(m_type->findData(int(codeTemplate->type)));
     m_typeText->setText(typeText(codeTemplate->type));
-    m_editor->setSyntaxCheck(codeTemplate->type == CodeTemplateType::DragAndDropCode ? ScriptEditor::SyntaxCheck::Off : ScriptEditor::SyntaxCheck::On);
+    m_editor->setSyntaxCheck(codeTemplate->type == CodeTemplateType::DragAndDropCode
+                                 ? ScriptEditor::SyntaxCheck::Off
+                                 : ScriptEditor::SyntaxCheck::On);
     m_editor->setText(QString::fromUtf8(codeTemplate->code));
     showContexts(*codeTemplate);
     showNameProblem();
@@ -222,18 +245,21 @@ void CodeTemplateForm::updateCompletions()
     qsizetype bytes = 0;
     for (const CodeTemplateLibrary &library : m_libraries.all()) {
         for (const CodeTemplate &codeTemplate : library.templates) {
-            templates.push_back({.name = codeTemplate.name, .code = codeTemplate.code, .contexts = {}});
+            templates.push_back(
+                {.name = codeTemplate.name, .code = codeTemplate.code, .contexts = {}});
             bytes += codeTemplate.code.size();
         }
     }
     if (templates == m_offered)
         return;
     m_offered = templates;
-    runInlineOrAsync(this, bytes, [templates = std::move(templates)] { return functionsOf(templates, CodeContext::None); },
-               [this, round = ++m_offerRound](const std::vector<ScriptFunction> &functions) {
-                   if (round == m_offerRound)
-                       m_editor->setFunctions(functions);
-               });
+    runInlineOrAsync(
+        this, bytes,
+        [templates = std::move(templates)] { return functionsOf(templates, CodeContext::None); },
+        [this, round = ++m_offerRound](const std::vector<ScriptFunction> &functions) {
+            if (round == m_offerRound)
+                m_editor->setFunctions(functions);
+        });
 }
 
 void CodeTemplateForm::showNameProblem()
@@ -243,7 +269,11 @@ void CodeTemplateForm::showNameProblem()
     QString problem;
     if (name.isEmpty())
         problem = tr("A code template needs a name.");
-    else if (std::count_if(library->templates.begin(), library->templates.end(), [&](const CodeTemplate &one) { return one.name.compare(name, Qt::CaseInsensitive) == 0; }) > 1)
+    else if (std::count_if(library->templates.begin(), library->templates.end(),
+                           [&](const CodeTemplate &one) {
+                               return one.name.compare(name, Qt::CaseInsensitive) == 0;
+                           })
+             > 1)
         problem = tr("A code template named \"%1\" already exists in this library.").arg(name);
     m_nameProblem->setText(problem);
     m_nameProblem->setVisible(!problem.isEmpty());
@@ -263,7 +293,9 @@ void CodeTemplateForm::showContexts(const CodeTemplate &codeTemplate)
         }
         const bool isMixed = on > 0 && on < group.boxes.size();
         group.all->setTristate(isMixed);
-        group.all->setCheckState(isMixed ? Qt::PartiallyChecked : on > 0 ? Qt::Checked : Qt::Unchecked);
+        group.all->setCheckState(isMixed      ? Qt::PartiallyChecked
+                                     : on > 0 ? Qt::Checked
+                                              : Qt::Unchecked);
     }
 }
 
@@ -272,13 +304,16 @@ void CodeTemplateForm::contextsClicked()
     std::set<CodeContext> contexts;
     for (const ContextGroup &group : m_contexts) {
         const bool wasAllClicked = sender() == group.all;
-        const bool wantsAll = wasAllClicked && !std::all_of(group.boxes.begin(), group.boxes.end(), [](const auto &entry) { return entry.second->isChecked(); });
+        const bool wantsAll = wasAllClicked
+            && !std::all_of(group.boxes.begin(), group.boxes.end(),
+                            [](const auto &entry) { return entry.second->isChecked(); });
         for (const auto &[context, box] : group.boxes) {
             if (wasAllClicked ? wantsAll : box->isChecked())
                 contexts.insert(context);
         }
     }
-    edit(tr("Change the context"), [contexts](CodeTemplate &codeTemplate) { codeTemplate.contexts = contexts; });
+    edit(tr("Change the context"),
+         [contexts](CodeTemplate &codeTemplate) { codeTemplate.contexts = contexts; });
     showTemplate(); // Resynchronizes the group check boxes even if nothing changed.
 }
 

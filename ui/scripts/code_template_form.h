@@ -42,7 +42,8 @@ private:
     void showContexts(const CodeTemplate &codeTemplate);
     void updateCompletions();
     void contextsClicked();
-    void edit(const QString &text, const std::function<void(CodeTemplate &)> &change, const QString &mergeKey = {});
+    void edit(const QString &text, const std::function<void(CodeTemplate &)> &change,
+              const QString &mergeKey = {});
 
     struct ContextGroup
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/code_template_tree.h"
 
+#include "engine/base/literals.h"
 #include "ui/widgets/cell_delegates.h"
 
 #include <algorithm>
@@ -14,11 +15,16 @@ constexpr quintptr libraryLevel = 0;
 
 } // namespace
 
-bool CodeTemplateTree::hasSameRows(const std::vector<Branch> &first, const std::vector<Branch> &second)
+bool CodeTemplateTree::hasSameRows(const std::vector<Branch> &first,
+                                   const std::vector<Branch> &second)
 {
-    return std::equal(first.begin(), first.end(), second.begin(), second.end(), [](const Branch &a, const Branch &b) {
-        return a.id == b.id && std::equal(a.leaves.begin(), a.leaves.end(), b.leaves.begin(), b.leaves.end(), [](const Leaf &x, const Leaf &y) { return x.id == y.id; });
-    });
+    return std::equal(
+        first.begin(), first.end(), second.begin(), second.end(),
+        [](const Branch &a, const Branch &b) {
+            return a.id == b.id
+                && std::equal(a.leaves.begin(), a.leaves.end(), b.leaves.begin(), b.leaves.end(),
+                              [](const Leaf &x, const Leaf &y) { return x.id == y.id; });
+        });
 }
 
 void CodeTemplateTree::setLibraries(const std::vector<CodeTemplateLibrary> &libraries)
@@ -83,7 +89,8 @@ int CodeTemplateTree::rowCount(const QModelIndex &parent) const
 {
     if (!parent.isValid())
         return int(m_branches.size());
-    return parent.internalId() == libraryLevel ? int(m_branches[size_t(parent.row())].leaves.size()) : 0;
+    return parent.internalId() == libraryLevel ? int(m_branches[size_t(parent.row())].leaves.size())
+                                               : 0;
 }
 
 QVariant CodeTemplateTree::data(const QModelIndex &index, int role) const
@@ -94,7 +101,7 @@ QVariant CodeTemplateTree::data(const QModelIndex &index, int role) const
         const Branch &branch = m_branches[size_t(index.row())];
         switch (role) {
         case Qt::DisplayRole: return branch.name;
-        case IconRole: return QStringLiteral("folder");
+        case IconRole: return u"folder"_s;
         case IdRole: return branch.id;
         default: return {};
         }
@@ -102,7 +109,10 @@ QVariant CodeTemplateTree::data(const QModelIndex &index, int role) const
     const Leaf &leaf = m_branches[index.internalId() - 1].leaves[size_t(index.row())];
     switch (role) {
     case Qt::DisplayRole: return leaf.name;
-    case IconRole: return leaf.type == CodeTemplateType::Function ? QStringLiteral("braces") : leaf.type == CodeTemplateType::CompiledCode ? QStringLiteral("code") : QStringLiteral("copy");
+    case IconRole:
+        return leaf.type == CodeTemplateType::Function    ? u"braces"_s
+            : leaf.type == CodeTemplateType::CompiledCode ? u"code"_s
+                                                          : u"copy"_s;
     case IdRole: return leaf.id;
     default: return {};
     }

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/code_templates_page.h"
 
+#include "engine/base/literals.h"
 #include "ui/code/script_editor.h"
+#include "ui/core/channel_list.h"
 #include "ui/scripts/code_library_form.h"
 #include "ui/scripts/code_template_form.h"
 #include "ui/scripts/code_template_tree.h"
 #include "ui/scripts/pane_header.h"
-#include "ui/core/channel_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
@@ -31,7 +32,7 @@ namespace millrace::ui {
 
 namespace {
 
-const QString splitterKey = QStringLiteral("codeTemplates/splitter");
+const QString splitterKey = u"codeTemplates/splitter"_s;
 
 class RowDelegate : public TextDelegate
 {
@@ -45,15 +46,16 @@ public:
 
 QString command(const char *name)
 {
-    return QStringLiteral("codeTemplates.") + QLatin1String(name);
+    return u"codeTemplates."_s + QLatin1String(name);
 }
 
 } // namespace
 
 CodeTemplatesPage::CodeTemplatesPage(Engine &engine, const ChannelList &channels, QWidget *parent)
-    : Page(parent), m_engine(engine), m_libraries(engine), m_bar(new MessageBar(this)), m_model(new CodeTemplateTree(this))
+    : Page(parent), m_engine(engine), m_libraries(engine), m_bar(new MessageBar(this)),
+      m_model(new CodeTemplateTree(this))
 {
-    setObjectName(QStringLiteral("codeTemplatesPage"));
+    setObjectName(u"codeTemplatesPage"_s);
     makeCommands();
     m_pages = new QStackedWidget(this);
     m_empty = buildEmpty();
@@ -68,7 +70,8 @@ CodeTemplatesPage::CodeTemplatesPage(Engine &engine, const ChannelList &channels
     splitter->setChildrenCollapsible(false);
     splitter->setSizes({scaled(240, this), scaled(900, this)});
     splitter->restoreState(QSettings().value(splitterKey).toByteArray());
-    connect(splitter, &QSplitter::splitterMoved, this, [splitter] { QSettings().setValue(splitterKey, splitter->saveState()); });
+    connect(splitter, &QSplitter::splitterMoved, this,
+            [splitter] { QSettings().setValue(splitterKey, splitter->saveState()); });
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -92,7 +95,8 @@ CodeTemplatesPage::CodeTemplatesPage(Engine &engine, const ChannelList &channels
         if (const Result<ImportOutcome> outcome = m_importing.result(); !outcome)
             failed(tr("The file was not imported."), outcome.error().message);
         else if (outcome->libraries.isEmpty())
-            m_bar->show(MessageBar::Kind::Warning, tr("There is no code template library in the file."));
+            m_bar->show(MessageBar::Kind::Warning,
+                        tr("There is no code template library in the file."));
         else
             m_libraries.reload();
     });
@@ -107,7 +111,8 @@ CodeTemplatesPage::~CodeTemplatesPage()
     delete m_pages; // The forms refer to m_libraries.
 }
 
-QAction *CodeTemplatesPage::addCommand(const QString &name, const QString &text, const QString &iconName, void (CodeTemplatesPage::*run)())
+QAction *CodeTemplatesPage::addCommand(const QString &name, const QString &text,
+                                       const QString &iconName, void (CodeTemplatesPage::*run)())
 {
     auto *action = new QAction(icon(iconName), text, this);
     action->setObjectName(name);
@@ -118,12 +123,16 @@ QAction *CodeTemplatesPage::addCommand(const QString &name, const QString &text,
 
 void CodeTemplatesPage::makeCommands()
 {
-    addCommand(command("newTemplate"), tr("New code template"), QStringLiteral("plus"), &CodeTemplatesPage::newTemplate);
-    addCommand(command("newLibrary"), tr("New library"), QStringLiteral("folder"), &CodeTemplatesPage::newLibrary);
-    addCommand(command("duplicate"), tr("Duplicate"), QStringLiteral("copy"), &CodeTemplatesPage::duplicateCurrent);
-    addCommand(command("remove"), tr("Delete"), QStringLiteral("trash"), &CodeTemplatesPage::removeCurrent);
-    addCommand(command("import"), tr("Import…"), QStringLiteral("import"), &CodeTemplatesPage::chooseImport);
-    addCommand(command("export"), tr("Export library…"), QStringLiteral("export"), &CodeTemplatesPage::chooseExport);
+    addCommand(command("newTemplate"), tr("New code template"), u"plus"_s,
+               &CodeTemplatesPage::newTemplate);
+    addCommand(command("newLibrary"), tr("New library"), u"folder"_s,
+               &CodeTemplatesPage::newLibrary);
+    addCommand(command("duplicate"), tr("Duplicate"), u"copy"_s,
+               &CodeTemplatesPage::duplicateCurrent);
+    addCommand(command("remove"), tr("Delete"), u"trash"_s, &CodeTemplatesPage::removeCurrent);
+    addCommand(command("import"), tr("Import…"), u"import"_s, &CodeTemplatesPage::chooseImport);
+    addCommand(command("export"), tr("Export library…"), u"export"_s,
+               &CodeTemplatesPage::chooseExport);
 }
 
 QWidget *CodeTemplatesPage::buildSide()
@@ -135,14 +144,14 @@ QWidget *CodeTemplatesPage::buildSide()
     auto *header = new PaneHeader(tr("Libraries"), side);
     for (QAction *action : actions()) {
         auto *button = new QToolButton(header);
-        button->setObjectName(action->objectName() + QStringLiteral(".button"));
+        button->setObjectName(action->objectName() + u".button"_s);
         button->setDefaultAction(action);
         button->setToolButtonStyle(Qt::ToolButtonIconOnly);
         button->setAccessibleName(action->text());
         header->addButton(button);
     }
     m_tree = new QTreeView(side);
-    m_tree->setObjectName(QStringLiteral("codeTemplateTree"));
+    m_tree->setObjectName(u"codeTemplateTree"_s);
     m_tree->setAccessibleName(tr("Libraries and code templates"));
     m_tree->setModel(m_model);
     m_tree->setItemDelegate(new RowDelegate(m_tree));
@@ -157,7 +166,8 @@ QWidget *CodeTemplatesPage::buildSide()
     auto *removeByKey = new QShortcut(QKeySequence::Delete, m_tree);
     removeByKey->setContext(Qt::WidgetShortcut);
     connect(removeByKey, &QShortcut::activated, this, &CodeTemplatesPage::removeCurrent);
-    connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, &CodeTemplatesPage::showCurrent);
+    connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &CodeTemplatesPage::showCurrent);
     layout->addWidget(header);
     layout->addWidget(m_tree, 1);
     return side;
@@ -167,20 +177,21 @@ QWidget *CodeTemplatesPage::buildEmpty()
 {
     auto *empty = new QWidget(m_pages);
     auto *layout = new QVBoxLayout(empty);
-    layout->setContentsMargins(scaled(24, this), scaled(24, this), scaled(24, this), scaled(24, this));
+    layout->setContentsMargins(scaled(24, this), scaled(24, this), scaled(24, this),
+                               scaled(24, this));
     layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(tr("There are no code templates. Use them to share functions between channels."), empty);
-    text->setObjectName(QStringLiteral("codeTemplatesEmpty"));
+    auto *text = new QLabel(
+        tr("There are no code templates. Use them to share functions between channels."), empty);
+    text->setObjectName(u"codeTemplatesEmpty"_s);
     text->setWordWrap(true);
     auto *link = new LinkButton(tr("New library"), empty);
-    link->setObjectName(QStringLiteral("codeTemplatesEmptyNew"));
+    link->setObjectName(u"codeTemplatesEmptyNew"_s);
     connect(link, &LinkButton::clicked, this, &CodeTemplatesPage::newLibrary);
     layout->addWidget(text);
     layout->addWidget(link, 0, Qt::AlignLeft);
     layout->addStretch(1);
     return empty;
 }
-
 
 QString CodeTemplatesPage::currentId() const
 {
@@ -190,7 +201,9 @@ QString CodeTemplatesPage::currentId() const
 QString CodeTemplatesPage::currentLibraryId() const
 {
     const QModelIndex index = m_tree->currentIndex();
-    return (index.parent().isValid() ? index.parent() : index).data(CodeTemplateTree::IdRole).toString();
+    return (index.parent().isValid() ? index.parent() : index)
+        .data(CodeTemplateTree::IdRole)
+        .toString();
 }
 
 void CodeTemplatesPage::choose(const QString &id)
@@ -207,7 +220,9 @@ void CodeTemplatesPage::showCurrent()
         m_templateForm->setTemplate(id);
     else if (!id.isEmpty())
         m_libraryForm->setLibrary(id);
-    m_pages->setCurrentWidget(id.isEmpty() ? m_empty : isTemplate ? static_cast<QWidget *>(m_templateForm) : m_libraryForm);
+    m_pages->setCurrentWidget(id.isEmpty()     ? m_empty
+                                  : isTemplate ? static_cast<QWidget *>(m_templateForm)
+                                               : m_libraryForm);
     for (QAction *action : actions()) {
         const QString name = action->objectName();
         if (name == command("duplicate"))
@@ -228,7 +243,8 @@ void CodeTemplatesPage::showLibraries()
     if (m_tree->currentIndex().isValid() && currentId() == id)
         return;
     m_tree->expandAll();
-    for (const QString &candidate : {id, libraryId, m_libraries.all().empty() ? QString() : m_libraries.all().front().id}) {
+    for (const QString &candidate :
+         {id, libraryId, m_libraries.all().empty() ? QString() : m_libraries.all().front().id}) {
         if (m_model->indexOf(candidate).isValid()) {
             choose(candidate);
             return;
@@ -244,13 +260,14 @@ void CodeTemplatesPage::followWorkspace()
     if (!m_libraries.isModified())
         m_libraries.reload();
     else
-        m_bar->show(MessageBar::Kind::Warning, tr("The code templates were changed elsewhere."), tr("Saving overwrites those changes."),
+        m_bar->show(MessageBar::Kind::Warning, tr("The code templates were changed elsewhere."),
+                    tr("Saving overwrites those changes."),
                     {{tr("Reload"), [this] { m_libraries.reload(); }}});
 }
 
 NavigationTarget CodeTemplatesPage::place() const
 {
-    NavigationTarget place{QStringLiteral("codeTemplates"), {}, {}};
+    NavigationTarget place{u"codeTemplates"_s, {}, {}};
     if (const QString id = currentId(); !id.isEmpty())
         place.subpath = {id};
     return place;
@@ -262,16 +279,18 @@ void CodeTemplatesPage::goTo(const NavigationTarget &place)
         return;
     choose(place.subpath.front());
     if (place.subpath.size() > 1)
-        m_templateForm->editor()->goTo(place.subpath[1].toInt(), std::max(1, place.subpath.value(2).toInt()));
+        m_templateForm->editor()->goTo(place.subpath[1].toInt(),
+                                       std::max(1, place.subpath.value(2).toInt()));
 }
 
 QString CodeTemplatesPage::statusText() const
 {
     if (m_pages->currentWidget() != m_templateForm)
         return {};
-    return tr("Line %1, column %2").arg(m_templateForm->editor()->line()).arg(m_templateForm->editor()->column());
+    return tr("Line %1, column %2")
+        .arg(m_templateForm->editor()->line())
+        .arg(m_templateForm->editor()->column());
 }
-
 
 void CodeTemplatesPage::newLibrary()
 {
@@ -296,16 +315,17 @@ void CodeTemplatesPage::removeCurrent()
     m_libraries.remove(currentId()); // undo brings it back
 }
 
-void CodeTemplatesPage::whenSaved(const QString &question, const QString &link, std::function<void()> run)
+void CodeTemplatesPage::whenSaved(const QString &question, const QString &link,
+                                  std::function<void()> run)
 {
     if (!isModified()) {
         run();
         return;
     }
     m_bar->show(MessageBar::Kind::Info, question, {}, {{link, [this, run = std::move(run)] {
-                    m_afterSave = run;
-                    save();
-                }}});
+                                                            m_afterSave = run;
+                                                            save();
+                                                        }}});
 }
 
 void CodeTemplatesPage::failed(const QString &lead, const QString &reason)
@@ -315,7 +335,9 @@ void CodeTemplatesPage::failed(const QString &lead, const QString &reason)
 
 void CodeTemplatesPage::chooseImport()
 {
-    const QString path = QFileDialog::getOpenFileName(this, tr("Import code templates"), {}, tr("Code templates and libraries (*.xml);;All files (*)"));
+    const QString path = QFileDialog::getOpenFileName(
+        this, tr("Import code templates"), {},
+        tr("Code templates and libraries (*.xml);;All files (*)"));
     if (!path.isEmpty())
         importFile(path);
 }
@@ -338,7 +360,8 @@ void CodeTemplatesPage::importFile(const QString &path)
 // The engine saves imported libraries directly, so there must be no unsaved edits.
 void CodeTemplatesPage::importLibraries(const QByteArray &xml)
 {
-    whenSaved(tr("There are unsaved changes."), tr("Save and import"), [this, xml] { m_importing.setFuture(m_engine.importXml(xml)); });
+    whenSaved(tr("There are unsaved changes."), tr("Save and import"),
+              [this, xml] { m_importing.setFuture(m_engine.importXml(xml)); });
 }
 
 void CodeTemplatesPage::askAboutDuplicates(std::vector<CodeTemplate> templates)
@@ -346,21 +369,28 @@ void CodeTemplatesPage::askAboutDuplicates(std::vector<CodeTemplate> templates)
     QStringList known;
     for (const CodeTemplate &codeTemplate : templates) {
         if (const CodeTemplateLibrary *library = m_libraries.libraryOf(codeTemplate.id))
-            known << QStringLiteral("%1 / %2").arg(library->name, m_libraries.codeTemplate(codeTemplate.id)->name);
+            known << u"%1 / %2"_s.arg(library->name,
+                                      m_libraries.codeTemplate(codeTemplate.id)->name);
     }
     if (known.isEmpty())
         return importTemplates(templates, CodeLibraries::Known::Replace);
-    m_bar->show(MessageBar::Kind::Warning, known.size() == 1 ? tr("The code template already exists.") : tr("Some code templates already exist."),
-                known.join(QStringLiteral(", ")),
-                {{tr("Replace"), [this, templates] { importTemplates(templates, CodeLibraries::Known::Replace); }},
-                 {tr("Import a copy"), [this, templates] { importTemplates(templates, CodeLibraries::Known::Copy); }}});
+    m_bar->show(MessageBar::Kind::Warning,
+                known.size() == 1 ? tr("The code template already exists.")
+                                  : tr("Some code templates already exist."),
+                known.join(u", "_s),
+                {{tr("Replace"),
+                  [this, templates] { importTemplates(templates, CodeLibraries::Known::Replace); }},
+                 {tr("Import a copy"),
+                  [this, templates] { importTemplates(templates, CodeLibraries::Known::Copy); }}});
 }
 
 // Imported templates are ordinary edits that can be undone.
-void CodeTemplatesPage::importTemplates(const std::vector<CodeTemplate> &templates, CodeLibraries::Known known)
+void CodeTemplatesPage::importTemplates(const std::vector<CodeTemplate> &templates,
+                                        CodeLibraries::Known known)
 {
     m_bar->dismiss();
-    const QString library = currentLibraryId().isEmpty() ? m_libraries.addLibrary() : currentLibraryId();
+    const QString library = currentLibraryId().isEmpty() ? m_libraries.addLibrary()
+                                                         : currentLibraryId();
     const QString first = m_libraries.importTemplates(library, templates, known);
     m_tree->expandAll();
     choose(first);
@@ -374,22 +404,25 @@ void CodeTemplatesPage::chooseExport()
         return;
     QString name = library->name;
     name.replace(QLatin1Char('/'), QLatin1Char('_'));
-    const QString path = QFileDialog::getSaveFileName(this, tr("Export library"), name + QStringLiteral(".xml"), tr("Code template libraries (*.xml)"));
+    const QString path = QFileDialog::getSaveFileName(this, tr("Export library"), name + u".xml"_s,
+                                                      tr("Code template libraries (*.xml)"));
     if (!path.isEmpty())
         exportTo(path);
 }
 
 void CodeTemplatesPage::exportTo(const QString &path)
 {
-    whenSaved(tr("There are unsaved changes."), tr("Save and export"), [this, path, id = currentLibraryId()] {
-        const Result<QByteArray> xml = m_engine.exportCodeTemplateLibrary(id);
-        if (!xml)
-            return failed(tr("The library was not exported."), xml.error().message);
-        QSaveFile file(path);
-        if (!file.open(QIODevice::WriteOnly) || file.write(*xml) != xml->size() || !file.commit())
-            return failed(tr("The library was not exported."), file.errorString());
-        m_bar->show(MessageBar::Kind::Good, tr("Exported."), path);
-    });
+    whenSaved(tr("There are unsaved changes."), tr("Save and export"),
+              [this, path, id = currentLibraryId()] {
+                  const Result<QByteArray> xml = m_engine.exportCodeTemplateLibrary(id);
+                  if (!xml)
+                      return failed(tr("The library was not exported."), xml.error().message);
+                  QSaveFile file(path);
+                  if (!file.open(QIODevice::WriteOnly) || file.write(*xml) != xml->size()
+                      || !file.commit())
+                      return failed(tr("The library was not exported."), file.errorString());
+                  m_bar->show(MessageBar::Kind::Good, tr("Exported."), path);
+              });
 }
 
 } // namespace millrace::ui

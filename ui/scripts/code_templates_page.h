@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
-#include "ui/scripts/code_libraries.h"
 #include "ui/core/page.h"
+#include "ui/scripts/code_libraries.h"
 
 class QStackedWidget;
 class QToolButton;
@@ -34,7 +35,7 @@ public:
     NavigationTarget place() const override;
     void goTo(const NavigationTarget &place) override;
     QString title() const override { return tr("Code templates"); }
-    QString iconName() const override { return QStringLiteral("braces"); }
+    QString iconName() const override { return u"braces"_s; }
     QString statusText() const override;
     bool isModified() const override { return m_libraries.isModified(); }
     void save() override { m_libraries.save(); }
@@ -49,7 +50,8 @@ private:
     void makeCommands();
     QWidget *buildSide();
     QWidget *buildEmpty();
-    QAction *addCommand(const QString &name, const QString &text, const QString &iconName, void (CodeTemplatesPage::*run)());
+    QAction *addCommand(const QString &name, const QString &text, const QString &iconName,
+                        void (CodeTemplatesPage::*run)());
     QString currentId() const;
     QString currentLibraryId() const;
     void choose(const QString &id);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/global_scripts_page.h"
 
+#include "engine/base/literals.h"
 #include "ui/code/channel_names.h"
 #include "ui/code/script_editor.h"
 #include "ui/scripts/script_set.h"
@@ -16,32 +17,44 @@ namespace millrace::ui {
 
 namespace {
 
-const std::array globalScriptMembers{&ChannelScripts::preprocessing, &ChannelScripts::postprocessing, &ChannelScripts::deploy, &ChannelScripts::undeploy};
+const std::array globalScriptMembers{&ChannelScripts::preprocessing,
+                                     &ChannelScripts::postprocessing, &ChannelScripts::deploy,
+                                     &ChannelScripts::undeploy};
 
 std::vector<ScriptPart> globalParts()
 {
     return {
-        {QStringLiteral("preprocessor"), GlobalScriptsPage::tr("Preprocessor"),
-         GlobalScriptsPage::tr("Runs on each message of every channel, before the channel's preprocessor."), CodeContext::GlobalPreprocessor},
-        {QStringLiteral("postprocessor"), GlobalScriptsPage::tr("Postprocessor"),
-         GlobalScriptsPage::tr("Runs after the channel's postprocessor. The return value is the response."), CodeContext::GlobalPostprocessor},
-        {QStringLiteral("deploy"), GlobalScriptsPage::tr("Deploy"), GlobalScriptsPage::tr("Runs once, before channels are deployed."), CodeContext::GlobalDeploy},
-        {QStringLiteral("undeploy"), GlobalScriptsPage::tr("Undeploy"), GlobalScriptsPage::tr("Runs once, after channels are undeployed."),
+        {u"preprocessor"_s, GlobalScriptsPage::tr("Preprocessor"),
+         GlobalScriptsPage::tr(
+             "Runs on each message of every channel, before the channel's preprocessor."),
+         CodeContext::GlobalPreprocessor},
+        {u"postprocessor"_s, GlobalScriptsPage::tr("Postprocessor"),
+         GlobalScriptsPage::tr(
+             "Runs after the channel's postprocessor. The return value is the response."),
+         CodeContext::GlobalPostprocessor},
+        {u"deploy"_s, GlobalScriptsPage::tr("Deploy"),
+         GlobalScriptsPage::tr("Runs once, before channels are deployed."),
+         CodeContext::GlobalDeploy},
+        {u"undeploy"_s, GlobalScriptsPage::tr("Undeploy"),
+         GlobalScriptsPage::tr("Runs once, after channels are undeployed."),
          CodeContext::GlobalUndeploy},
     };
 }
 
 bool isSame(const ChannelScripts &first, const ChannelScripts &second)
 {
-    return std::all_of(globalScriptMembers.begin(), globalScriptMembers.end(), [&](auto part) { return first.*part == second.*part; });
+    return std::all_of(globalScriptMembers.begin(), globalScriptMembers.end(),
+                       [&](auto part) { return first.*part == second.*part; });
 }
 
 } // namespace
 
 GlobalScriptsPage::GlobalScriptsPage(Engine &engine, QWidget *parent)
-    : Page(parent), m_engine(engine), m_scripts(new ScriptSet(globalParts(), QStringLiteral("globalScripts/splitter"), this)), m_bar(new MessageBar(this))
+    : Page(parent), m_engine(engine),
+      m_scripts(new ScriptSet(globalParts(), u"globalScripts/splitter"_s, this)),
+      m_bar(new MessageBar(this))
 {
-    setObjectName(QStringLiteral("globalScripts"));
+    setObjectName(u"globalScripts"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -94,7 +107,8 @@ void GlobalScriptsPage::updateCompletions()
 {
     const std::vector<CodeTemplate> templates = codeTemplatesOf(m_engine.codeTemplateLibraries());
     for (int i = 0; i < m_scripts->count(); ++i)
-        m_scripts->editor(i)->setFunctions(functionsOf(templates, globalParts()[size_t(i)].context));
+        m_scripts->editor(i)->setFunctions(
+            functionsOf(templates, globalParts()[size_t(i)].context));
 }
 
 // The stored scripts may have changed, for example by an import. Do not overwrite them unnoticed.
@@ -114,8 +128,8 @@ void GlobalScriptsPage::followWorkspace()
     if (!m_isModified)
         take();
     else
-        m_bar->show(MessageBar::Kind::Warning, tr("The global scripts were changed elsewhere."), tr("Saving overwrites those changes."),
-                    {{tr("Reload"), take}});
+        m_bar->show(MessageBar::Kind::Warning, tr("The global scripts were changed elsewhere."),
+                    tr("Saving overwrites those changes."), {{tr("Reload"), take}});
 }
 
 void GlobalScriptsPage::showEvent(QShowEvent *event)
@@ -146,15 +160,19 @@ void GlobalScriptsPage::saved()
 {
     const Result<QStringList> outcome = m_saving.result();
     if (!outcome) {
-        m_bar->show(MessageBar::Kind::Error, tr("The global scripts were not saved."), outcome.error().message);
+        m_bar->show(MessageBar::Kind::Error, tr("The global scripts were not saved."),
+                    outcome.error().message);
         return;
     }
     m_saved = m_sent;
     edited(); // Edits made during the save remain unsaved.
     if (outcome->isEmpty())
-        m_bar->show(MessageBar::Kind::Good, tr("Saved."), tr("Changes apply when a channel is next deployed."));
+        m_bar->show(MessageBar::Kind::Good, tr("Saved."),
+                    tr("Changes apply when a channel is next deployed."));
     else
-        m_bar->show(MessageBar::Kind::Warning, tr("Saved, but no channel can be deployed with them:"), outcome->join(QLatin1Char('\n')));
+        m_bar->show(MessageBar::Kind::Warning,
+                    tr("Saved, but no channel can be deployed with them:"),
+                    outcome->join(QLatin1Char('\n')));
 }
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "ui/core/page.h"
 
@@ -23,10 +24,10 @@ class GlobalScriptsPage : public Page
 public:
     explicit GlobalScriptsPage(Engine &engine, QWidget *parent = nullptr);
 
-    NavigationTarget place() const override { return {QStringLiteral("globalScripts"), {}, subpath()}; }
+    NavigationTarget place() const override { return {u"globalScripts"_s, {}, subpath()}; }
     void goTo(const NavigationTarget &place) override;
     QString title() const override { return tr("Global scripts"); }
-    QString iconName() const override { return QStringLiteral("globe"); }
+    QString iconName() const override { return u"globe"_s; }
     QString statusText() const override;
     bool isModified() const override { return m_isModified; }
     void save() override;

@@ -11,7 +11,8 @@
 
 namespace millrace::ui {
 
-PaneHeader::PaneHeader(const QString &title, QWidget *parent) : QWidget(parent), m_layout(new QHBoxLayout(this)), m_title(new QLabel(title, this))
+PaneHeader::PaneHeader(const QString &title, QWidget *parent)
+    : QWidget(parent), m_layout(new QHBoxLayout(this)), m_title(new QLabel(title, this))
 {
     setFixedHeight(scaled(35, this));
     m_layout->setContentsMargins(scaled(12, this), 0, scaled(4, this), 0);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scripts/script_set.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/script_text.h"
 #include "ui/code/script_editor.h"
 #include "ui/scripts/pane_header.h"
@@ -33,7 +34,8 @@ public:
     {
         return {scaled(140, option.widget), scaled(44, option.widget)};
     }
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
     {
         const Tokens &tokens = Tokens::of(option.palette);
         const bool isThere = index.data(ScriptSetModel::HasScriptRole).toBool();
@@ -45,26 +47,30 @@ public:
         const int side = scaled(16, option.widget);
         const int left = option.rect.left() + scaled(12, option.widget);
         const QRect icon(left, option.rect.center().y() - side / 2, side, side);
-        paintIcon(painter, icon, QStringLiteral("script"), tokens[isThere ? Token::Accent : Token::Text2]);
+        paintIcon(painter, icon, u"script"_s, tokens[isThere ? Token::Accent : Token::Text2]);
         int right = option.rect.right() - scaled(12, option.widget);
         if (isWrong) {
-            paintIcon(painter, QRect(right - side, icon.top(), side, side), QStringLiteral("error"), tokens[Token::Error]);
+            paintIcon(painter, QRect(right - side, icon.top(), side, side), u"error"_s,
+                      tokens[Token::Error]);
             right -= side + scaled(8, option.widget);
         }
         const int textLeft = icon.right() + scaled(8, option.widget);
         const QFont small = secondaryFont(option.font);
         const QFont name = isThere ? semibold(option.font) : option.font;
         const int nameHeight = QFontMetrics(name).height();
-        const int top = option.rect.top() + (option.rect.height() - nameHeight - QFontMetrics(small).height()) / 2;
+        const int top = option.rect.top()
+            + (option.rect.height() - nameHeight - QFontMetrics(small).height()) / 2;
         const auto draw = [&](int y, const QFont &font, Token ink, const QString &text) {
             const QFontMetrics metrics(font);
             painter->setFont(font);
             painter->setPen(tokens[ink]);
-            painter->drawText(QRect(textLeft, y, right - textLeft, metrics.height()), Qt::AlignLeft | Qt::TextSingleLine,
+            painter->drawText(QRect(textLeft, y, right - textLeft, metrics.height()),
+                              Qt::AlignLeft | Qt::TextSingleLine,
                               metrics.elidedText(text, Qt::ElideRight, right - textLeft));
         };
         draw(top, name, Token::Text, index.data(Qt::DisplayRole).toString());
-        draw(top + nameHeight, small, isWrong ? Token::Error : Token::Text2, index.data(ScriptSetModel::SummaryRole).toString());
+        draw(top + nameHeight, small, isWrong ? Token::Error : Token::Text2,
+             index.data(ScriptSetModel::SummaryRole).toString());
         if (isFocused)
             paintFocusRing(painter, option.rect, tokens[Token::Accent], 0);
         painter->restore();
@@ -73,13 +79,14 @@ public:
 
 int linesOf(const QString &script)
 {
-    return isEmptyScript(script) ? 0 : int(QStringView(script).trimmed().count(QLatin1Char('\n'))) + 1;
+    return isEmptyScript(script) ? 0
+                                 : int(QStringView(script).trimmed().count(QLatin1Char('\n'))) + 1;
 }
 
 } // namespace
 
-
-ScriptSetModel::ScriptSetModel(std::vector<ScriptPart> parts, QObject *parent) : QAbstractListModel(parent)
+ScriptSetModel::ScriptSetModel(std::vector<ScriptPart> parts, QObject *parent)
+    : QAbstractListModel(parent)
 {
     for (ScriptPart &part : parts)
         m_rows.push_back({std::move(part), 0, {}});
@@ -117,13 +124,13 @@ QVariant ScriptSetModel::data(const QModelIndex &index, int role) const
         return {};
     const Row &row = m_rows[size_t(index.row())];
     const QString summary = !row.problem.isEmpty() ? row.problem
-                            : row.lines == 0       ? tr("No script")
-                            : row.lines == 1       ? tr("1 line")
+        : row.lines == 0                           ? tr("No script")
+        : row.lines == 1                           ? tr("1 line")
                                                    : tr("%n lines", nullptr, row.lines);
     switch (role) {
     case Qt::DisplayRole: return row.part.name;
     case Qt::ToolTipRole: return row.part.text;
-    case Qt::AccessibleTextRole: return QString(row.part.name + QStringLiteral(", ") + summary);
+    case Qt::AccessibleTextRole: return QString(row.part.name + u", "_s + summary);
     case SummaryRole: return summary;
     case HasScriptRole: return row.lines > 0;
     case ProblemRole: return row.problem;
@@ -131,25 +138,26 @@ QVariant ScriptSetModel::data(const QModelIndex &index, int role) const
     }
 }
 
-
 ScriptSet::ScriptSet(std::vector<ScriptPart> parts, const QString &settingsKey, QWidget *parent)
     : QWidget(parent), m_model(new ScriptSetModel(std::move(parts), this))
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     auto *splitter = new QSplitter(this);
-    splitter->setObjectName(QStringLiteral("scriptSplitter"));
+    splitter->setObjectName(u"scriptSplitter"_s);
     splitter->addWidget(buildList());
     splitter->addWidget(buildPane());
     splitter->setStretchFactor(1, 1);
     splitter->setChildrenCollapsible(false);
     splitter->setSizes({scaled(220, this), scaled(900, this)});
     splitter->restoreState(QSettings().value(settingsKey).toByteArray());
-    connect(splitter, &QSplitter::splitterMoved, this, [splitter, settingsKey] { QSettings().setValue(settingsKey, splitter->saveState()); });
+    connect(splitter, &QSplitter::splitterMoved, this,
+            [splitter, settingsKey] { QSettings().setValue(settingsKey, splitter->saveState()); });
     layout->addWidget(splitter);
     for (int index = 0; index < count(); ++index)
         addEditor(m_model->part(index), index);
-    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &ScriptSet::showCurrent);
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &ScriptSet::showCurrent);
     m_list->setCurrentIndex(m_model->index(0));
 }
 
@@ -163,7 +171,7 @@ QWidget *ScriptSet::buildList()
     layout->setSpacing(0);
     auto *header = new PaneHeader(tr("Scripts"), side);
     m_list = new QListView(side);
-    m_list->setObjectName(QStringLiteral("scriptList"));
+    m_list->setObjectName(u"scriptList"_s);
     m_list->setAccessibleName(tr("Scripts"));
     m_list->setModel(m_model);
     m_list->setItemDelegate(new ScriptDelegate(m_list));
@@ -172,7 +180,8 @@ QWidget *ScriptSet::buildList()
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     side->setMinimumWidth(scaled(160, this));
     // Enter moves the focus to the editor.
-    connect(m_list, &QListView::activated, this, [this] { m_editors[size_t(current())]->setFocus(Qt::OtherFocusReason); });
+    connect(m_list, &QListView::activated, this,
+            [this] { m_editors[size_t(current())]->setFocus(Qt::OtherFocusReason); });
     layout->addWidget(header);
     layout->addWidget(m_list, 1);
     return side;
@@ -186,9 +195,9 @@ QWidget *ScriptSet::buildPane()
     layout->setSpacing(0);
     auto *header = new PaneHeader({}, pane);
     m_title = header->title();
-    m_title->setObjectName(QStringLiteral("scriptTitle"));
+    m_title->setObjectName(u"scriptTitle"_s);
     m_text = header->addText();
-    m_text->setObjectName(QStringLiteral("scriptText"));
+    m_text->setObjectName(u"scriptText"_s);
     m_pages = new QStackedWidget(pane);
     layout->addWidget(header);
     layout->addWidget(m_pages, 1);
@@ -198,7 +207,7 @@ QWidget *ScriptSet::buildPane()
 void ScriptSet::addEditor(const ScriptPart &part, int index)
 {
     auto *editor = new ScriptEditor(m_pages);
-    editor->setObjectName(part.id + QStringLiteral("Editor"));
+    editor->setObjectName(part.id + u"Editor"_s);
     editor->setLabel(tr("%1 script").arg(part.name));
     editor->setContext(part.context);
     connect(editor, &ScriptEditor::textEdited, this, [this, index] {
@@ -247,7 +256,10 @@ void ScriptSet::showCurrent()
 void ScriptSet::showProblems(int index)
 {
     const std::vector<CodeProblem> problems = m_editors[size_t(index)]->problems();
-    m_model->setProblem(index, problems.empty() ? QString() : tr("Line %1: %2").arg(problems.front().line).arg(problems.front().text));
+    m_model->setProblem(
+        index,
+        problems.empty() ? QString()
+                         : tr("Line %1: %2").arg(problems.front().line).arg(problems.front().text));
     Q_EMIT problemsChanged();
 }
 
@@ -262,7 +274,8 @@ int ScriptSet::problemCount() const
 QStringList ScriptSet::subpath() const
 {
     const ScriptEditor *editor = m_editors[size_t(current())];
-    return {m_model->part(current()).id, QString::number(editor->line()), QString::number(editor->column())};
+    return {m_model->part(current()).id, QString::number(editor->line()),
+            QString::number(editor->column())};
 }
 
 QString ScriptSet::statusText() const
@@ -278,7 +291,8 @@ void ScriptSet::goTo(const QStringList &subpath)
             continue;
         setCurrent(index);
         if (subpath.size() > 1)
-            m_editors[size_t(index)]->goTo(subpath.value(1).toInt(), std::max(1, subpath.value(2).toInt()));
+            m_editors[size_t(index)]->goTo(subpath.value(1).toInt(),
+                                           std::max(1, subpath.value(2).toInt()));
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/settings/configuration_model.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/cell_delegates.h"
 
@@ -12,7 +13,9 @@ namespace {
 
 QString ConfigurationEntry::*fieldOf(int column)
 {
-    return column == ConfigurationModel::Key ? &ConfigurationEntry::key : column == ConfigurationModel::Value ? &ConfigurationEntry::value : &ConfigurationEntry::comment;
+    return column == ConfigurationModel::Key  ? &ConfigurationEntry::key
+        : column == ConfigurationModel::Value ? &ConfigurationEntry::value
+                                              : &ConfigurationEntry::comment;
 }
 
 } // namespace
@@ -51,14 +54,24 @@ QVariant ConfigurationModel::data(const QModelIndex &index, int role) const
         return {};
     const ConfigurationEntry &entry = m_map[size_t(index.row())];
     const QString text = entry.*fieldOf(index.column());
-    const bool isTwice = index.column() == Key && std::count_if(m_map.begin(), m_map.end(), [&](const ConfigurationEntry &other) { return other.key == entry.key; }) > 1;
+    const bool isTwice = index.column() == Key
+        && std::count_if(m_map.begin(), m_map.end(),
+                         [&](const ConfigurationEntry &other) { return other.key == entry.key; })
+            > 1;
     const bool isWrong = index.column() == Key && (isTwice || text.trimmed().isEmpty());
     switch (role) {
-    case Qt::DisplayRole: return index.column() == Key && text.isEmpty() ? tr("(no key)") : text.section(QLatin1Char('\n'), 0, 0);
+    case Qt::DisplayRole:
+        return index.column() == Key && text.isEmpty() ? tr("(no key)")
+                                                       : text.section(QLatin1Char('\n'), 0, 0);
     case Qt::EditRole: return text;
-    case Qt::ToolTipRole: return isTwice ? tr("This key already exists. Keys must be unique.") : isWrong ? tr("A value needs a key.") : text;
-    case Qt::AccessibleTextRole: return QStringLiteral("%1 %2").arg(headerData(index.column(), Qt::Horizontal).toString(), text);
-    case TextColorTokenRole: return int(isWrong ? Token::Error : index.column() == Comment ? Token::Text2 : Token::Text);
+    case Qt::ToolTipRole:
+        return isTwice ? tr("This key already exists. Keys must be unique.")
+            : isWrong  ? tr("A value needs a key.")
+                       : text;
+    case Qt::AccessibleTextRole:
+        return u"%1 %2"_s.arg(headerData(index.column(), Qt::Horizontal).toString(), text);
+    case TextColorTokenRole:
+        return int(isWrong ? Token::Error : index.column() == Comment ? Token::Text2 : Token::Text);
     default: return {};
     }
 }
@@ -68,7 +81,9 @@ bool ConfigurationModel::setData(const QModelIndex &index, const QVariant &value
     if (!index.isValid() || role != Qt::EditRole)
         return false;
     ConfigurationMap wanted = m_map;
-    wanted[size_t(index.row())].*fieldOf(index.column()) = index.column() == Key ? value.toString().trimmed() : value.toString();
+    wanted[size_t(index.row())].*fieldOf(index.column()) = index.column() == Key
+        ? value.toString().trimmed()
+        : value.toString();
     if (wanted != m_map)
         Q_EMIT edited(wanted);
     return true;
@@ -83,7 +98,8 @@ QVariant ConfigurationModel::headerData(int section, Qt::Orientation orientation
 
 Qt::ItemFlags ConfigurationModel::flags(const QModelIndex &index) const
 {
-    return index.isValid() ? QAbstractTableModel::flags(index) | Qt::ItemIsEditable : Qt::NoItemFlags;
+    return index.isValid() ? QAbstractTableModel::flags(index) | Qt::ItemIsEditable
+                           : Qt::NoItemFlags;
 }
 
 } // namespace millrace::ui

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/settings/configuration_page.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/settings/configuration_model.h"
 #include "ui/core/write_file.h"
+#include "ui/settings/configuration_model.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
@@ -33,8 +34,10 @@ namespace {
 class MapChange : public QUndoCommand
 {
 public:
-    MapChange(ConfigurationMap before, ConfigurationMap after, std::function<void(const ConfigurationMap &)> show, const QString &text)
-        : QUndoCommand(text), m_before(std::move(before)), m_after(std::move(after)), m_show(std::move(show))
+    MapChange(ConfigurationMap before, ConfigurationMap after,
+              std::function<void(const ConfigurationMap &)> show, const QString &text)
+        : QUndoCommand(text), m_before(std::move(before)), m_after(std::move(after)),
+          m_show(std::move(show))
     {}
     void undo() override { m_show(m_before); }
     void redo() override { m_show(m_after); }
@@ -48,13 +51,18 @@ private:
 } // namespace
 
 ConfigurationPage::ConfigurationPage(Engine &engine, QWidget *parent)
-    : Page(parent), m_engine(engine), m_undo(new QUndoStack(this)), m_model(new ConfigurationModel(this)), m_view(new QTableView(this))
-    , m_empty(makeEmptyState()), m_bar(new MessageBar(this))
+    : Page(parent), m_engine(engine), m_undo(new QUndoStack(this)),
+      m_model(new ConfigurationModel(this)), m_view(new QTableView(this)),
+      m_empty(makeEmptyState()), m_bar(new MessageBar(this))
 {
-    m_add = addPageAction(QStringLiteral("configuration.add"), tr("Add value"), QStringLiteral("plus"), QStringLiteral("Ctrl+Return"), &ConfigurationPage::addEntry);
-    m_remove = addPageAction(QStringLiteral("configuration.remove"), tr("Remove"), QStringLiteral("trash"), {}, &ConfigurationPage::removeEntries);
-    m_import = addPageAction(QStringLiteral("configuration.import"), tr("Import…"), QStringLiteral("import"), {}, &ConfigurationPage::chooseImport);
-    m_export = addPageAction(QStringLiteral("configuration.export"), tr("Export…"), QStringLiteral("export"), {}, &ConfigurationPage::chooseExport);
+    m_add = addPageAction(u"configuration.add"_s, tr("Add value"), u"plus"_s, u"Ctrl+Return"_s,
+                          &ConfigurationPage::addEntry);
+    m_remove = addPageAction(u"configuration.remove"_s, tr("Remove"), u"trash"_s, {},
+                             &ConfigurationPage::removeEntries);
+    m_import = addPageAction(u"configuration.import"_s, tr("Import…"), u"import"_s, {},
+                             &ConfigurationPage::chooseImport);
+    m_export = addPageAction(u"configuration.export"_s, tr("Export…"), u"export"_s, {},
+                             &ConfigurationPage::chooseExport);
     makeTable();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -64,10 +72,12 @@ ConfigurationPage::ConfigurationPage(Engine &engine, QWidget *parent)
     layout->addWidget(m_view, 1);
     layout->addWidget(m_bar);
 
-    connect(m_model, &ConfigurationModel::edited, this, [this](const ConfigurationMap &map) { change(map, tr("Change configuration map")); });
+    connect(m_model, &ConfigurationModel::edited, this,
+            [this](const ConfigurationMap &map) { change(map, tr("Change configuration map")); });
     connect(m_undo, &QUndoStack::cleanChanged, this, &ConfigurationPage::titleChanged);
     connect(m_undo, &QUndoStack::cleanChanged, m_save, &QToolButton::setDisabled);
-    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ConfigurationPage::refresh);
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &ConfigurationPage::refresh);
     connect(&engine, &Engine::workspaceChanged, this, &ConfigurationPage::reload);
     reload();
 }
@@ -85,12 +95,13 @@ QWidget *ConfigurationPage::makeHeader()
     auto *layout = new QHBoxLayout(header);
     layout->setContentsMargins(scaled(12, this), scaled(6, this), scaled(8, this), scaled(6, this));
     layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(tr("Scripts in any channel can read these values with $cfg('key')."), header);
+    auto *text = new QLabel(tr("Scripts in any channel can read these values with $cfg('key')."),
+                            header);
     text->setForegroundRole(QPalette::PlaceholderText);
     layout->addWidget(text, 1);
     for (QAction *action : {m_add, m_remove, m_import, m_export}) {
         auto *button = new QToolButton(header);
-        button->setObjectName(QStringLiteral("tool.") + action->objectName());
+        button->setObjectName(u"tool."_s + action->objectName());
         button->setAccessibleName(action->text());
         button->setDefaultAction(action);
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -98,10 +109,12 @@ QWidget *ConfigurationPage::makeHeader()
         layout->addWidget(button);
     }
     m_save = new QToolButton(header); // The Save command itself belongs to the main window.
-    m_save->setObjectName(QStringLiteral("configurationSave"));
+    m_save->setObjectName(u"configurationSave"_s);
     m_save->setText(tr("Save"));
     m_save->setAccessibleName(tr("Save the configuration map"));
-    m_save->setToolTip(withKey(tr("Save the configuration map"), QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
+    m_save->setToolTip(
+        withKey(tr("Save the configuration map"),
+                QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
     m_save->setFocusPolicy(Qt::TabFocus);
     m_save->setEnabled(false);
     connect(m_save, &QToolButton::clicked, this, &ConfigurationPage::save);
@@ -115,11 +128,14 @@ QWidget *ConfigurationPage::makeEmptyState()
     empty->setBackgroundRole(QPalette::Base);
     empty->setAutoFillBackground(true);
     auto *layout = new QHBoxLayout(empty);
-    layout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this), scaled(12, this));
+    layout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this),
+                               scaled(12, this));
     layout->setSpacing(scaled(4, this));
-    layout->addWidget(new QLabel(tr("There are no values. Use this map for settings that vary by environment, such as hosts and folders."), empty));
+    layout->addWidget(new QLabel(tr("There are no values. Use this map for settings that vary by "
+                                    "environment, such as hosts and folders."),
+                                 empty));
     auto *link = new LinkButton(tr("Add value"), empty);
-    link->setObjectName(QStringLiteral("configurationAddFirst"));
+    link->setObjectName(u"configurationAddFirst"_s);
     link->setAccessibleName(link->text());
     connect(link, &LinkButton::clicked, this, &ConfigurationPage::addEntry);
     layout->addWidget(link);
@@ -129,14 +145,15 @@ QWidget *ConfigurationPage::makeEmptyState()
 
 void ConfigurationPage::makeTable()
 {
-    m_view->setObjectName(QStringLiteral("configurationTable"));
+    m_view->setObjectName(u"configurationTable"_s);
     m_view->setAccessibleName(tr("Configuration map"));
     m_view->setModel(m_model);
     m_view->setItemDelegate(new TextDelegate(m_view));
     m_view->setFrameShape(QFrame::NoFrame);
     m_view->setShowGrid(false);
     m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_view->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed | QAbstractItemView::AnyKeyPressed);
+    m_view->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed
+                            | QAbstractItemView::AnyKeyPressed);
     m_view->setTabKeyNavigation(true);
     m_view->verticalHeader()->hide();
     m_view->verticalHeader()->setDefaultSectionSize(scaled(28, this));
@@ -148,13 +165,17 @@ void ConfigurationPage::makeTable()
     header->setStretchLastSection(true);
 }
 
-QAction *ConfigurationPage::addPageAction(const QString &id, const QString &text, const QString &iconName, const QString &keys, void (ConfigurationPage::*run)())
+QAction *ConfigurationPage::addPageAction(const QString &id, const QString &text,
+                                          const QString &iconName, const QString &keys,
+                                          void (ConfigurationPage::*run)())
 {
     auto *action = new QAction(icon(iconName), text, this);
     action->setObjectName(id);
     action->setShortcut(QKeySequence(keys));
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
-    action->setToolTip(keys.isEmpty() ? text : withKey(text, action->shortcut().toString(QKeySequence::NativeText)));
+    action->setToolTip(keys.isEmpty()
+                           ? text
+                           : withKey(text, action->shortcut().toString(QKeySequence::NativeText)));
     connect(action, &QAction::triggered, this, run);
     addAction(action);
     return action;
@@ -162,7 +183,7 @@ QAction *ConfigurationPage::addPageAction(const QString &id, const QString &text
 
 NavigationTarget ConfigurationPage::place() const
 {
-    return {QStringLiteral("configurationMap"), {}, {}};
+    return {u"configurationMap"_s, {}, {}};
 }
 
 void ConfigurationPage::goTo(const NavigationTarget &)
@@ -177,7 +198,7 @@ QString ConfigurationPage::title() const
 
 QString ConfigurationPage::iconName() const
 {
-    return QStringLiteral("braces");
+    return u"braces"_s;
 }
 
 bool ConfigurationPage::isModified() const
@@ -194,22 +215,24 @@ void ConfigurationPage::save()
         return;
     m_isSaving = true;
     const ConfigurationMap saved = m_model->map();
-    whenReady(this, m_engine.saveConfigurationMap(saved), [this, saved](const Result<void> &outcome) {
-        m_isSaving = false;
-        if (m_savesAgain) {
-            save();
-            return;
-        }
-        if (!outcome) {
-            m_bar->show(MessageBar::Kind::Error, tr("The configuration map was not saved."), outcome.error().message);
-            return;
-        }
-        m_bar->dismiss();
-        if (m_model->map() == saved)
-            m_undo->setClean();
-        else
-            m_undo->resetClean(); // No undo state matches the saved version.
-    });
+    whenReady(
+        this, m_engine.saveConfigurationMap(saved), [this, saved](const Result<void> &outcome) {
+            m_isSaving = false;
+            if (m_savesAgain) {
+                save();
+                return;
+            }
+            if (!outcome) {
+                m_bar->show(MessageBar::Kind::Error, tr("The configuration map was not saved."),
+                            outcome.error().message);
+                return;
+            }
+            m_bar->dismiss();
+            if (m_model->map() == saved)
+                m_undo->setClean();
+            else
+                m_undo->resetClean(); // No undo state matches the saved version.
+        });
 }
 
 void ConfigurationPage::addEntry()
@@ -238,7 +261,8 @@ void ConfigurationPage::removeEntries()
 
 void ConfigurationPage::chooseImport()
 {
-    const QString fileName = QFileDialog::getOpenFileName(this, tr("Import configuration map"), {}, tr("Properties (*.properties);;All files (*)"));
+    const QString fileName = QFileDialog::getOpenFileName(
+        this, tr("Import configuration map"), {}, tr("Properties (*.properties);;All files (*)"));
     if (fileName.isEmpty())
         return;
     if (const QString problem = importFile(fileName); !problem.isEmpty())
@@ -247,12 +271,14 @@ void ConfigurationPage::chooseImport()
 
 void ConfigurationPage::chooseExport()
 {
-    const QString fileName = QFileDialog::getSaveFileName(this, tr("Export configuration map"), QStringLiteral("configuration.properties"),
+    const QString fileName = QFileDialog::getSaveFileName(this, tr("Export configuration map"),
+                                                          u"configuration.properties"_s,
                                                           tr("Properties (*.properties)"));
     if (fileName.isEmpty())
         return;
     if (const QString problem = exportFile(fileName); !problem.isEmpty())
-        m_bar->show(MessageBar::Kind::Error, tr("The configuration map was not exported."), problem);
+        m_bar->show(MessageBar::Kind::Error, tr("The configuration map was not exported."),
+                    problem);
 }
 
 QString ConfigurationPage::importFile(const QString &fileName)
@@ -276,7 +302,8 @@ QString ConfigurationPage::exportFile(const QString &fileName) const
 
 void ConfigurationPage::change(const ConfigurationMap &map, const QString &what)
 {
-    m_undo->push(new MapChange(m_model->map(), map, [this](const ConfigurationMap &shown) { showMap(shown); }, what));
+    m_undo->push(new MapChange(
+        m_model->map(), map, [this](const ConfigurationMap &shown) { showMap(shown); }, what));
 }
 
 void ConfigurationPage::showMap(const ConfigurationMap &map)

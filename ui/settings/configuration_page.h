@@ -45,7 +45,8 @@ private:
     QWidget *makeHeader();
     QWidget *makeEmptyState();
     void makeTable();
-    QAction *addPageAction(const QString &id, const QString &text, const QString &iconName, const QString &keys, void (ConfigurationPage::*run)());
+    QAction *addPageAction(const QString &id, const QString &text, const QString &iconName,
+                           const QString &keys, void (ConfigurationPage::*run)());
     void addEntry();
     void removeEntries();
     void chooseImport();

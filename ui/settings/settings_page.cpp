@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/settings/settings_page.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/forms/metadata_columns.h"
 #include "ui/core/write_file.h"
+#include "ui/forms/metadata_columns.h"
 #include "ui/theme/fonts.h"
-#include "ui/widgets/error_line.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -33,8 +34,10 @@ namespace {
 class SettingsChange : public QUndoCommand
 {
 public:
-    SettingsChange(SettingsPage::State before, SettingsPage::State after, int field, std::function<void(const SettingsPage::State &)> show)
-        : QUndoCommand(SettingsPage::tr("Change settings")), m_before(std::move(before)), m_after(std::move(after)), m_field(field), m_show(std::move(show))
+    SettingsChange(SettingsPage::State before, SettingsPage::State after, int field,
+                   std::function<void(const SettingsPage::State &)> show)
+        : QUndoCommand(SettingsPage::tr("Change settings")), m_before(std::move(before)),
+          m_after(std::move(after)), m_field(field), m_show(std::move(show))
     {}
     void undo() override { m_show(m_before); }
     void redo() override { m_show(m_after); }
@@ -64,13 +67,15 @@ QLabel *fieldLabel(const QString &text, QWidget *field)
 
 } // namespace
 
-SettingsPage::SettingsPage(Engine &engine, QWidget *parent) : Page(parent), m_engine(engine), m_undo(new QUndoStack(this)), m_bar(new MessageBar(this))
+SettingsPage::SettingsPage(Engine &engine, QWidget *parent)
+    : Page(parent), m_engine(engine), m_undo(new QUndoStack(this)), m_bar(new MessageBar(this))
 {
     auto *form = new QWidget(this);
     form->setBackgroundRole(QPalette::Base);
     form->setAutoFillBackground(true);
     auto *sections = new QVBoxLayout(form);
-    sections->setContentsMargins(scaled(24, this), scaled(16, this), scaled(24, this), scaled(24, this));
+    sections->setContentsMargins(scaled(24, this), scaled(16, this), scaled(24, this),
+                                 scaled(24, this));
     sections->setSpacing(scaled(8, this));
     makeWorkspaceSection(sections);
     makeNewChannelSection(sections);
@@ -81,7 +86,7 @@ SettingsPage::SettingsPage(Engine &engine, QWidget *parent) : Page(parent), m_en
     form->setMaximumWidth(scaled(760, this));
 
     auto *scroll = new QScrollArea(this);
-    scroll->setObjectName(QStringLiteral("settingsScroll"));
+    scroll->setObjectName(u"settingsScroll"_s);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
     scroll->setAlignment(Qt::AlignLeft | Qt::AlignTop);
@@ -108,7 +113,7 @@ SettingsPage::~SettingsPage()
 
 NavigationTarget SettingsPage::place() const
 {
-    return {QStringLiteral("settings"), {}, {}};
+    return {u"settings"_s, {}, {}};
 }
 
 void SettingsPage::goTo(const NavigationTarget &)
@@ -123,14 +128,13 @@ QString SettingsPage::title() const
 
 QString SettingsPage::iconName() const
 {
-    return QStringLiteral("settings");
+    return u"settings"_s;
 }
 
 bool SettingsPage::isModified() const
 {
     return !m_undo->isClean();
 }
-
 
 void SettingsPage::addSection(QVBoxLayout *layout, const QString &title, const QString &help)
 {
@@ -146,7 +150,8 @@ void SettingsPage::addSection(QVBoxLayout *layout, const QString &title, const Q
     layout->addWidget(text);
 }
 
-QCheckBox *SettingsPage::addCheck(QVBoxLayout *layout, const QString &name, const QString &text, const QString &help)
+QCheckBox *SettingsPage::addCheck(QVBoxLayout *layout, const QString &name, const QString &text,
+                                  const QString &help)
 {
     auto *box = new QCheckBox(text, this);
     box->setObjectName(name);
@@ -157,7 +162,8 @@ QCheckBox *SettingsPage::addCheck(QVBoxLayout *layout, const QString &name, cons
     return box;
 }
 
-QSpinBox *SettingsPage::addSpin(QFormLayout *form, const QString &name, const QString &label, int least, int most, const QString &suffix)
+QSpinBox *SettingsPage::addSpin(QFormLayout *form, const QString &name, const QString &label,
+                                int least, int most, const QString &suffix)
 {
     auto *spin = new QSpinBox(this);
     spin->setObjectName(name);
@@ -184,13 +190,17 @@ QLineEdit *SettingsPage::addLine(QFormLayout *form, const QString &name, const Q
 void SettingsPage::makeWorkspaceSection(QVBoxLayout *layout)
 {
     addSection(layout, tr("Deployment"), {});
-    m_deployAtStart = addCheck(layout, QStringLiteral("deployAtStart"), tr("Deploy all enabled channels when the workspace is opened"));
-    m_clearGlobalMap = addCheck(layout, QStringLiteral("clearGlobalMap"), tr("Clear global map on redeploy of all channels"));
+    m_deployAtStart = addCheck(layout, u"deployAtStart"_s,
+                               tr("Deploy all enabled channels when the workspace is opened"));
+    m_clearGlobalMap = addCheck(layout, u"clearGlobalMap"_s,
+                                tr("Clear global map on redeploy of all channels"));
 }
 
 void SettingsPage::makeNewChannelSection(QVBoxLayout *layout)
 {
-    addSection(layout, tr("New channels"), tr("Default metadata columns for new channels. Existing channels are not affected."));
+    addSection(
+        layout, tr("New channels"),
+        tr("Default metadata columns for new channels. Existing channels are not affected."));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), this);
     connect(m_columns, &MetaDataColumnsTable::edited, this, &SettingsPage::edited);
     layout->addWidget(m_columns);
@@ -198,51 +208,57 @@ void SettingsPage::makeNewChannelSection(QVBoxLayout *layout)
 
 void SettingsPage::makeScriptSection(QVBoxLayout *layout)
 {
-    addSection(layout, tr("Scripts"), tr("Permissions and limits for scripts in this workspace. Changes apply when a channel is next deployed."));
-    m_files = addCheck(layout, QStringLiteral("scriptFiles"), tr("Allow reading and writing files"));
-    m_network = addCheck(layout, QStringLiteral("scriptNetwork"), tr("Allow network access: HTTP, mail, databases"));
-    m_programs = addCheck(layout, QStringLiteral("scriptPrograms"), tr("Allow running other programs"));
+    addSection(layout, tr("Scripts"),
+               tr("Permissions and limits for scripts in this workspace. Changes apply when a "
+                  "channel is next deployed."));
+    m_files = addCheck(layout, u"scriptFiles"_s, tr("Allow reading and writing files"));
+    m_network = addCheck(layout, u"scriptNetwork"_s,
+                         tr("Allow network access: HTTP, mail, databases"));
+    m_programs = addCheck(layout, u"scriptPrograms"_s, tr("Allow running other programs"));
     auto *form = new QFormLayout;
     form->setHorizontalSpacing(scaled(16, this));
     form->setVerticalSpacing(scaled(8, this));
     form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
-    m_seconds = addSpin(form, QStringLiteral("scriptSeconds"), tr("Script timeout"), 0, 86400, tr(" s"));
+    m_seconds = addSpin(form, u"scriptSeconds"_s, tr("Script timeout"), 0, 86400, tr(" s"));
     m_seconds->setSpecialValueText(tr("none"));
-    m_megabytes = addSpin(form, QStringLiteral("scriptMegabytes"), tr("Script memory limit"), 16, 65536, tr(" MB"));
+    m_megabytes = addSpin(form, u"scriptMegabytes"_s, tr("Script memory limit"), 16, 65536,
+                          tr(" MB"));
     layout->addLayout(form);
 }
 
 void SettingsPage::makePrunerSection(QVBoxLayout *layout)
 {
-    addSection(layout, tr("Data Pruner"), tr("Removes old messages according to each channel's pruning settings."));
-    m_prunes = addCheck(layout, QStringLiteral("prunerEnabled"), tr("Run on a schedule"));
+    addSection(layout, tr("Data Pruner"),
+               tr("Removes old messages according to each channel's pruning settings."));
+    m_prunes = addCheck(layout, u"prunerEnabled"_s, tr("Run on a schedule"));
     auto *form = new QFormLayout;
     form->setHorizontalSpacing(scaled(16, this));
     form->setVerticalSpacing(scaled(8, this));
     form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
-    m_schedule = addLine(form, QStringLiteral("prunerSchedule"), tr("Schedule (cron)"));
+    m_schedule = addLine(form, u"prunerSchedule"_s, tr("Schedule (cron)"));
     m_scheduleProblem = new ErrorLine(this);
-    m_scheduleProblem->setObjectName(QStringLiteral("prunerProblem"));
+    m_scheduleProblem->setObjectName(u"prunerProblem"_s);
     m_scheduleProblem->setWordWrap(true);
     m_scheduleProblem->hide();
     form->addRow(QString(), m_scheduleProblem);
-    m_blockSize = addSpin(form, QStringLiteral("prunerBlockSize"), tr("Block size"), 50, 10000, {});
-    m_eventDays = addSpin(form, QStringLiteral("prunerEventDays"), tr("Keep events for"), -1, 36500, tr(" days"));
+    m_blockSize = addSpin(form, u"prunerBlockSize"_s, tr("Block size"), 50, 10000, {});
+    m_eventDays = addSpin(form, u"prunerEventDays"_s, tr("Keep events for"), -1, 36500,
+                          tr(" days"));
     m_eventDays->setSpecialValueText(tr("unlimited"));
     layout->addLayout(form);
-    m_archives = addCheck(layout, QStringLiteral("prunerArchives"), tr("Archive messages before pruning"));
+    m_archives = addCheck(layout, u"prunerArchives"_s, tr("Archive messages before pruning"));
     auto *archive = new QFormLayout;
     archive->setHorizontalSpacing(scaled(16, this));
     archive->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
-    m_archiveFolder = addLine(archive, QStringLiteral("prunerFolder"), tr("Archive folder"));
+    m_archiveFolder = addLine(archive, u"prunerFolder"_s, tr("Archive folder"));
     layout->addLayout(archive);
 
     auto *row = new QHBoxLayout;
     row->setSpacing(scaled(8, this));
     m_pruneNow = new QPushButton(tr("Run now"), this);
-    m_pruneNow->setObjectName(QStringLiteral("pruneNow"));
+    m_pruneNow->setObjectName(u"pruneNow"_s);
     m_stopPruning = new LinkButton(tr("Cancel"), this);
-    m_stopPruning->setObjectName(QStringLiteral("stopPruning"));
+    m_stopPruning->setObjectName(u"stopPruning"_s);
     m_stopPruning->setAccessibleName(tr("Cancel pruning"));
     m_stopPruning->hide();
     row->addWidget(m_pruneNow);
@@ -250,7 +266,7 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
     row->addStretch();
     layout->addLayout(row);
     m_report = new QLabel(tr("The pruner has not run since startup."), this);
-    m_report->setObjectName(QStringLiteral("pruneReport"));
+    m_report->setObjectName(u"pruneReport"_s);
     m_report->setWordWrap(true);
     m_report->setTextFormat(Qt::PlainText);
     layout->addWidget(m_report);
@@ -260,16 +276,17 @@ void SettingsPage::makePrunerSection(QVBoxLayout *layout)
 
 void SettingsPage::makeBackupSection(QVBoxLayout *layout)
 {
-    addSection(layout, tr("Backup"), tr("Exports everything except messages to one file, which can be imported into another workspace or OIE."));
+    addSection(layout, tr("Backup"),
+               tr("Exports everything except messages to one file, which can be imported into "
+                  "another workspace or OIE."));
     auto *row = new QHBoxLayout;
     auto *button = new QPushButton(tr("Export workspace…"), this);
-    button->setObjectName(QStringLiteral("exportWorkspace"));
+    button->setObjectName(u"exportWorkspace"_s);
     connect(button, &QPushButton::clicked, this, &SettingsPage::chooseBackup);
     row->addWidget(button);
     row->addStretch();
     layout->addLayout(row);
 }
-
 
 SettingsPage::State SettingsPage::formState() const
 {
@@ -287,7 +304,8 @@ SettingsPage::State SettingsPage::formState() const
     pruner.enabled = m_prunes->isChecked();
     pruner.schedule = m_schedule->text().trimmed();
     pruner.blockSize = m_blockSize->value();
-    pruner.eventDays = m_eventDays->value() < 0 ? std::nullopt : std::optional(m_eventDays->value());
+    pruner.eventDays = m_eventDays->value() < 0 ? std::nullopt
+                                                : std::optional(m_eventDays->value());
     pruner.archives = m_archives->isChecked();
     pruner.archiveFolder = m_archiveFolder->text().trimmed();
     return state;
@@ -326,7 +344,8 @@ void SettingsPage::edited()
         return;
     const auto fields = findChildren<QWidget *>();
     const int field = int(fields.indexOf(qobject_cast<QWidget *>(sender())));
-    m_undo->push(new SettingsChange(m_state, wanted, field, [this](const State &state) { showState(state); }));
+    m_undo->push(new SettingsChange(m_state, wanted, field,
+                                    [this](const State &state) { showState(state); }));
 }
 
 // Shows external changes unless there are unsaved edits.
@@ -336,7 +355,8 @@ void SettingsPage::reload()
         if (isModified() || m_savesLeft > 0)
             return;
         if (!pruner)
-            m_bar->show(MessageBar::Kind::Error, tr("The Data Pruner's settings can't be read."), pruner.error().message);
+            m_bar->show(MessageBar::Kind::Error, tr("The Data Pruner's settings can't be read."),
+                        pruner.error().message);
         const State now{m_engine.workspaceSettings(), pruner ? *pruner : m_state.pruner};
         if (now == m_state)
             return;
@@ -360,8 +380,10 @@ void SettingsPage::save()
     m_saving = m_state;
     m_saveFailed = false;
     m_bar->dismiss();
-    whenReady(this, m_engine.saveWorkspaceSettings(m_state.workspace), [this](const Result<void> &outcome) { saved(outcome, false); });
-    whenReady(this, m_engine.setPrunerSettings(m_state.pruner), [this](const Result<void> &outcome) { saved(outcome, true); });
+    whenReady(this, m_engine.saveWorkspaceSettings(m_state.workspace),
+              [this](const Result<void> &outcome) { saved(outcome, false); });
+    whenReady(this, m_engine.setPrunerSettings(m_state.pruner),
+              [this](const Result<void> &outcome) { saved(outcome, true); });
 }
 
 void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
@@ -371,7 +393,10 @@ void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
     if (!outcome && isPruner && outcome.error().message.contains(QLatin1String("schedule")))
         showScheduleProblem(outcome.error().message);
     else if (!outcome)
-        m_bar->show(MessageBar::Kind::Error, isPruner ? tr("The Data Pruner's settings were not saved.") : tr("The settings were not saved."), outcome.error().message);
+        m_bar->show(MessageBar::Kind::Error,
+                    isPruner ? tr("The Data Pruner's settings were not saved.")
+                             : tr("The settings were not saved."),
+                    outcome.error().message);
     if (m_savesLeft > 0)
         return;
     if (m_savesAgain)
@@ -393,7 +418,6 @@ void SettingsPage::showScheduleProblem(const QString &problem)
     m_schedule->update();
 }
 
-
 void SettingsPage::runPruner()
 {
     m_pruneNow->setEnabled(false);
@@ -414,27 +438,32 @@ void SettingsPage::showReports(const Result<std::vector<PruneReport>> &reports)
     }
     QStringList lines;
     for (const PruneReport &report : *reports) {
-        QString line = tr("%1: %2 removed, content removed from %3").arg(report.channelName, grouped(report.messages), grouped(report.contents));
+        QString line = tr("%1: %2 removed, content removed from %3")
+                           .arg(report.channelName, grouped(report.messages),
+                                grouped(report.contents));
         if (!report.archives.isEmpty())
-            line += tr(", archived in %1").arg(report.archives.join(QStringLiteral(", ")));
+            line += tr(", archived in %1").arg(report.archives.join(u", "_s));
         if (report.isHalted)
             line += tr(", cancelled");
         if (!report.problem.isEmpty())
-            line += QStringLiteral(". ") + report.problem;
+            line += u". "_s + report.problem;
         lines << line;
     }
-    m_report->setText(lines.isEmpty() ? tr("Nothing to do: no channel has pruning enabled.") : lines.join(QLatin1Char('\n')));
+    m_report->setText(lines.isEmpty() ? tr("Nothing to do: no channel has pruning enabled.")
+                                      : lines.join(QLatin1Char('\n')));
 }
 
 void SettingsPage::chooseBackup()
 {
-    const QString fileName = QFileDialog::getSaveFileName(this, tr("Export workspace"), QStringLiteral("workspace.xml"), tr("Backups (*.xml)"));
+    const QString fileName = QFileDialog::getSaveFileName(
+        this, tr("Export workspace"), u"workspace.xml"_s, tr("Backups (*.xml)"));
     if (fileName.isEmpty())
         return;
     whenReady(this, m_engine.exportWorkspace(), [this, fileName](const Result<QByteArray> &xml) {
         const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
         if (problem.isEmpty())
-            m_bar->show(MessageBar::Kind::Good, tr("Exported the workspace"), tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
+            m_bar->show(MessageBar::Kind::Good, tr("Exported the workspace"),
+                        tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
         else
             m_bar->show(MessageBar::Kind::Error, tr("The workspace was not exported."), problem);
     });

@@ -56,8 +56,10 @@ private:
     void makeScriptSection(QVBoxLayout *layout);
     void makePrunerSection(QVBoxLayout *layout);
     void makeBackupSection(QVBoxLayout *layout);
-    QCheckBox *addCheck(QVBoxLayout *layout, const QString &name, const QString &text, const QString &help = {});
-    QSpinBox *addSpin(QFormLayout *form, const QString &name, const QString &label, int least, int most, const QString &suffix);
+    QCheckBox *addCheck(QVBoxLayout *layout, const QString &name, const QString &text,
+                        const QString &help = {});
+    QSpinBox *addSpin(QFormLayout *form, const QString &name, const QString &label, int least,
+                      int most, const QString &suffix);
     QLineEdit *addLine(QFormLayout *form, const QString &name, const QString &label);
     void addSection(QVBoxLayout *layout, const QString &title, const QString &help);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/bottom_panel.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -16,13 +17,14 @@
 namespace millrace::ui {
 
 BottomPanel::BottomPanel(QWidget *parent)
-    : QWidget(parent), m_tabs(new QTabBar(this)), m_pages(new QStackedWidget(this)), m_fold(new QToolButton(this))
+    : QWidget(parent), m_tabs(new QTabBar(this)), m_pages(new QStackedWidget(this)),
+      m_fold(new QToolButton(this))
 {
-    m_tabs->setObjectName(QStringLiteral("bottomTabs"));
+    m_tabs->setObjectName(u"bottomTabs"_s);
     m_tabs->setAccessibleName(tr("Tool panes"));
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
-    m_fold->setObjectName(QStringLiteral("bottomFold"));
+    m_fold->setObjectName(u"bottomFold"_s);
     m_fold->setFocusPolicy(Qt::TabFocus);
 
     auto *strip = new QHBoxLayout;
@@ -77,7 +79,7 @@ void BottomPanel::setFolded(bool folded)
     // Fix the collapsed height so that the splitter gives the space to the pages.
     setMaximumHeight(folded ? scaled(33, this) : QWIDGETSIZE_MAX);
     setMinimumHeight(folded ? scaled(33, this) : scaled(120, this));
-    m_fold->setIcon(icon(folded ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down"), Token::Text2));
+    m_fold->setIcon(icon(folded ? u"chevron-up"_s : u"chevron-down"_s, Token::Text2));
     m_fold->setToolTip(folded ? tr("Open the tool panes") : tr("Close the tool panes"));
     m_fold->setAccessibleName(m_fold->toolTip());
     Q_EMIT foldedChanged(folded);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/channel_dialogs.h"
 
+#include "engine/base/literals.h"
+#include "ui/core/write_file.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/document/channel_documents.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/shell/send_dialog.h"
-#include "ui/core/write_file.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -22,26 +23,33 @@ namespace millrace::ui {
 
 using namespace std::chrono_literals;
 
-ChannelDialogs::ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCommands &commands, ChannelMaker &maker,
-                               ChannelDocuments &documents, MessageBar *notice, QWidget *window)
-    : QObject(window), m_engine(engine), m_channels(channels), m_commands(commands), m_documents(documents), m_importer(engine), m_notice(notice), m_window(window)
+ChannelDialogs::ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCommands &commands,
+                               ChannelMaker &maker, ChannelDocuments &documents, MessageBar *notice,
+                               QWidget *window)
+    : QObject(window), m_engine(engine), m_channels(channels), m_commands(commands),
+      m_documents(documents), m_importer(engine), m_notice(notice), m_window(window)
 {
     connect(&commands, &ChannelCommands::failed, this, &ChannelDialogs::showFailure);
     connect(&commands, &ChannelCommands::sendRequested, this, &ChannelDialogs::openSendDialog);
-    connect(&commands, &ChannelCommands::resendRequested, this, [this](const QString &id, const QByteArray &content, const ValueMap &sourceMap) {
-        openSendDialog(id);
-        m_sendDialog->setContent(content, tr("the stored message"), sourceMap);
-    });
-    connect(&commands, &ChannelCommands::messagesRequested, this, [this](const QString &id) { Q_EMIT navigationRequested(messagesPlace(id)); });
+    connect(&commands, &ChannelCommands::resendRequested, this,
+            [this](const QString &id, const QByteArray &content, const ValueMap &sourceMap) {
+                openSendDialog(id);
+                m_sendDialog->setContent(content, tr("the stored message"), sourceMap);
+            });
+    connect(&commands, &ChannelCommands::messagesRequested, this,
+            [this](const QString &id) { Q_EMIT navigationRequested(messagesPlace(id)); });
     connect(&commands, &ChannelCommands::exportRequested, this, &ChannelDialogs::chooseExport);
     connect(&commands, &ChannelCommands::removeRequested, this, &ChannelDialogs::askRemove);
-    connect(&commands, &ChannelCommands::removeMessagesRequested, this, &ChannelDialogs::askRemoveMessages);
-    connect(&commands, &ChannelCommands::clearStatisticsRequested, this, &ChannelDialogs::askClearStatistics);
+    connect(&commands, &ChannelCommands::removeMessagesRequested, this,
+            &ChannelDialogs::askRemoveMessages);
+    connect(&commands, &ChannelCommands::clearStatisticsRequested, this,
+            &ChannelDialogs::askClearStatistics);
     // A notice must not replace a pending question.
-    connect(&commands, &ChannelCommands::noticeRaised, this, [this](const QString &lead, const QString &text) {
-        if (!m_notice->asks())
-            m_notice->show(MessageBar::Kind::Info, lead, text);
-    });
+    connect(&commands, &ChannelCommands::noticeRaised, this,
+            [this](const QString &lead, const QString &text) {
+                if (!m_notice->asks())
+                    m_notice->show(MessageBar::Kind::Info, lead, text);
+            });
     connect(&commands, &ChannelCommands::deployed, this, [this](const QString &lead) {
         if (m_notice->asks())
             return;
@@ -58,11 +66,11 @@ ChannelDialogs::ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCom
     connect(&maker, &ChannelMaker::failed, this, &ChannelDialogs::showFailure);
     connect(&maker, &ChannelMaker::made, this, [this](const QString &id) {
         m_channels.reload();
-        Q_EMIT navigationRequested({QStringLiteral("dashboard"), {}, {id}});
+        Q_EMIT navigationRequested({u"dashboard"_s, {}, {id}});
     });
     connect(&maker, &ChannelMaker::editable, this, [this](const QString &id) {
         m_channels.reload();
-        Q_EMIT navigationRequested({QStringLiteral("channel"), id, {QStringLiteral("summary"), QStringLiteral("name")}});
+        Q_EMIT navigationRequested({u"channel"_s, id, {u"summary"_s, u"name"_s}});
     });
     connect(&maker, &ChannelMaker::finished, this, &ChannelDialogs::showMade);
 }
@@ -73,17 +81,19 @@ void ChannelDialogs::showMade(const ChannelId &id)
     const ChannelSnapshot *channel = m_channels.find(id);
     if (!channel)
         return;
-    const QString where = channel->connectors.empty() ? QString() : channel->connectors.front().endpoint;
-    m_notice->show(MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
-                   where.isEmpty() ? QString() : tr("It listens on %1.").arg(where),
-                   {{tr("View messages"), [this, id] { Q_EMIT navigationRequested(messagesPlace(id)); }},
-                    {tr("Send a message"), [this, id] { openSendDialog(id); }}});
+    const QString where = channel->connectors.empty() ? QString()
+                                                      : channel->connectors.front().endpoint;
+    m_notice->show(
+        MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
+        where.isEmpty() ? QString() : tr("It listens on %1.").arg(where),
+        {{tr("View messages"), [this, id] { Q_EMIT navigationRequested(messagesPlace(id)); }},
+         {tr("Send a message"), [this, id] { openSendDialog(id); }}});
 }
 
 void ChannelDialogs::chooseImport()
 {
-    const QStringList files = QFileDialog::getOpenFileNames(m_window, tr("Import channels"), {},
-                                                            tr("Channel files (*.xml);;All files (*)"));
+    const QStringList files = QFileDialog::getOpenFileNames(
+        m_window, tr("Import channels"), {}, tr("Channel files (*.xml);;All files (*)"));
     if (!files.isEmpty())
         m_importer.importFiles(files);
 }
@@ -94,14 +104,16 @@ void ChannelDialogs::openFiles(const QStringList &fileNames)
     for (const QString &fileName : fileNames) {
         QFile file(fileName);
         if (!file.open(QIODevice::ReadOnly)) {
-            showFailure(tr("%1 can't be read.").arg(QFileInfo(fileName).fileName()), file.errorString());
+            showFailure(tr("%1 can't be read.").arg(QFileInfo(fileName).fileName()),
+                        file.errorString());
             continue;
         }
         const QByteArray content = file.readAll();
         if (fileKind(content) == FileKind::ChannelFile) {
             channelFiles << fileName;
         } else {
-            openSendDialog(m_commands.selection().empty() ? QString() : m_commands.selection().front());
+            openSendDialog(m_commands.selection().empty() ? QString()
+                                                          : m_commands.selection().front());
             m_sendDialog->setContent(content, QFileInfo(fileName).fileName());
         }
     }
@@ -128,11 +140,13 @@ void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
     };
     const QStringList unsaved = unsavedNow();
     constexpr qsizetype mostNames = 5;
-    const QString lead = ids.size() == 1 ? tr("%1 already exists in this workspace.").arg(names.front())
-                                         : tr("%n channels already exist in this workspace.", nullptr, int(ids.size()));
+    const QString lead = ids.size() == 1
+        ? tr("%1 already exists in this workspace.").arg(names.front())
+        : tr("%n channels already exist in this workspace.", nullptr, int(ids.size()));
     QStringList lines;
     if (ids.size() > 1)
-        lines << names.mid(0, mostNames).join(tr(", ")) + (names.size() > mostNames ? tr(", …") : QString());
+        lines << names.mid(0, mostNames).join(tr(", "))
+                + (names.size() > mostNames ? tr(", …") : QString());
     if (!unsaved.isEmpty())
         lines << tr("Replacing discards unsaved edits of %1.").arg(unsaved.join(tr(", ")));
     const auto goOn = [this, ids, unsaved, unsavedNow](Importer::Known choice) {
@@ -172,7 +186,9 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
     for (const auto &document : m_documents.all()) {
         // The user chose to replace the channel. Deploying saves first and must not restore the old
         // edits.
-        if (document->isModified() && std::find(outcome.channels.begin(), outcome.channels.end(), document->id()) != outcome.channels.end())
+        if (document->isModified()
+            && std::find(outcome.channels.begin(), outcome.channels.end(), document->id())
+                != outcome.channels.end())
             document->reload();
     }
     QStringList names;
@@ -182,9 +198,9 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
         names = outcome.parts;
     const QString lead = names.isEmpty() ? tr("Nothing was imported.")
         : names.size() <= 3              ? tr("Imported %1.").arg(names.join(tr(", ")))
-                                         : outcome.channels.empty() ? tr("Imported %n workspace items.", nullptr, int(names.size()))
-                                                                     : tr("Imported %n channels.", nullptr, int(names.size()));
-    const NavigationTarget dashboard{QStringLiteral("dashboard"), {}, {}};
+        : outcome.channels.empty() ? tr("Imported %n workspace items.", nullptr, int(names.size()))
+                                   : tr("Imported %n channels.", nullptr, int(names.size()));
+    const NavigationTarget dashboard{u"dashboard"_s, {}, {}};
     std::vector<MessageBar::Link> links;
     if (!outcome.channels.empty()) {
         m_commands.setSelection({outcome.channels.front()});
@@ -193,22 +209,25 @@ void ChannelDialogs::showImport(const Importer::Outcome &outcome)
                              m_notice->dismiss();
                              m_commands.runForAll(ChannelCommands::Command::Deploy, channels);
                          }});
-        links.push_back({tr("Open dashboard"), [this, dashboard] { Q_EMIT navigationRequested(dashboard); }});
+        links.push_back(
+            {tr("Open dashboard"), [this, dashboard] { Q_EMIT navigationRequested(dashboard); }});
     }
     const MessageBar::Kind kind = !outcome.problems.isEmpty() ? MessageBar::Kind::Error
         : !outcome.warnings.isEmpty()                         ? MessageBar::Kind::Warning
                                                               : MessageBar::Kind::Good;
-    m_notice->show(kind, lead, (outcome.problems + outcome.warnings).join(QLatin1Char('\n')), std::move(links));
+    m_notice->show(kind, lead, (outcome.problems + outcome.warnings).join(QLatin1Char('\n')),
+                   std::move(links));
 }
 
 void ChannelDialogs::openSendDialog(const ChannelId &channelId)
 {
     if (!m_sendDialog) {
         m_sendDialog = new SendDialog(m_engine, m_channels, m_window);
-        connect(m_sendDialog, &SendDialog::messageRequested, this, [this](const QString &id, qlonglong messageId) {
-            Q_EMIT navigationRequested(messagePlace(id, messageId));
-            m_window->activateWindow();
-        });
+        connect(m_sendDialog, &SendDialog::messageRequested, this,
+                [this](const QString &id, qlonglong messageId) {
+                    Q_EMIT navigationRequested(messagePlace(id, messageId));
+                    m_window->activateWindow();
+                });
     }
     m_sendDialog->setChannel(channelId);
     m_sendDialog->show();
@@ -233,12 +252,14 @@ void ChannelDialogs::exportTo(const QString &name, const Result<QByteArray> &xml
 {
     QString fileName = name;
     fileName.replace(QLatin1Char('/'), QLatin1Char('_'));
-    fileName = QFileDialog::getSaveFileName(m_window, tr("Export %1").arg(name), fileName + QStringLiteral(".xml"), tr("Channel files (*.xml)"));
+    fileName = QFileDialog::getSaveFileName(m_window, tr("Export %1").arg(name),
+                                            fileName + u".xml"_s, tr("Channel files (*.xml)"));
     if (fileName.isEmpty())
         return;
     const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
     if (problem.isEmpty())
-        m_notice->show(MessageBar::Kind::Good, tr("Exported %1").arg(name), tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
+        m_notice->show(MessageBar::Kind::Good, tr("Exported %1").arg(name),
+                       tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
     else
         showFailure(tr("%1 was not exported.").arg(name), problem);
 }
@@ -249,11 +270,14 @@ void ChannelDialogs::askRemove(const ChannelId &id)
     if (!channel)
         return;
     const qint64 messages = channel->statistics.lifetime.received;
-    const QString lost = messages == 0 ? tr("The channel will be deleted from this workspace.")
-                                       : tr("The channel and its messages (%1 received) will be deleted; this can't be undone.").arg(grouped(messages));
+    const QString lost = messages == 0
+        ? tr("The channel will be deleted from this workspace.")
+        : tr("The channel and its messages (%1 received) will be deleted; this can't be undone.")
+              .arg(grouped(messages));
     m_notice->show(MessageBar::Kind::Warning, tr("Remove %1?").arg(channel->name), lost,
                    {{tr("Export first"), [this, id] { chooseExport(id); }},
-                    {tr("Remove channel and messages"), [this, id] {
+                    {tr("Remove channel and messages"),
+                     [this, id] {
                          m_notice->dismiss();
                          m_commands.remove(id);
                      }},
@@ -262,7 +286,8 @@ void ChannelDialogs::askRemove(const ChannelId &id)
 
 QString ChannelDialogs::namesOf(const std::vector<ChannelId> &ids) const
 {
-    return ids.size() == 1 ? m_channels.name(ids.front()) : tr("%n channels", nullptr, int(ids.size()));
+    return ids.size() == 1 ? m_channels.name(ids.front())
+                           : tr("%n channels", nullptr, int(ids.size()));
 }
 
 void ChannelDialogs::askRemoveMessages(const std::vector<ChannelId> &ids)
@@ -277,7 +302,9 @@ void ChannelDialogs::askRemoveMessages(const std::vector<ChannelId> &ids)
         m_commands.removeMessages(ids, alsoStatistics);
     };
     m_notice->show(MessageBar::Kind::Warning, tr("Remove all messages of %1?").arg(namesOf(ids)),
-                   tr("%1 received so far. Queued messages are also removed, and a running channel is restarted. This can't be undone.").arg(grouped(received)),
+                   tr("%1 received so far. Queued messages are also removed, and a running channel "
+                      "is restarted. This can't be undone.")
+                       .arg(grouped(received)),
                    {{tr("Remove messages"), [remove] { remove(false); }},
                     {tr("Remove messages and clear statistics"), [remove] { remove(true); }},
                     {tr("Keep messages"), [this] { m_notice->dismiss(); }}});
@@ -287,7 +314,8 @@ void ChannelDialogs::askClearStatistics(const std::vector<ChannelId> &ids)
 {
     auto *dialog = new ClearStatisticsDialog(namesOf(ids), m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this, [this, dialog, ids] { m_commands.clearStatistics(ids, dialog->clearing()); });
+    connect(dialog, &QDialog::accepted, this,
+            [this, dialog, ids] { m_commands.clearStatistics(ids, dialog->clearing()); });
     dialog->open();
 }
 

@@ -3,8 +3,8 @@
 
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
-#include "ui/shell/importer.h"
 #include "ui/core/navigation_target.h"
+#include "ui/shell/importer.h"
 
 #include <QPointer>
 
@@ -27,8 +27,9 @@ class ChannelDialogs : public QObject
 public:
     /// Results appear in `notice`, and `window` is the parent of the dialogs. All arguments must
     /// outlive this object.
-    ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCommands &commands, ChannelMaker &maker, ChannelDocuments &documents,
-                   MessageBar *notice, QWidget *window);
+    ChannelDialogs(Engine &engine, ChannelList &channels, ChannelCommands &commands,
+                   ChannelMaker &maker, ChannelDocuments &documents, MessageBar *notice,
+                   QWidget *window);
 
     /// Asks for files and imports them.
     void chooseImport();

@@ -23,7 +23,8 @@ struct DockTableTr
 
 } // namespace
 
-void setUpDockTable(QTableView *view, QAbstractItemModel *model, const QList<double> &widths, const QString &key)
+void setUpDockTable(QTableView *view, QAbstractItemModel *model, const QList<double> &widths,
+                    const QString &key)
 {
     view->setModel(model);
     view->setFrameShape(QFrame::NoFrame);
@@ -39,7 +40,8 @@ void setUpDockTable(QTableView *view, QAbstractItemModel *model, const QList<dou
     view->horizontalHeader()->setHighlightSections(false);
     view->horizontalHeader()->setStretchLastSection(true);
     for (int column = 0; column < widths.size(); ++column)
-        view->horizontalHeader()->resizeSection(column, titledColumnWidth(widths[column], view->horizontalHeader(), column));
+        view->horizontalHeader()->resizeSection(
+            column, titledColumnWidth(widths[column], view->horizontalHeader(), column));
     restoreHeader(view->horizontalHeader(), key);
     view->setItemDelegate(new TextDelegate(view));
 }

@@ -17,7 +17,8 @@ namespace millrace::ui {
 
 /// Sets up `view` to show `model` in single-line rows. `widths` are the default widths of all
 /// columns but the last, which stretches. Widths saved in QSettings under `key` take precedence.
-void setUpDockTable(QTableView *view, QAbstractItemModel *model, const QList<double> &widths, const QString &key);
+void setUpDockTable(QTableView *view, QAbstractItemModel *model, const QList<double> &widths,
+                    const QString &key);
 /// Saves the column layout in QSettings under `key`.
 void saveDockTable(const QTableView *view, const QString &key);
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/engine_panels.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/thread_name.h"
 #include "engine/base/when_ready.h"
-#include "ui/messages/viewer/display_text.h"
 #include "ui/core/message_text.h"
-#include "ui/messages/browser/messages_page.h"
 #include "ui/core/value_text.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/messages/viewer/display_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/text.h"
 
@@ -31,11 +32,16 @@ QString oneLine(const QString &text)
 } // namespace
 
 QueuesPanel::QueuesPanel(Engine &engine, const ChannelList &channels, QWidget *parent)
-    : StatePanel({QStringLiteral("queues"), tr("Queues"), tr("No messages are queued."),
-                  {tr("Channel"), tr("Connector"), tr("Queued"), tr("Oldest"), tr("Oldest message")}, {200, 200, 96, 96}, {2, 3}, 2},
-                 parent)
-    , m_engine(engine)
-    , m_channels(channels)
+    : StatePanel(
+          {u"queues"_s,
+           tr("Queues"),
+           tr("No messages are queued."),
+           {tr("Channel"), tr("Connector"), tr("Queued"), tr("Oldest"), tr("Oldest message")},
+           {200, 200, 96, 96},
+           {2, 3},
+           2},
+          parent),
+      m_engine(engine), m_channels(channels)
 {
     const auto count = [this] {
         qint64 queued = 0;
@@ -75,23 +81,27 @@ void QueuesPanel::show(const std::vector<QueueState> &queues)
             if (candidate.metaDataId == queue.metaDataId)
                 connector = candidate.name;
         }
-        const MessageStatus status = queue.metaDataId == sourceMetaDataId ? MessageStatus::Received : MessageStatus::Queued;
-        rows.push_back({QStringLiteral("%1/%2").arg(queue.channelId).arg(queue.metaDataId),
-                        {channel->name, connectorLabel(queue.metaDataId, connector), grouped(queue.count), age(queue.received, now), queue.oldest > 0 ? grouped(queue.oldest) : QString()},
-                        messagesPlace(queue.channelId, status, queue.metaDataId, connector)});
+        const MessageStatus status = queue.metaDataId == sourceMetaDataId ? MessageStatus::Received
+                                                                          : MessageStatus::Queued;
+        rows.push_back(
+            {u"%1/%2"_s.arg(queue.channelId).arg(queue.metaDataId),
+             {channel->name, connectorLabel(queue.metaDataId, connector), grouped(queue.count),
+              age(queue.received, now), queue.oldest > 0 ? grouped(queue.oldest) : QString()},
+             messagesPlace(queue.channelId, status, queue.metaDataId, connector)});
     }
     setRows(std::move(rows));
 }
 
 MapsPanel::MapsPanel(const Engine &engine, const ChannelList &channels, QWidget *parent)
-    : StatePanel({QStringLiteral("maps"), tr("Maps"), tr("The global maps and the configuration map are empty."),
-                  {tr("Map"), tr("Key"), tr("Type"), tr("Value")}, {200, 200, 80}},
-                 parent)
-    , m_engine(engine)
-    , m_channels(channels)
-    , m_value(new QPlainTextEdit(body()))
+    : StatePanel({u"maps"_s,
+                  tr("Maps"),
+                  tr("The global maps and the configuration map are empty."),
+                  {tr("Map"), tr("Key"), tr("Type"), tr("Value")},
+                  {200, 200, 80}},
+                 parent),
+      m_engine(engine), m_channels(channels), m_value(new QPlainTextEdit(body()))
 {
-    m_value->setObjectName(QStringLiteral("mapsValue"));
+    m_value->setObjectName(u"mapsValue"_s);
     m_value->setAccessibleName(tr("Selected value"));
     m_value->setReadOnly(true);
     m_value->setFont(editorFont());
@@ -106,7 +116,8 @@ MapsPanel::MapsPanel(const Engine &engine, const ChannelList &channels, QWidget 
     row->setStretch(0, 3);
     row->addWidget(line);
     row->addWidget(m_value, 2);
-    connect(view()->selectionModel(), &QItemSelectionModel::currentChanged, this, &MapsPanel::showValue);
+    connect(view()->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &MapsPanel::showValue);
     connect(model(), &QAbstractItemModel::dataChanged, this, &MapsPanel::showValue);
 }
 
@@ -118,13 +129,16 @@ void MapsPanel::read()
         const QString id = map + QLatin1Char('/') + key;
         const auto before = m_known.find(id);
         // A script object can change while its Value still compares equal.
-        const bool isKnown = before != m_known.end() && before->second.value.variant() == value.variant()
+        const bool isKnown = before != m_known.end()
+            && before->second.value.variant() == value.variant()
             && !value.get<std::shared_ptr<const ScriptObject>>();
         rows.push_back(isKnown ? before->second.row : row(id, map, key, value));
         known.emplace(id, Known{value, rows.back()});
     };
     for (const SharedMapState &map : m_engine.sharedMaps()) {
-        const QString name = map.channelId.isEmpty() ? tr("Global map") : tr("%1 · Global channel map").arg(m_channels.name(map.channelId));
+        const QString name = map.channelId.isEmpty()
+            ? tr("Global map")
+            : tr("%1 · Global channel map").arg(m_channels.name(map.channelId));
         for (auto entry = map.values.cbegin(); entry != map.values.cend(); ++entry)
             add(name, entry.key(), entry.value());
     }
@@ -134,7 +148,8 @@ void MapsPanel::read()
     setRows(std::move(rows));
 }
 
-StateRow MapsPanel::row(const QString &id, const QString &map, const QString &key, const Value &value) const
+StateRow MapsPanel::row(const QString &id, const QString &map, const QString &key,
+                        const Value &value) const
 {
     const QString text = valueText(value);
     return {id, {map, key, valueTypeLabel(value), oneLine(text)}, {}, text.left(valueLimit)};
@@ -151,16 +166,19 @@ void MapsPanel::showValue()
 }
 
 ThreadsPanel::ThreadsPanel(const ChannelList &channels, QWidget *parent)
-    : StatePanel({QStringLiteral("threads"), tr("Threads"), tr("No engine threads are running."), {tr("Thread"), tr("Channel"), tr("Count")}, {320, 240}},
-                 parent)
-    , m_channels(channels)
-{
-}
+    : StatePanel({u"threads"_s,
+                  tr("Threads"),
+                  tr("No engine threads are running."),
+                  {tr("Thread"), tr("Channel"), tr("Count")},
+                  {320, 240}},
+                 parent),
+      m_channels(channels)
+{}
 
 // Threads with the same name share a row.
 void ThreadsPanel::read()
 {
-    static const QRegularExpression idInName(QStringLiteral("\\s+on\\s.*?\\(([0-9a-fA-F-]{36})\\)"));
+    static const QRegularExpression idInName(u"\\s+on\\s.*?\\(([0-9a-fA-F-]{36})\\)"_s);
     std::map<QString, int> counts;
     for (const QString &name : ThreadName::all())
         ++counts[name];
@@ -168,7 +186,9 @@ void ThreadsPanel::read()
     for (const auto &[name, count] : counts) {
         const QRegularExpressionMatch match = idInName.match(name);
         const QString channel = match.hasMatch() ? m_channels.name(match.captured(1)) : QString();
-        const QString thread = channel.isEmpty() ? name : name.left(match.capturedStart()) + name.mid(match.capturedEnd());
+        const QString thread = channel.isEmpty()
+            ? name
+            : name.left(match.capturedStart()) + name.mid(match.capturedEnd());
         rows.push_back({name, {thread.simplified(), channel, grouped(count)}});
     }
     setRows(std::move(rows));

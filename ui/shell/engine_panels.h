@@ -56,7 +56,8 @@ private:
         Value value;
         StateRow row;
     };
-    StateRow row(const QString &id, const QString &map, const QString &key, const Value &value) const;
+    StateRow row(const QString &id, const QString &map, const QString &key,
+                 const Value &value) const;
     void showValue();
 
     std::map<QString, Known> m_known; ///< By row key, to avoid formatting values on every refresh.

@@ -23,13 +23,13 @@ EngineStatus::EngineStatus(const ChannelList &channels, const Activity &activity
 
 void EngineStatus::refresh()
 {
-    const auto started = std::count_if(m_channels.all().begin(), m_channels.all().end(), [](const ChannelSnapshot &channel) {
-        return channel.state == ChannelState::Started;
-    });
+    const auto started = std::count_if(
+        m_channels.all().begin(), m_channels.all().end(),
+        [](const ChannelSnapshot &channel) { return channel.state == ChannelState::Started; });
     const auto total = int(m_channels.all().size());
     QString text = total == 0 ? tr("no channels")
-        : total == 1           ? tr("%1 of 1 channel started").arg(started)
-                               : tr("%1 of %2 channels started").arg(started).arg(total);
+        : total == 1          ? tr("%1 of 1 channel started").arg(started)
+                              : tr("%1 of %2 channels started").arg(started).arg(total);
     if (const double rate = m_activity.messagesPerSecond(); rate > 0)
         text += tr(" · %1 msg/s").arg(QLocale().toString(rate, 'f', rate < 10 ? 1 : 0));
     if (text == m_text)
@@ -42,7 +42,9 @@ void EngineStatus::refresh()
 
 QSize EngineStatus::sizeHint() const
 {
-    return {scaled(8 + 8 + 8 + 12, this) + fontMetrics().horizontalAdvance(tr("Engine running") + m_text), scaled(28, this)};
+    return {scaled(8 + 8 + 8 + 12, this)
+                + fontMetrics().horizontalAdvance(tr("Engine running") + m_text),
+            scaled(28, this)};
 }
 
 void EngineStatus::paintEvent(QPaintEvent *)

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/base/when_ready.h"
 #include "ui/shell/importer.h"
+#include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 
 #include "ui/commands/channel_maker.h"
 
-#include <QtConcurrentRun>
 #include <QFile>
 #include <QFileInfo>
 #include <QUuid>
 #include <QXmlStreamReader>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <set>
@@ -43,21 +44,25 @@ using NewChannels = std::map<QByteArray, NewChannel>; // by the old id
 // Returns whether the element holds a channel ID, judging by its name and its parent's.
 bool namesAChannel(const PropertyTree &element, const QByteArray &parent)
 {
-    return element.name == "channelId" || (element.name == "id" && parent == "channel") || (element.name == "string" && parent.endsWith("Ids"));
+    return element.name == "channelId" || (element.name == "id" && parent == "channel")
+        || (element.name == "string" && parent.endsWith("Ids"));
 }
 
 enum class Within { Workspace, Channel };
 
 // Replaces channel IDs in channels, groups, tags, dependencies, connector settings and channel
 // scripts. Items that replace workspace-wide ones keep referring to the existing channels.
-void renumber(PropertyTree &element, const NewChannels &channels, const QByteArray &parent = {}, Within within = Within::Workspace)
+void renumber(PropertyTree &element, const NewChannels &channels, const QByteArray &parent = {},
+              Within within = Within::Workspace)
 {
-    static const std::set<QByteArray> shared{"alertModel", "codeTemplate", "globalScripts", "configurationMap"};
+    static const std::set<QByteArray> shared{"alertModel", "codeTemplate", "globalScripts",
+                                             "configurationMap"};
     if (shared.contains(element.name))
         return;
     if (isChannel(element)) {
         within = Within::Channel;
-        if (const auto found = channels.find(element.trimmed("id").toUtf8()); found != channels.end()) {
+        if (const auto found = channels.find(element.trimmed("id").toUtf8());
+            found != channels.end()) {
             element.set("name", found->second.name);
             element.set("revision", "1");
         }
@@ -79,11 +84,15 @@ FileKind fileKind(const QByteArray &content)
 {
     QXmlStreamReader reader(content);
     if (!reader.readNextStartElement())
-        return content.trimmed().startsWith("<?xml") || content.trimmed().startsWith("<channel") ? FileKind::ChannelFile
-                                                                                                : FileKind::Message;
-    static const QStringList roots{
-        QStringLiteral("channel"), QStringLiteral("channelGroup"), QStringLiteral("list"),
-        QStringLiteral("serverConfiguration"), QStringLiteral("codeTemplateLibrary"), QStringLiteral("codeTemplate")};
+        return content.trimmed().startsWith("<?xml") || content.trimmed().startsWith("<channel")
+            ? FileKind::ChannelFile
+            : FileKind::Message;
+    static const QStringList roots{u"channel"_s,
+                                   u"channelGroup"_s,
+                                   u"list"_s,
+                                   u"serverConfiguration"_s,
+                                   u"codeTemplateLibrary"_s,
+                                   u"codeTemplate"_s};
     return roots.contains(reader.name().toString()) ? FileKind::ChannelFile : FileKind::Message;
 }
 
@@ -98,7 +107,7 @@ void Importer::importFiles(const QStringList &fileNames)
         if (file.open(QIODevice::ReadOnly))
             import.files.push_back({shortName, file.readAll(), {}});
         else
-            import.outcome.problems << QStringLiteral("%1: %2").arg(shortName, file.errorString());
+            import.outcome.problems << u"%1: %2"_s.arg(shortName, file.errorString());
     }
     whenReady(this, QtConcurrent::run([import] { return examined(import); }),
               [this](const Import &examinedImport) { confirmOrProceed(examinedImport); });
@@ -157,7 +166,8 @@ void Importer::goOn(Known choice)
         taken.insert(name);
     std::map<ChannelId, QString> newNames;
     for (const ChannelId &id : knownOf(import)) {
-        const QString name = ChannelMaker::copyName(names[id], [&taken](const QString &copy) { return taken.contains(copy); });
+        const QString name = ChannelMaker::copyName(
+            names[id], [&taken](const QString &copy) { return taken.contains(copy); });
         taken.insert(name);
         newNames.emplace(id, name);
     }
@@ -169,7 +179,8 @@ Importer::Import Importer::withCopies(Import import, const std::map<ChannelId, Q
 {
     NewChannels channels;
     for (const auto &[id, name] : newNames)
-        channels[id.toUtf8()] = {QUuid::createUuid().toByteArray(QUuid::WithoutBraces), name.toUtf8()};
+        channels[id.toUtf8()] = {QUuid::createUuid().toByteArray(QUuid::WithoutBraces),
+                                 name.toUtf8()};
     for (File &file : import.files) {
         auto tree = Engine::readElement(file.content);
         if (!tree)
@@ -189,26 +200,31 @@ void Importer::next(Import import)
     const File file = std::move(import.files.front());
     import.files.erase(import.files.begin());
     if (file.isLooseTemplates) {
-        import.outcome.problems << tr("%1: to import code templates without a library, open the Code templates page and select a library.").arg(file.name);
+        import.outcome.problems << tr("%1: to import code templates without a library, open the "
+                                      "Code templates page and select a library.")
+                                       .arg(file.name);
         next(std::move(import));
         return;
     }
-    whenReady(this, m_engine.importXml(file.content), [this, import, shortName = file.name](const Result<ImportOutcome> &result) mutable {
-        Outcome &outcome = import.outcome;
-        if (result.ok()) {
-            outcome.channels.insert(outcome.channels.end(), result->channels.begin(), result->channels.end());
-            outcome.parts << result->groups << result->libraries << result->tags << result->alerts;
-            if (result->configurationEntries > 0)
-                outcome.parts << tr("Configuration map");
-            if (result->globalScripts)
-                outcome.parts << tr("Global scripts");
-            for (const QString &warning : result->warnings)
-                outcome.warnings << QStringLiteral("%1: %2").arg(shortName, warning);
-        } else {
-            outcome.problems << QStringLiteral("%1: %2").arg(shortName, result.error().message);
-        }
-        next(std::move(import));
-    });
+    whenReady(this, m_engine.importXml(file.content),
+              [this, import, shortName = file.name](const Result<ImportOutcome> &result) mutable {
+                  Outcome &outcome = import.outcome;
+                  if (result.ok()) {
+                      outcome.channels.insert(outcome.channels.end(), result->channels.begin(),
+                                              result->channels.end());
+                      outcome.parts << result->groups << result->libraries << result->tags
+                                    << result->alerts;
+                      if (result->configurationEntries > 0)
+                          outcome.parts << tr("Configuration map");
+                      if (result->globalScripts)
+                          outcome.parts << tr("Global scripts");
+                      for (const QString &warning : result->warnings)
+                          outcome.warnings << u"%1: %2"_s.arg(shortName, warning);
+                  } else {
+                      outcome.problems << u"%1: %2"_s.arg(shortName, result.error().message);
+                  }
+                  next(std::move(import));
+              });
 }
 
 } // namespace millrace::ui

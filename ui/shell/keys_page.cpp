@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/keys_page.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
@@ -25,7 +26,8 @@ class KeysModel : public QAbstractTableModel
 public:
     enum Column { Command, Key, What, ColumnCount };
 
-    KeysModel(const CommandRegistry &registry, QObject *parent) : QAbstractTableModel(parent), m_registry(registry), m_actions(registry.all())
+    KeysModel(const CommandRegistry &registry, QObject *parent)
+        : QAbstractTableModel(parent), m_registry(registry), m_actions(registry.all())
     {
         connect(&registry, &CommandRegistry::pageCommandsChanged, this, [this] {
             beginResetModel(); // Happens only when the current page changes.
@@ -45,14 +47,22 @@ public:
     }
     void refresh() { Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1)); }
 
-    int rowCount(const QModelIndex &parent = {}) const override { return parent.isValid() ? 0 : int(m_actions.size()); }
-    int columnCount(const QModelIndex &parent = {}) const override { return parent.isValid() ? 0 : ColumnCount; }
+    int rowCount(const QModelIndex &parent = {}) const override
+    {
+        return parent.isValid() ? 0 : int(m_actions.size());
+    }
+    int columnCount(const QModelIndex &parent = {}) const override
+    {
+        return parent.isValid() ? 0 : ColumnCount;
+    }
 
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override
     {
         if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
             return {};
-        return section == Command ? KeysPage::tr("Command") : section == Key ? KeysPage::tr("Key") : KeysPage::tr("Description");
+        return section == Command ? KeysPage::tr("Command")
+            : section == Key      ? KeysPage::tr("Key")
+                                  : KeysPage::tr("Description");
     }
 
     QVariant data(const QModelIndex &index, int role) const override
@@ -69,7 +79,10 @@ public:
             case What: return m_registry.descriptionOf(action);
             }
             return {};
-        case TextColorTokenRole: return int(index.column() == What ? Token::Text2 : index.column() == Key && isOwn ? Token::Accent : Token::Text);
+        case TextColorTokenRole:
+            return int(index.column() == What               ? Token::Text2
+                           : index.column() == Key && isOwn ? Token::Accent
+                                                            : Token::Text);
         case BoldRole: return index.column() == Key && isOwn;
         default: return {};
         }
@@ -81,30 +94,25 @@ private:
 };
 
 KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
-    : Page(parent)
-    , m_registry(registry)
-    , m_model(new KeysModel(registry, this))
-    , m_proxy(new QSortFilterProxyModel(this))
-    , m_filter(new FilterEdit(QStringLiteral("filter"), tr("Command or shortcut"), this))
-    , m_view(new QTreeView(this))
-    , m_name(new QLabel(this))
-    , m_key(new QKeySequenceEdit(this))
-    , m_assign(new QPushButton(tr("&Assign"), this))
-    , m_remove(new QPushButton(tr("&No shortcut"), this))
-    , m_default(new QPushButton(tr("&Default"), this))
-    , m_conflict(new MessageBar(this))
+    : Page(parent), m_registry(registry), m_model(new KeysModel(registry, this)),
+      m_proxy(new QSortFilterProxyModel(this)),
+      m_filter(new FilterEdit(u"filter"_s, tr("Command or shortcut"), this)),
+      m_view(new QTreeView(this)), m_name(new QLabel(this)), m_key(new QKeySequenceEdit(this)),
+      m_assign(new QPushButton(tr("&Assign"), this)),
+      m_remove(new QPushButton(tr("&No shortcut"), this)),
+      m_default(new QPushButton(tr("&Default"), this)), m_conflict(new MessageBar(this))
 {
-    setObjectName(QStringLiteral("keysPage"));
+    setObjectName(u"keysPage"_s);
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     m_proxy->setSourceModel(m_model);
     m_proxy->setFilterKeyColumn(-1);
     m_proxy->setFilterCaseSensitivity(Qt::CaseInsensitive);
     m_proxy->sort(KeysModel::Command);
-    m_filter->setObjectName(QStringLiteral("keysFilter"));
+    m_filter->setObjectName(u"keysFilter"_s);
     m_filter->setAccessibleName(tr("Filter the commands"));
     m_filter->setMaximumWidth(scaled(280, this));
-    m_view->setObjectName(QStringLiteral("keysTable"));
+    m_view->setObjectName(u"keysTable"_s);
     m_view->setAccessibleName(tr("Commands and their shortcuts"));
     m_view->setModel(m_proxy);
     m_view->setRootIsDecorated(false);
@@ -130,8 +138,10 @@ KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
     layout->addWidget(makeForm());
     setFocusProxy(m_view);
 
-    connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);
-    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &KeysPage::showCurrent);
+    connect(m_filter, &QLineEdit::textChanged, m_proxy,
+            &QSortFilterProxyModel::setFilterFixedString);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &KeysPage::showCurrent);
     // A model reset clears the current row without emitting currentChanged().
     connect(m_proxy, &QAbstractItemModel::modelReset, this, [this] {
         m_view->setCurrentIndex(m_proxy->mapFromSource(m_model->indexOf(m_shown)));
@@ -144,15 +154,15 @@ KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
 
 QWidget *KeysPage::makeForm()
 {
-    m_key->setObjectName(QStringLiteral("keysKey"));
+    m_key->setObjectName(u"keysKey"_s);
     m_key->setAccessibleName(tr("New shortcut"));
     m_key->setFixedWidth(scaled(230, this));
-    m_assign->setObjectName(QStringLiteral("keysAssign"));
+    m_assign->setObjectName(u"keysAssign"_s);
     m_assign->setProperty("primary", true);
-    m_remove->setObjectName(QStringLiteral("keysRemove"));
+    m_remove->setObjectName(u"keysRemove"_s);
     m_remove->setToolTip(tr("The command remains available in menus and the locator"));
-    m_default->setObjectName(QStringLiteral("keysDefault"));
-    m_conflict->setObjectName(QStringLiteral("keysConflict"));
+    m_default->setObjectName(u"keysDefault"_s);
+    m_conflict->setObjectName(u"keysConflict"_s);
     m_conflict->setDismissable(false);
     auto *form = new QWidget(this);
     form->setBackgroundRole(QPalette::Window);
@@ -170,13 +180,14 @@ QWidget *KeysPage::makeForm()
     connect(m_key, &QKeySequenceEdit::keySequenceChanged, this, &KeysPage::typed);
     connect(m_assign, &QPushButton::clicked, this, [this] { assign(m_key->keySequence()); });
     connect(m_remove, &QPushButton::clicked, this, [this] { assign({}); });
-    connect(m_default, &QPushButton::clicked, this, [this] { assign(m_registry.defaultKey(current())); });
+    connect(m_default, &QPushButton::clicked, this,
+            [this] { assign(m_registry.defaultKey(current())); });
     return form;
 }
 
 NavigationTarget KeysPage::place() const
 {
-    return {QStringLiteral("keys"), {}, {}};
+    return {u"keys"_s, {}, {}};
 }
 
 void KeysPage::goTo(const NavigationTarget &place)
@@ -194,7 +205,7 @@ QString KeysPage::title() const
 
 QString KeysPage::iconName() const
 {
-    return QStringLiteral("braces");
+    return u"braces"_s;
 }
 
 QAction *KeysPage::current() const
@@ -208,9 +219,11 @@ void KeysPage::showCurrent()
     QAction *action = current();
     if (action)
         m_shown = action->objectName();
-    m_name->setText(action ? action->text().remove(QLatin1Char('&')) : tr("Select a command to change its shortcut."));
+    m_name->setText(action ? action->text().remove(QLatin1Char('&'))
+                           : tr("Select a command to change its shortcut."));
     m_key->setKeySequence(action ? action->shortcut() : QKeySequence());
-    for (QWidget *widget : {static_cast<QWidget *>(m_key), static_cast<QWidget *>(m_remove), static_cast<QWidget *>(m_default)})
+    for (QWidget *widget : {static_cast<QWidget *>(m_key), static_cast<QWidget *>(m_remove),
+                            static_cast<QWidget *>(m_default)})
         widget->setEnabled(action);
     typed();
 }
@@ -226,12 +239,14 @@ void KeysPage::typed()
         return;
     }
     const QString name = other->text().remove(QLatin1Char('&'));
-    m_conflict->show(MessageBar::Kind::Warning, tr("%1 is already assigned to “%2”.").arg(key.toString(QKeySequence::NativeText), name), {},
-                     {{tr("Reassign"), [this, key, other = QPointer(other)] {
-                           if (other)
-                               m_registry.setKey(other, {});
-                           assign(key);
-                       }}});
+    m_conflict->show(
+        MessageBar::Kind::Warning,
+        tr("%1 is already assigned to “%2”.").arg(key.toString(QKeySequence::NativeText), name), {},
+        {{tr("Reassign"), [this, key, other = QPointer(other)] {
+              if (other)
+                  m_registry.setKey(other, {});
+              assign(key);
+          }}});
 }
 
 void KeysPage::assign(const QKeySequence &key)

@@ -12,7 +12,8 @@ namespace {
 // The characters that QTextDocument treats as line endings.
 bool isEnd(QChar c)
 {
-    return c == u'\r' || c == u'\n' || c == QChar::ParagraphSeparator || c == QChar(0xfdd0) || c == QChar(0xfdd1);
+    return c == u'\r' || c == u'\n' || c == QChar::ParagraphSeparator || c == QChar(0xfdd0)
+        || c == QChar(0xfdd1);
 }
 
 } // namespace
@@ -24,7 +25,9 @@ LineEnds::LineEnds(const QString &text)
     for (qsizetype at = 0; at < text.size(); ++at) {
         if (!isEnd(text[at]))
             continue;
-        const qsizetype length = text[at] == u'\r' && at + 1 < text.size() && text[at + 1] == u'\n' ? 2 : 1;
+        const qsizetype length = text[at] == u'\r' && at + 1 < text.size() && text[at + 1] == u'\n'
+            ? 2
+            : 1;
         m_lines << text.mid(start, at - start);
         m_ends << text.mid(at, length);
         if (++counts[m_ends.last()] > counts.value(m_usual))
@@ -37,12 +40,14 @@ LineEnds::LineEnds(const QString &text)
 
 bool LineEnds::areAllCr() const
 {
-    return std::all_of(m_ends.begin(), m_ends.end(), [](const QString &end) { return end == QLatin1String("\r"); });
+    return std::all_of(m_ends.begin(), m_ends.end(),
+                       [](const QString &end) { return end == QLatin1String("\r"); });
 }
 
 QString LineEnds::common() const
 {
-    const bool isOne = std::all_of(m_ends.begin(), m_ends.end(), [this](const QString &end) { return end == m_usual; });
+    const bool isOne = std::all_of(m_ends.begin(), m_ends.end(),
+                                   [this](const QString &end) { return end == m_usual; });
     return isOne ? m_usual : QString();
 }
 
@@ -54,7 +59,8 @@ QString LineEnds::join(const QStringList &lines) const
     while (before < most && lines[before] == m_lines[before])
         ++before;
     qsizetype behind = 0;
-    while (behind < most - before && lines[lines.size() - 1 - behind] == m_lines[m_lines.size() - 1 - behind])
+    while (behind < most - before
+           && lines[lines.size() - 1 - behind] == m_lines[m_lines.size() - 1 - behind])
         ++behind;
     const qsizetype moved = m_lines.size() - lines.size();
     QString text;
@@ -63,7 +69,8 @@ QString LineEnds::join(const QStringList &lines) const
         if (at + 1 == lines.size())
             break;
         const qsizetype old = at < lines.size() - behind ? at : at + moved;
-        const bool isKnown = old < m_ends.size() && (at >= lines.size() - behind || old < m_lines.size() - behind);
+        const bool isKnown = old < m_ends.size()
+            && (at >= lines.size() - behind || old < m_lines.size() - behind);
         text += isKnown ? m_ends[old] : m_usual;
     }
     return text;

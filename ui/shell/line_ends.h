@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
+
 #include <QStringList>
 
 namespace millrace::ui {
@@ -28,7 +30,7 @@ public:
 private:
     QStringList m_lines;
     QStringList m_ends; ///< One fewer than m_lines.
-    QString m_usual = QStringLiteral("\n");
+    QString m_usual = u"\n"_s;
 };
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/locator.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -27,9 +28,12 @@ constexpr int rowsShown = 12;
 class LocatorDelegate : public QStyledItemDelegate
 {
 public:
-    LocatorDelegate(const LocatorModel *model, QObject *parent) : QStyledItemDelegate(parent), m_model(model) {}
+    LocatorDelegate(const LocatorModel *model, QObject *parent)
+        : QStyledItemDelegate(parent), m_model(model)
+    {}
 
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
     {
         const LocatorItem *item = m_model->item(index);
         if (!item)
@@ -39,37 +43,50 @@ public:
         const bool isCurrent = option.state & QStyle::State_Selected;
         painter->fillRect(option.rect, tokens[isCurrent ? Token::Selection : Token::Base]);
         QRect rest = option.rect.adjusted(scaled(8, option.font), 0, -scaled(8, option.font), 0);
-        const QRect iconBox(rest.left(), rest.center().y() - scaled(8, option.font) + 1, scaled(16, option.font), scaled(16, option.font));
+        const QRect iconBox(rest.left(), rest.center().y() - scaled(8, option.font) + 1,
+                            scaled(16, option.font), scaled(16, option.font));
         if (item->action && !item->action->icon().isNull())
             item->action->icon().paint(painter, iconBox);
         else
-            paintIcon(painter, iconBox, item->iconName.isEmpty() ? QStringLiteral("chevron-right") : item->iconName, tokens[Token::Text2]);
+            paintIcon(painter, iconBox,
+                      item->iconName.isEmpty() ? u"chevron-right"_s : item->iconName,
+                      tokens[Token::Text2]);
         rest.setLeft(iconBox.right() + scaled(8, option.font));
 
         const QFont grey = secondaryFont(option.font);
-        const QString keys = item->action ? item->action->shortcut().toString(QKeySequence::NativeText) : QString();
+        const QString keys = item->action
+            ? item->action->shortcut().toString(QKeySequence::NativeText)
+            : QString();
         painter->setPen(tokens[Token::Text2]);
         painter->setFont(grey);
         if (!keys.isEmpty()) {
             painter->drawText(rest, Qt::AlignRight | Qt::AlignVCenter, keys);
-            rest.setRight(rest.right() - QFontMetrics(grey).horizontalAdvance(keys) - scaled(12, option.font));
+            rest.setRight(rest.right() - QFontMetrics(grey).horizontalAdvance(keys)
+                          - scaled(12, option.font));
         }
         const int width = paintText(painter, rest, *item, option, tokens);
         rest.setLeft(rest.left() + width + scaled(8, option.font));
         painter->setPen(tokens[Token::Text2]);
         painter->setFont(grey);
         if (rest.width() > scaled(24, option.font))
-            painter->drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, QFontMetrics(grey).elidedText(item->detail, Qt::ElideRight, rest.width()));
+            painter->drawText(
+                rest, Qt::AlignLeft | Qt::AlignVCenter,
+                QFontMetrics(grey).elidedText(item->detail, Qt::ElideRight, rest.width()));
         painter->restore();
     }
 
-    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const override { return {scaled(240, option.font), scaled(28, option.font)}; }
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const override
+    {
+        return {scaled(240, option.font), scaled(28, option.font)};
+    }
 
 private:
     // Returns the painted width.
-    static int paintText(QPainter *painter, const QRect &rect, const LocatorItem &item, const QStyleOptionViewItem &option, const Tokens &tokens)
+    static int paintText(QPainter *painter, const QRect &rect, const LocatorItem &item,
+                         const QStyleOptionViewItem &option, const Tokens &tokens)
     {
-        const QString text = QFontMetrics(semibold(option.font)).elidedText(item.text, Qt::ElideRight, rect.width());
+        const QString text =
+            QFontMetrics(semibold(option.font)).elidedText(item.text, Qt::ElideRight, rect.width());
         QList<QTextLayout::FormatRange> marks;
         for (const int position : item.positions) {
             if (position >= text.size())
@@ -88,7 +105,8 @@ private:
         line.setLineWidth(rect.width());
         layout.endLayout();
         painter->setPen(tokens[Token::Text]);
-        layout.draw(painter, QPointF(rect.left(), rect.top() + (rect.height() - line.height()) / 2));
+        layout.draw(painter,
+                    QPointF(rect.left(), rect.top() + (rect.height() - line.height()) / 2));
         return qRound(line.naturalTextWidth());
     }
 
@@ -106,7 +124,8 @@ void LocatorModel::setItems(std::vector<LocatorItem> items)
 
 const LocatorItem *LocatorModel::item(const QModelIndex &index) const
 {
-    return index.isValid() && size_t(index.row()) < m_items.size() ? &m_items[size_t(index.row())] : nullptr;
+    return index.isValid() && size_t(index.row()) < m_items.size() ? &m_items[size_t(index.row())]
+                                                                   : nullptr;
 }
 
 int LocatorModel::rowCount(const QModelIndex &parent) const
@@ -121,24 +140,22 @@ QVariant LocatorModel::data(const QModelIndex &index, int role) const
         return {};
     switch (role) {
     case Qt::DisplayRole: return found->text;
-    case Qt::AccessibleTextRole: return found->detail.isEmpty() ? found->text : QStringLiteral("%1, %2").arg(found->text, found->detail);
+    case Qt::AccessibleTextRole:
+        return found->detail.isEmpty() ? found->text : u"%1, %2"_s.arg(found->text, found->detail);
     default: return {};
     }
 }
 
 Locator::Locator(LocatorIndex *index, QWidget *parent)
-    : QLineEdit(parent)
-    , m_index(index)
-    , m_model(new LocatorModel(this))
-    , m_popup(new QFrame(parent->window()))
-    , m_list(new QListView(m_popup))
-    , m_empty(new QLabel(tr("No matches found."), m_popup))
-    , m_key(new KeyCap(QKeySequence(QStringLiteral("Ctrl+K")).toString(QKeySequence::NativeText), this))
+    : QLineEdit(parent), m_index(index), m_model(new LocatorModel(this)),
+      m_popup(new QFrame(parent->window())), m_list(new QListView(m_popup)),
+      m_empty(new QLabel(tr("No matches found."), m_popup)),
+      m_key(new KeyCap(QKeySequence(u"Ctrl+K"_s).toString(QKeySequence::NativeText), this))
 {
-    setObjectName(QStringLiteral("locator"));
+    setObjectName(u"locator"_s);
     setAccessibleName(tr("Go to a channel, step, message or command"));
     setPlaceholderText(tr("Go to channel, step, message or command"));
-    addAction(icon(QStringLiteral("search"), Token::Text2), QLineEdit::LeadingPosition);
+    addAction(icon(u"search"_s, Token::Text2), QLineEdit::LeadingPosition);
     m_key->setAttribute(Qt::WA_TransparentForMouseEvents);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setMinimumWidth(scaled(180, this));
@@ -149,7 +166,7 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
     m_popup->setBackgroundRole(QPalette::Base);
     m_popup->setAutoFillBackground(true);
     m_popup->hide();
-    m_list->setObjectName(QStringLiteral("locatorList"));
+    m_list->setObjectName(u"locatorList"_s);
     m_list->setAccessibleName(tr("Locator results"));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setModel(m_model);
@@ -197,7 +214,7 @@ void Locator::openOverlay(const QString &prefix)
     if (!m_overlay) {
         m_overlay = new Locator(m_index, window());
         m_overlay->m_isOverlay = true;
-        m_overlay->setObjectName(QStringLiteral("locatorStandIn"));
+        m_overlay->setObjectName(u"locatorStandIn"_s);
         connect(m_overlay, &Locator::navigationRequested, this, &Locator::navigationRequested);
         window()->installEventFilter(this);
     }
@@ -249,7 +266,8 @@ void Locator::placeKey()
     const int right = scaled(6, this);
     const bool isShown = !hasFocus() && text().isEmpty();
     m_key->setVisible(isShown);
-    m_key->setGeometry(QRect(QPoint(width() - size.width() - right, (height() - size.height()) / 2), size));
+    m_key->setGeometry(
+        QRect(QPoint(width() - size.width() - right, (height() - size.height()) / 2), size));
     // Keep the placeholder clear of the shortcut.
     setTextMargins(0, 0, isShown ? size.width() + right : 0, 0);
 }
@@ -269,7 +287,8 @@ void Locator::step(int rows)
 {
     const int count = m_model->rowCount();
     if (count > 0)
-        m_list->setCurrentIndex(m_model->index(qBound(0, m_list->currentIndex().row() + rows, count - 1)));
+        m_list->setCurrentIndex(
+            m_model->index(qBound(0, m_list->currentIndex().row() + rows, count - 1)));
 }
 
 void Locator::leave()
@@ -306,7 +325,8 @@ void Locator::focusOutEvent(QFocusEvent *event)
     if (event->reason() != Qt::ActiveWindowFocusReason && event->reason() != Qt::PopupFocusReason)
         clear();
     refresh();
-    if (m_isOverlay && event->reason() != Qt::ActiveWindowFocusReason && event->reason() != Qt::PopupFocusReason)
+    if (m_isOverlay && event->reason() != Qt::ActiveWindowFocusReason
+        && event->reason() != Qt::PopupFocusReason)
         hide();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/locator_index.h"
 
+#include "engine/base/literals.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
@@ -25,9 +26,11 @@ QString stepKind(const QByteArray &className)
 
 } // namespace
 
-LocatorIndex::LocatorIndex(Engine &engine, const ChannelList &channels, const ChannelCommands &commands, const CommandRegistry &registry, PageArea &pages,
-                           QObject *parent)
-    : QObject(parent), m_engine(engine), m_channels(channels), m_commands(commands), m_registry(registry), m_pages(pages)
+LocatorIndex::LocatorIndex(Engine &engine, const ChannelList &channels,
+                           const ChannelCommands &commands, const CommandRegistry &registry,
+                           PageArea &pages, QObject *parent)
+    : QObject(parent), m_engine(engine), m_channels(channels), m_commands(commands),
+      m_registry(registry), m_pages(pages)
 {
     connect(&pages, &PageArea::currentChanged, this, &LocatorIndex::noteTitle);
     noteTitle();
@@ -60,17 +63,25 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
     for (LocatorItem &item : all) {
         // The detail is searched too, so "lab transformer" finds the transformer of Lab.
         const auto match = matchPhrase(pattern, item.text);
-        const auto wider = match ? match : matchPhrase(pattern, item.text + QLatin1Char(' ') + item.detail, PhraseLetters::Together);
+        const auto wider = match ? match
+                                 : matchPhrase(pattern, item.text + QLatin1Char(' ') + item.detail,
+                                               PhraseLetters::Together);
         if (!wider)
             continue;
         item.positions = wider->positions;
         item.positions.removeIf([&item](int position) { return position >= item.text.size(); });
-        found.emplace_back(wider->score + (match ? 40 : 0) + (item.detail == tr("Recent") ? wasThere : 0), std::move(item));
+        found.emplace_back(wider->score + (match ? 40 : 0)
+                               + (item.detail == tr("Recent") ? wasThere : 0),
+                           std::move(item));
     }
-    std::stable_sort(found.begin(), found.end(), [](const auto &left, const auto &right) { return left.first > right.first; });
+    std::stable_sort(found.begin(), found.end(),
+                     [](const auto &left, const auto &right) { return left.first > right.first; });
     Items best;
     for (auto &[score, item] : found) {
-        const bool isTwice = !item.place.isNull() && std::any_of(best.begin(), best.end(), [&item = item](const LocatorItem &other) { return other.place == item.place; });
+        const bool isTwice = !item.place.isNull()
+            && std::any_of(best.begin(), best.end(), [&item = item](const LocatorItem &other) {
+                   return other.place == item.place;
+               });
         if (best.size() < limit && !isTwice)
             best.push_back(std::move(item));
     }
@@ -84,7 +95,9 @@ LocatorIndex::Items LocatorIndex::recent() const
     for (NavigationTarget place : m_pages.history().recent()) {
         place.subpath.clear();
         const auto title = m_titles.find(place.toString());
-        const bool isKnown = std::any_of(items.begin(), items.end(), [&place](const LocatorItem &item) { return item.place == place; });
+        const bool isKnown = std::any_of(
+            items.begin(), items.end(),
+            [&place](const LocatorItem &item) { return item.place == place; });
         if (title != m_titles.end() && !isKnown && !(current && current->place().isSamePage(place)))
             items.push_back(title->second);
     }
@@ -96,7 +109,11 @@ LocatorIndex::Items LocatorIndex::commands() const
     Items items;
     for (QAction *action : m_registry.all()) {
         if (action->isEnabled() && action->isVisible())
-            items.push_back({action->text().remove(QLatin1Char('&')), m_registry.descriptionOf(action), {}, action, {}});
+            items.push_back({action->text().remove(QLatin1Char('&')),
+                             m_registry.descriptionOf(action),
+                             {},
+                             action,
+                             {}});
     }
     return items;
 }
@@ -104,10 +121,14 @@ LocatorIndex::Items LocatorIndex::commands() const
 LocatorIndex::Items LocatorIndex::channels()
 {
     Items items;
-    const QString page = m_pages.knows(QStringLiteral("channel")) ? QStringLiteral("channel") : QStringLiteral("messages");
+    const QString page = m_pages.knows(u"channel"_s) ? u"channel"_s : u"messages"_s;
     for (const ChannelSnapshot &channel : m_channels.all()) {
-        items.push_back({channel.name, tr("Channel"), QStringLiteral("channel"), {}, {page, channel.id, {}}});
-        items.push_back({tr("%1 · Messages").arg(channel.name), tr("Messages"), QStringLiteral("search"), {}, {QStringLiteral("messages"), channel.id, {}}});
+        items.push_back({channel.name, tr("Channel"), u"channel"_s, {}, {page, channel.id, {}}});
+        items.push_back({tr("%1 · Messages").arg(channel.name),
+                         tr("Messages"),
+                         u"search"_s,
+                         {},
+                         {u"messages"_s, channel.id, {}}});
         Parts &parts = m_parts[channel.id];
         if (parts.revision != channel.revision)
             parts = {channel.revision, partsOf(channel)};
@@ -123,42 +144,64 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
     const Result<ChannelConfig> config = m_engine.channelConfig(channel.id);
     if (!config)
         return items;
-    const bool hasEditor = m_pages.knows(QStringLiteral("channel"));
-    const bool hasSteps = m_pages.knows(QStringLiteral("steps"));
-    const auto addSteps = [&](const std::vector<ScriptElement> &elements, const QString &metaDataId, const char *part, const QString &where) {
+    const bool hasEditor = m_pages.knows(u"channel"_s);
+    const bool hasSteps = m_pages.knows(u"steps"_s);
+    const auto addSteps = [&](const std::vector<ScriptElement> &elements, const QString &metaDataId,
+                              const char *part, const QString &where) {
         for (const ScriptElement &element : elements) {
-            items.push_back({element.name.isEmpty() ? stepKind(element.className) : element.name, where, QStringLiteral("script"), {},
-                             {QStringLiteral("steps"), channel.id, {metaDataId, QLatin1String(part), element.sequenceNumber}}});
+            items.push_back({element.name.isEmpty() ? stepKind(element.className) : element.name,
+                             where,
+                             u"script"_s,
+                             {},
+                             {u"steps"_s,
+                              channel.id,
+                              {metaDataId, QLatin1String(part), element.sequenceNumber}}});
         }
     };
     const auto addConnector = [&](const ConnectorConfig &connector) {
         const QString id = QString::number(connector.metaDataId);
         const QString name = connector.isSource() ? tr("Source") : connector.name;
         if (hasEditor) {
-            const QStringList subpath = connector.isSource() ? QStringList{QStringLiteral("source")} : QStringList{QStringLiteral("destinations"), id};
-            items.push_back({name, tr("%1 · %2").arg(channel.name, connector.transportName), QStringLiteral("plug"), {}, {QStringLiteral("channel"), channel.id, subpath}});
+            const QStringList subpath = connector.isSource() ? QStringList{u"source"_s}
+                                                             : QStringList{u"destinations"_s, id};
+            items.push_back({name,
+                             tr("%1 · %2").arg(channel.name, connector.transportName),
+                             u"plug"_s,
+                             {},
+                             {u"channel"_s, channel.id, subpath}});
         }
         if (!hasSteps)
             return;
         const QString where = tr("%1 · %2").arg(channel.name, name);
-        for (const auto &[part, text] : {std::pair("filter", tr("Filter")), std::pair("transformer", tr("Transformer"))})
-            items.push_back({tr("%1 of %2").arg(text, name), channel.name, QLatin1String(part[0] == 'f' ? "filter" : "code"), {}, {QStringLiteral("steps"), channel.id, {id, QLatin1String(part)}}});
+        for (const auto &[part, text] :
+             {std::pair("filter", tr("Filter")), std::pair("transformer", tr("Transformer"))})
+            items.push_back({tr("%1 of %2").arg(text, name),
+                             channel.name,
+                             QLatin1String(part[0] == 'f' ? "filter" : "code"),
+                             {},
+                             {u"steps"_s, channel.id, {id, QLatin1String(part)}}});
         addSteps(connector.filter.rules, id, "filter", tr("%1 · Filter").arg(where));
         addSteps(connector.transformer.steps, id, "transformer", tr("%1 · Transformer").arg(where));
         if (connector.responseTransformer)
-            addSteps(connector.responseTransformer->steps, id, "response", tr("%1 · Response").arg(where));
+            addSteps(connector.responseTransformer->steps, id, "response",
+                     tr("%1 · Response").arg(where));
     };
     addConnector(config->source);
     for (const ConnectorConfig &destination : config->destinations)
         addConnector(destination);
     const ChannelScripts &scripts = config->scripts;
-    const std::tuple<QString, QString, QString> named[] = {{tr("Preprocessor"), QStringLiteral("preprocessor"), scripts.preprocessing},
-                                                           {tr("Postprocessor"), QStringLiteral("postprocessor"), scripts.postprocessing},
-                                                           {tr("Deploy script"), QStringLiteral("deploy"), scripts.deploy},
-                                                           {tr("Undeploy script"), QStringLiteral("undeploy"), scripts.undeploy}};
+    const std::tuple<QString, QString, QString> named[] = {
+        {tr("Preprocessor"), u"preprocessor"_s, scripts.preprocessing},
+        {tr("Postprocessor"), u"postprocessor"_s, scripts.postprocessing},
+        {tr("Deploy script"), u"deploy"_s, scripts.deploy},
+        {tr("Undeploy script"), u"undeploy"_s, scripts.undeploy}};
     for (const auto &[text, name, script] : named) {
         if (hasEditor && !script.trimmed().isEmpty())
-            items.push_back({text, channel.name, QStringLiteral("script"), {}, {QStringLiteral("channel"), channel.id, {QStringLiteral("scripts"), name}}});
+            items.push_back({text,
+                             channel.name,
+                             u"script"_s,
+                             {},
+                             {u"channel"_s, channel.id, {u"scripts"_s, name}}});
     }
     return items;
 }
@@ -168,11 +211,15 @@ LocatorIndex::Items LocatorIndex::message(const QString &number) const
     bool isNumber = false;
     const qint64 id = number.trimmed().toLongLong(&isNumber);
     const auto &selection = m_commands.selection();
-    const ChannelSnapshot *channel = selection.empty() ? nullptr : m_channels.find(selection.front());
+    const ChannelSnapshot *channel = selection.empty() ? nullptr
+                                                       : m_channels.find(selection.front());
     if (!isNumber || id <= 0 || !channel)
         return {};
-    return {{tr("Message %1").arg(id), channel->name, QStringLiteral("search"), {},
-             {QStringLiteral("messages"), channel->id, {QStringLiteral("message"), QString::number(id)}}}};
+    return {{tr("Message %1").arg(id),
+             channel->name,
+             u"search"_s,
+             {},
+             {u"messages"_s, channel->id, {u"message"_s, QString::number(id)}}}};
 }
 
 } // namespace millrace::ui

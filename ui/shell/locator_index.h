@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/services/engine.h"
-#include "ui/shell/phrase_match.h"
 #include "ui/core/navigation_target.h"
+#include "ui/shell/phrase_match.h"
 
 #include <QAction>
 #include <QObject>
@@ -43,8 +43,8 @@ class LocatorIndex : public QObject
 public:
     static constexpr size_t limit = 50;
 
-    LocatorIndex(Engine &engine, const ChannelList &channels, const ChannelCommands &commands, const CommandRegistry &registry, PageArea &pages,
-                 QObject *parent = nullptr);
+    LocatorIndex(Engine &engine, const ChannelList &channels, const ChannelCommands &commands,
+                 const CommandRegistry &registry, PageArea &pages, QObject *parent = nullptr);
 
     /// Returns at most `limit` results, best first. An empty query returns the most recently
     /// visited targets.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/look_commands.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
 #include "ui/theme/language.h"
 #include "ui/theme/theme.h"
@@ -16,7 +17,8 @@ LookCommands::LookCommands(CommandRegistry &registry, Theme &theme, Language &la
     addThemes();
     addScales();
     addLanguages();
-    QAction *motion = registry.add(QStringLiteral("view.reduceMotion"), {tr("Reduce &motion"), {}, {}, tr("Turn off animations")}, [] {});
+    QAction *motion = registry.add(
+        u"view.reduceMotion"_s, {tr("Reduce &motion"), {}, {}, tr("Turn off animations")}, [] {});
     motion->setCheckable(true);
     motion->setChecked(theme.reducesMotion());
     connect(motion, &QAction::toggled, &theme, &Theme::setReducesMotion);
@@ -25,11 +27,12 @@ LookCommands::LookCommands(CommandRegistry &registry, Theme &theme, Language &la
 void LookCommands::addThemes()
 {
     auto *group = new QActionGroup(this);
-    const std::tuple<ThemeChoice, QString, QString> choices[] = {{ThemeChoice::System, QStringLiteral("system"), tr("System &default")},
-                                                                 {ThemeChoice::Light, QStringLiteral("light"), tr("&Light")},
-                                                                 {ThemeChoice::Dark, QStringLiteral("dark"), tr("Dar&k")}};
+    const std::tuple<ThemeChoice, QString, QString> choices[] = {
+        {ThemeChoice::System, u"system"_s, tr("System &default")},
+        {ThemeChoice::Light, u"light"_s, tr("&Light")},
+        {ThemeChoice::Dark, u"dark"_s, tr("Dar&k")}};
     for (const auto &[choice, name, text] : choices) {
-        QAction *action = m_registry.add(QStringLiteral("view.theme.") + name, {text, {}, {}, tr("Color theme")},
+        QAction *action = m_registry.add(u"view.theme."_s + name, {text, {}, {}, tr("Color theme")},
                                          [this, choice = choice] { m_theme.setChoice(choice); });
         action->setCheckable(true);
         action->setChecked(m_theme.choice() == choice);
@@ -41,13 +44,14 @@ void LookCommands::addScales()
 {
     auto *group = new QActionGroup(this);
     for (const int percent : Theme::scales()) {
-        QAction *action = m_registry.add(QStringLiteral("view.scale.%1").arg(percent), {tr("%1 %").arg(percent), {}, {}, tr("Scale of text and controls")},
-                                         [this, percent] {
-                                             if (percent == m_theme.scale())
-                                                 return;
-                                             m_theme.setScale(percent);
-                                             Q_EMIT rebuildRequested();
-                                         });
+        QAction *action = m_registry.add(
+            u"view.scale.%1"_s.arg(percent),
+            {tr("%1 %").arg(percent), {}, {}, tr("Scale of text and controls")}, [this, percent] {
+                if (percent == m_theme.scale())
+                    return;
+                m_theme.setScale(percent);
+                Q_EMIT rebuildRequested();
+            });
         action->setCheckable(true);
         action->setChecked(m_theme.scale() == percent);
         group->addAction(action);
@@ -61,14 +65,17 @@ void LookCommands::addLanguages()
     auto *group = new QActionGroup(this);
     for (const QString &code : QStringList{QString()} + Language::available()) {
         // Each language is listed under its native name.
-        const QString name = code.isEmpty() ? tr("System &default") : code == QLatin1String("en") ? QStringLiteral("English") : QLocale(code).nativeLanguageName();
-        QAction *action = m_registry.add(QStringLiteral("view.language.") + (code.isEmpty() ? QStringLiteral("system") : code),
-                                         {name, {}, {}, tr("User interface language")}, [this, code] {
-                                             if (code == m_language.choice())
-                                                 return;
-                                             m_language.setChoice(code);
-                                             Q_EMIT rebuildRequested();
-                                         });
+        const QString name = code.isEmpty() ? tr("System &default")
+            : code == QLatin1String("en")   ? u"English"_s
+                                            : QLocale(code).nativeLanguageName();
+        QAction *action = m_registry.add(
+            u"view.language."_s + (code.isEmpty() ? u"system"_s : code),
+            {name, {}, {}, tr("User interface language")}, [this, code] {
+                if (code == m_language.choice())
+                    return;
+                m_language.setChoice(code);
+                Q_EMIT rebuildRequested();
+            });
         action->setCheckable(true);
         action->setChecked(m_language.choice() == code);
         group->addAction(action);

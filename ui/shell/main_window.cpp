@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
 
+#include "engine/base/literals.h"
+#include "ui/commands/channel_template.h"
+#include "ui/core/command_registry.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/problems/problems_panel.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/channel_dialogs.h"
-#include "ui/core/command_registry.h"
 #include "ui/shell/engine_panels.h"
 #include "ui/shell/engine_status.h"
 #include "ui/shell/locator.h"
@@ -18,7 +20,6 @@
 #include "ui/shell/unsaved_edits.h"
 #include "ui/shell/window_menus.h"
 #include "ui/shell/workspace_pane.h"
-#include "ui/commands/channel_template.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/focus_target.h"
@@ -48,35 +49,27 @@ namespace millrace::ui {
 
 namespace {
 
-const QString geometryKey = QStringLiteral("window/geometry");
-const QString columnsKey = QStringLiteral("window/columns");
-const QString bottomHeightKey = QStringLiteral("window/bottomHeight");
-const QString workspaceKey = QStringLiteral("window/workspace");
-const QString foldedKey = QStringLiteral("window/bottomFolded");
-const QString paneKey = QStringLiteral("window/bottomPane");
+const QString geometryKey = u"window/geometry"_s;
+const QString columnsKey = u"window/columns"_s;
+const QString bottomHeightKey = u"window/bottomHeight"_s;
+const QString workspaceKey = u"window/workspace"_s;
+const QString foldedKey = u"window/bottomFolded"_s;
+const QString paneKey = u"window/bottomPane"_s;
 
-const QString channelPage = QStringLiteral("channel");
-const NavigationTarget startPlace{QStringLiteral("start"), {}, {}};
-const NavigationTarget dashboardPlace{QStringLiteral("dashboard"), {}, {}};
+const QString channelPage = u"channel"_s;
+const NavigationTarget startPlace{u"start"_s, {}, {}};
+const NavigationTarget dashboardPlace{u"dashboard"_s, {}, {}};
 
 } // namespace
 
 MainWindow::MainWindow(Engine &engine, QWidget *parent)
-    : QMainWindow(parent)
-    , m_engine(engine)
-    , m_language(*qApp)
-    , m_theme(*qApp)
-    , m_channels(engine)
-    , m_activity(m_channels)
-    , m_commands(engine, m_channels)
-    , m_maker(engine, m_channels)
-    , m_documents(engine)
-    , m_problems(engine, m_documents)
-    , m_registry(new CommandRegistry(this))
+    : QMainWindow(parent), m_engine(engine), m_language(*qApp), m_theme(*qApp), m_channels(engine),
+      m_activity(m_channels), m_commands(engine, m_channels), m_maker(engine, m_channels),
+      m_documents(engine), m_problems(engine, m_documents), m_registry(new CommandRegistry(this))
 {
     setFont(QApplication::font()); // The theme changed the font after this widget was created.
     setIconSize({}); // Use the style's size for that font.
-    setObjectName(QStringLiteral("mainWindow"));
+    setObjectName(u"mainWindow"_s);
     setWindowTitle(tr("%1 – Millrace").arg(QDir(engine.dataDir()).dirName()));
     setAcceptDrops(true);
     m_commands.setDocuments(&m_documents);
@@ -86,8 +79,11 @@ MainWindow::MainWindow(Engine &engine, QWidget *parent)
     makePanels();
     makeMenus();
     m_status = new StatusLine(statusBar(), m_channels, m_commands, m_theme);
-    connect(m_status, &StatusLine::errorsRequested, this, [this](const QString &id) { navigateTo(messagesPlace(m_engine, id, {MessageStatus::Error}, std::nullopt)); });
-    m_dialogs = new ChannelDialogs(engine, m_channels, m_commands, m_maker, m_documents, m_notice, this);
+    connect(m_status, &StatusLine::errorsRequested, this, [this](const QString &id) {
+        navigateTo(messagesPlace(m_engine, id, {MessageStatus::Error}, std::nullopt));
+    });
+    m_dialogs = new ChannelDialogs(engine, m_channels, m_commands, m_maker, m_documents, m_notice,
+                                   this);
     connectParts();
     restoreLayout();
     if (!m_pages->restoreSession(QSettings().value(sessionKey()).toByteArray()))
@@ -114,7 +110,8 @@ void MainWindow::navigateTo(const NavigationTarget &place)
         return;
     m_channels.reload(); // The notification for a new channel may still be pending.
     if (!m_pages->open(place))
-        m_dialogs->showFailure(tr("The page can't be opened."), tr("The item is no longer in this workspace."));
+        m_dialogs->showFailure(tr("The page can't be opened."),
+                               tr("The item is no longer in this workspace."));
 }
 
 void MainWindow::openFiles(const QStringList &fileNames)
@@ -122,30 +119,33 @@ void MainWindow::openFiles(const QStringList &fileNames)
     m_dialogs->openFiles(fileNames);
 }
 
-
 void MainWindow::makeCentralWidget()
 {
     m_newChannelMenu = new QMenu(tr("New channel from a &template"), this);
     for (size_t at = 0; at < channelTemplates().size(); ++at) {
-        m_newChannelMenu->addAction(channelTemplates()[at].title, this,
-                                    [this, at] { navigateTo({startPlace.page, {}, {QStringLiteral("template"), QString::number(at)}}); });
+        m_newChannelMenu->addAction(channelTemplates()[at].title, this, [this, at] {
+            navigateTo({startPlace.page, {}, {u"template"_s, QString::number(at)}});
+        });
     }
     m_columns = new QSplitter(Qt::Horizontal, this);
-    m_columns->setObjectName(QStringLiteral("columns"));
+    m_columns->setObjectName(u"columns"_s);
     m_columns->setChildrenCollapsible(false);
     m_workspace = new WorkspacePane(m_channels, m_commands, m_newChannelMenu, m_columns);
     m_workspace->setMinimumWidth(scaled(160, this));
     auto *right = new QWidget(m_columns);
     m_recovery = new MessageBar(right);
-    m_recovery->setObjectName(QStringLiteral("recovery"));
+    m_recovery->setObjectName(u"recovery"_s);
     m_notice = new MessageBar(right);
-    m_notice->setObjectName(QStringLiteral("notice"));
+    m_notice->setObjectName(u"notice"_s);
     m_rows = new QSplitter(Qt::Vertical, right);
     m_rows->setChildrenCollapsible(false);
-    m_pages = new PageArea(pageTypes(), {m_engine, m_theme, m_channels, m_activity, m_commands, m_documents, m_maker, *m_registry, m_problems}, m_rows);
+    m_pages = new PageArea(pageTypes(),
+                           {m_engine, m_theme, m_channels, m_activity, m_commands, m_documents,
+                            m_maker, *m_registry, m_problems},
+                           m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_notice, this);
     m_bottom = new BottomPanel(m_rows);
-    m_bottom->setObjectName(QStringLiteral("bottom"));
+    m_bottom->setObjectName(u"bottom"_s);
     auto *layout = new QVBoxLayout(right);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -159,40 +159,55 @@ void MainWindow::makeCentralWidget()
 
 void MainWindow::makeCommands()
 {
-    m_registry->add(QStringLiteral("file.newChannel"),
-                    {tr("&New channel…"), QStringLiteral("plus"), QStringLiteral("Ctrl+N"), tr("New channel from a template")},
-                    [this] { navigateTo({startPlace.page, {}, {QStringLiteral("template")}}); });
-    QAction *import = m_registry->add(QStringLiteral("file.import"),
-                                      {tr("&Import channels…"), QStringLiteral("import"), QStringLiteral("Ctrl+I"),
+    m_registry->add(
+        u"file.newChannel"_s,
+        {tr("&New channel…"), u"plus"_s, u"Ctrl+N"_s, tr("New channel from a template")},
+        [this] { navigateTo({startPlace.page, {}, {u"template"_s}}); });
+    QAction *import = m_registry->add(u"file.import"_s,
+                                      {tr("&Import channels…"), u"import"_s, u"Ctrl+I"_s,
                                        tr("Import channel files from OIE or Mirth Connect")},
                                       [this] { m_dialogs->chooseImport(); });
     import->setIconText(tr("Import…"));
-    m_registry->add(QStringLiteral("file.openWorkspace"),
-                    {tr("&Open workspace…"), QStringLiteral("folder"), QStringLiteral("Ctrl+O"), tr("Open another workspace folder")},
-                    [this] { chooseWorkspace(); });
-    m_registry->add(QStringLiteral("file.quit"), {tr("&Quit"), {}, QStringLiteral("Ctrl+Q"), tr("Stop the engine and quit")}, [this] { close(); });
-    m_registry->add(QStringLiteral("view.dashboard"),
-                    {tr("&Dashboard"), QStringLiteral("columns"), QStringLiteral("Ctrl+Alt+D"), tr("All channels with state and counters")},
+    m_registry->add(
+        u"file.openWorkspace"_s,
+        {tr("&Open workspace…"), u"folder"_s, u"Ctrl+O"_s, tr("Open another workspace folder")},
+        [this] { chooseWorkspace(); });
+    m_registry->add(u"file.quit"_s, {tr("&Quit"), {}, u"Ctrl+Q"_s, tr("Stop the engine and quit")},
+                    [this] { close(); });
+    m_registry->add(u"view.dashboard"_s,
+                    {tr("&Dashboard"), u"columns"_s, u"Ctrl+Alt+D"_s,
+                     tr("All channels with state and counters")},
                     [this] { navigateTo(dashboardPlace); });
-    QAction *workspace = m_registry->add(QStringLiteral("view.workspace"),
-                                         {tr("&Workspace"), QStringLiteral("panel-left"), QStringLiteral("Ctrl+Alt+W"), tr("Show or hide the workspace")},
-                                         [] {});
+    QAction *workspace = m_registry->add(
+        u"view.workspace"_s,
+        {tr("&Workspace"), u"panel-left"_s, u"Ctrl+Alt+W"_s, tr("Show or hide the workspace")},
+        [] {});
     workspace->setCheckable(true);
     workspace->setChecked(true);
     connect(workspace, &QAction::toggled, m_workspace, &QWidget::setVisible);
-    m_registry->add(QStringLiteral("window.nextPane"), {tr("Next &pane"), {}, QStringLiteral("F6"), tr("Move to the next pane")},
+    m_registry->add(u"window.nextPane"_s,
+                    {tr("Next &pane"), {}, u"F6"_s, tr("Move to the next pane")},
                     [this] { focusNextPane(1); });
-    m_registry->add(QStringLiteral("window.previousPane"), {tr("Pre&vious pane"), {}, QStringLiteral("Shift+F6"), tr("Move to the previous pane")},
+    m_registry->add(u"window.previousPane"_s,
+                    {tr("Pre&vious pane"), {}, u"Shift+F6"_s, tr("Move to the previous pane")},
                     [this] { focusNextPane(-1); });
-    m_registry->add(QStringLiteral("help.start"), {tr("&Start page"), QStringLiteral("star"), {}, tr("Show the start page")}, [this] { navigateTo(startPlace); });
-    m_registry->add(QStringLiteral("help.about"), {tr("&About Millrace"), {}, {}, tr("Version and license")}, [this] { showAbout(); });
-    m_registry->add(QStringLiteral("go.locator"), {tr("&Go to…"), QStringLiteral("search"), QStringLiteral("Ctrl+K"), tr("Go to a channel, step, message or command")},
-                    [this] { m_locator->open(); });
-    m_registry->add(QStringLiteral("go.command"), {tr("Run a &command…"), {}, QStringLiteral("Ctrl+Shift+P"), tr("Find a command by its name")},
-                    [this] { m_locator->open(QStringLiteral("> ")); });
+    m_registry->add(u"help.start"_s, {tr("&Start page"), u"star"_s, {}, tr("Show the start page")},
+                    [this] { navigateTo(startPlace); });
+    m_registry->add(u"help.about"_s, {tr("&About Millrace"), {}, {}, tr("Version and license")},
+                    [this] { showAbout(); });
+    m_registry->add(
+        u"go.locator"_s,
+        {tr("&Go to…"), u"search"_s, u"Ctrl+K"_s, tr("Go to a channel, step, message or command")},
+        [this] { m_locator->open(); });
+    m_registry->add(
+        u"go.command"_s,
+        {tr("Run a &command…"), {}, u"Ctrl+Shift+P"_s, tr("Find a command by its name")},
+        [this] { m_locator->open(u"> "_s); });
     for (const PageType &type : pageTypes()) {
         if (type.title)
-            m_registry->add(QStringLiteral("tools.") + type.name, {type.title(), {}, {}, tr("Open the page “%1”").arg(type.title())}, [this, name = type.name] { navigateTo({name, {}, {}}); });
+            m_registry->add(u"tools."_s + type.name,
+                            {type.title(), {}, {}, tr("Open the page “%1”").arg(type.title())},
+                            [this, name = type.name] { navigateTo({name, {}, {}}); });
     }
     m_registry->add(m_workspace->newGroupAction());
     m_registry->add(m_workspace->editTagsAction());
@@ -202,47 +217,69 @@ void MainWindow::makeCommands()
 
 void MainWindow::makePageCommands()
 {
-    m_registry->add(QStringLiteral("file.save"), {tr("&Save"), {}, QStringLiteral("Ctrl+S"), tr("Save the current page")}, [this] { m_unsaved->save(); });
-    m_registry->add(QStringLiteral("file.saveAll"), {tr("Save &all"), {}, QStringLiteral("Ctrl+Shift+S"), tr("Save all open pages")}, [this] { m_unsaved->saveAll(); });
-    m_registry->add(QStringLiteral("window.closeTab"), {tr("&Close tab"), {}, QStringLiteral("Ctrl+W"), tr("Close the tab")}, [this] {
-        if (Page *page = m_pages->current())
-            m_pages->close({page});
-    });
-    m_registry->add(QStringLiteral("window.nextTab"), {tr("&Next tab"), {}, QStringLiteral("Ctrl+Tab"), tr("The tab to the right")},
+    m_registry->add(u"file.save"_s, {tr("&Save"), {}, u"Ctrl+S"_s, tr("Save the current page")},
+                    [this] { m_unsaved->save(); });
+    m_registry->add(u"file.saveAll"_s,
+                    {tr("Save &all"), {}, u"Ctrl+Shift+S"_s, tr("Save all open pages")},
+                    [this] { m_unsaved->saveAll(); });
+    m_registry->add(u"window.closeTab"_s, {tr("&Close tab"), {}, u"Ctrl+W"_s, tr("Close the tab")},
+                    [this] {
+                        if (Page *page = m_pages->current())
+                            m_pages->close({page});
+                    });
+    m_registry->add(u"window.nextTab"_s,
+                    {tr("&Next tab"), {}, u"Ctrl+Tab"_s, tr("The tab to the right")},
                     [this] { m_pages->stepTab(1); });
-    m_registry->add(QStringLiteral("window.previousTab"), {tr("Pre&vious tab"), {}, QStringLiteral("Ctrl+Shift+Tab"), tr("The tab to the left")},
+    m_registry->add(u"window.previousTab"_s,
+                    {tr("Pre&vious tab"), {}, u"Ctrl+Shift+Tab"_s, tr("The tab to the left")},
                     [this] { m_pages->stepTab(-1); });
-    m_registry->add(QStringLiteral("window.closeOthers"), {tr("Close &other tabs"), {}, {}, tr("Close all tabs except the current one")}, [this] {
-        QList<Page *> others = m_pages->pages();
-        others.removeAll(m_pages->current());
-        m_pages->close(others);
-    });
-    m_registry->add(QStringLiteral("window.split"), {tr("S&plit or join"), QStringLiteral("columns"), QStringLiteral("Ctrl+\\"), tr("Turn split view on or off")},
-                    [panes = m_pages->panes()] {
-                        if (panes->isSplit())
-                            panes->join();
-                        else if (Page *page = panes->current())
-                            panes->moveToOtherSide(page);
+    m_registry->add(u"window.closeOthers"_s,
+                    {tr("Close &other tabs"), {}, {}, tr("Close all tabs except the current one")},
+                    [this] {
+                        QList<Page *> others = m_pages->pages();
+                        others.removeAll(m_pages->current());
+                        m_pages->close(others);
                     });
-    m_registry->add(QStringLiteral("window.moveAside"), {tr("Move to the other &side"), {}, {}, tr("Move the current page to the other side")},
-                    [panes = m_pages->panes()] {
-                        if (Page *page = panes->current())
-                            panes->moveToOtherSide(page);
-                    });
-    m_registry->add(QStringLiteral("window.moveOut"), {tr("Move to a new &window"), {}, {}, tr("Open the current page in a separate window")},
-                    [panes = m_pages->panes()] {
-                        if (Page *page = panes->current())
-                            panes->moveToWindow(page);
-                    });
-    m_registry->add(QStringLiteral("window.moveBack"), {tr("Move &back to the main window"), {}, {}, tr("Return the current page to the main window")},
+    m_registry->add(
+        u"window.split"_s,
+        {tr("S&plit or join"), u"columns"_s, u"Ctrl+\\"_s, tr("Turn split view on or off")},
+        [panes = m_pages->panes()] {
+            if (panes->isSplit())
+                panes->join();
+            else if (Page *page = panes->current())
+                panes->moveToOtherSide(page);
+        });
+    m_registry->add(
+        u"window.moveAside"_s,
+        {tr("Move to the other &side"), {}, {}, tr("Move the current page to the other side")},
+        [panes = m_pages->panes()] {
+            if (Page *page = panes->current())
+                panes->moveToOtherSide(page);
+        });
+    m_registry->add(
+        u"window.moveOut"_s,
+        {tr("Move to a new &window"), {}, {}, tr("Open the current page in a separate window")},
+        [panes = m_pages->panes()] {
+            if (Page *page = panes->current())
+                panes->moveToWindow(page);
+        });
+    m_registry->add(u"window.moveBack"_s,
+                    {tr("Move &back to the main window"),
+                     {},
+                     {},
+                     tr("Return the current page to the main window")},
                     [panes = m_pages->panes()] {
                         if (Page *page = panes->current())
                             panes->moveBack(page);
                     });
-    QAction *back = m_registry->add(QStringLiteral("go.back"), {tr("&Back"), QStringLiteral("arrow-left"), QStringLiteral("Alt+Left"), tr("Go to the previous location")},
-                                    [this] { m_pages->goBack(); });
-    QAction *forward = m_registry->add(QStringLiteral("go.forward"), {tr("&Forward"), QStringLiteral("arrow-right"), QStringLiteral("Alt+Right"), tr("Go to the next location")},
-                                       [this] { m_pages->goForward(); });
+    QAction *back = m_registry->add(
+        u"go.back"_s,
+        {tr("&Back"), u"arrow-left"_s, u"Alt+Left"_s, tr("Go to the previous location")},
+        [this] { m_pages->goBack(); });
+    QAction *forward = m_registry->add(
+        u"go.forward"_s,
+        {tr("&Forward"), u"arrow-right"_s, u"Alt+Right"_s, tr("Go to the next location")},
+        [this] { m_pages->goForward(); });
     const auto refresh = [this, back, forward] {
         back->setEnabled(m_pages->history().canGoBack());
         forward->setEnabled(m_pages->history().canGoForward());
@@ -250,16 +287,16 @@ void MainWindow::makePageCommands()
     connect(&m_pages->history(), &NavigationHistory::changed, this, refresh);
     refresh();
     QAction *undo = m_pages->undoGroup()->createUndoAction(this);
-    undo->setObjectName(QStringLiteral("edit.undo"));
+    undo->setObjectName(u"edit.undo"_s);
     undo->setToolTip(tr("Undo the last change"));
-    undo->setIcon(icon(QStringLiteral("undo")));
-    undo->setShortcut(QKeySequence(QStringLiteral("Ctrl+Z")));
+    undo->setIcon(icon(u"undo"_s));
+    undo->setShortcut(QKeySequence(u"Ctrl+Z"_s));
     m_registry->add(undo);
     QAction *redo = m_pages->undoGroup()->createRedoAction(this);
-    redo->setObjectName(QStringLiteral("edit.redo"));
+    redo->setObjectName(u"edit.redo"_s);
     redo->setToolTip(tr("Redo the last undone change"));
-    redo->setIcon(icon(QStringLiteral("redo")));
-    redo->setShortcut(QKeySequence(QStringLiteral("Ctrl+Shift+Z")));
+    redo->setIcon(icon(u"redo"_s));
+    redo->setShortcut(QKeySequence(u"Ctrl+Shift+Z"_s));
     m_registry->add(redo);
 }
 
@@ -268,39 +305,47 @@ void MainWindow::makePanels()
     addProblems();
     auto *errors = new CountBadge(CountBadge::Kind::Error);
     auto *log = new LogPanel(m_channels);
-    addPanel(log, QStringLiteral("log"), tr("Log"), tr("Server log"), errors);
-    addPanel(new ConnectionsPanel(m_engine), QStringLiteral("connections"), tr("Connections"), tr("Connection log"));
+    addPanel(log, u"log"_s, tr("Log"), tr("Server log"), errors);
+    addPanel(new ConnectionsPanel(m_engine), u"connections"_s, tr("Connections"),
+             tr("Connection log"));
     errors->setCount(log->model()->count(LogLevel::Error));
-    connect(log, &LogPanel::countsChanged, errors, [errors](qint64 count) { errors->setCount(count); });
+    connect(log, &LogPanel::countsChanged, errors,
+            [errors](qint64 count) { errors->setCount(count); });
     auto *queued = new CountBadge(CountBadge::Kind::Warning);
     auto *queues = new QueuesPanel(m_engine, m_channels);
-    addPanel(queues, QStringLiteral("queues"), tr("Queues"), tr("Queued messages and their age"), queued);
+    addPanel(queues, u"queues"_s, tr("Queues"), tr("Queued messages and their age"), queued);
     connect(queues, &QueuesPanel::countChanged, queued, &CountBadge::setCount);
     connect(queues, &StatePanel::navigationRequested, this, &MainWindow::navigateTo);
-    addPanel(new MapsPanel(m_engine, m_channels), QStringLiteral("maps"), tr("Maps"), tr("Global maps and the configuration map"));
-    addPanel(new ThreadsPanel(m_channels), QStringLiteral("threads"), tr("Threads"), tr("Engine threads"));
-    connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) { navigateTo(messagePlace(id, message)); });
+    addPanel(new MapsPanel(m_engine, m_channels), u"maps"_s, tr("Maps"),
+             tr("Global maps and the configuration map"));
+    addPanel(new ThreadsPanel(m_channels), u"threads"_s, tr("Threads"), tr("Engine threads"));
+    connect(log, &TailPanel::messageRequested, this, [this](const QString &id, qlonglong message) {
+        navigateTo(messagePlace(id, message));
+    });
 }
 
 void MainWindow::addProblems()
 {
     auto *panel = new ProblemsPanel(m_problems, m_commands);
     auto *errors = new CountBadge(CountBadge::Kind::Error);
-    errors->setObjectName(QStringLiteral("problemErrors"));
-    addPanel(panel, QStringLiteral("problems"), tr("Problems"), tr("Channel errors and warnings"), errors);
+    errors->setObjectName(u"problemErrors"_s);
+    addPanel(panel, u"problems"_s, tr("Problems"), tr("Channel errors and warnings"), errors);
     connect(panel, &ProblemsPanel::navigationRequested, this, &MainWindow::navigateTo);
     auto *count = new QToolButton(statusBar());
-    count->setObjectName(QStringLiteral("statusProblems"));
+    count->setObjectName(u"statusProblems"_s);
     count->setAutoRaise(true);
     count->setFocusPolicy(Qt::TabFocus);
-    connect(count, &QToolButton::clicked, m_registry->find(QStringLiteral("view.panel.problems")), &QAction::trigger);
+    connect(count, &QToolButton::clicked, m_registry->find(u"view.panel.problems"_s),
+            &QAction::trigger);
     statusBar()->insertPermanentWidget(0, count);
     const auto refresh = [this, errors, count] {
         const ProblemList::Count all = m_problems.count();
         errors->setCount(all.errors);
-        count->setText(all.total() == 1 ? tr("1 problem") : tr("%n problems", nullptr, all.total()));
+        count->setText(all.total() == 1 ? tr("1 problem")
+                                        : tr("%n problems", nullptr, all.total()));
         count->setToolTip(ProblemList::countText(all));
-        count->setIcon(icon(all.errors > 0 ? QStringLiteral("error") : QStringLiteral("warning"), all.errors > 0 ? Token::Error : Token::Warning));
+        count->setIcon(icon(all.errors > 0 ? u"error"_s : u"warning"_s,
+                            all.errors > 0 ? Token::Error : Token::Warning));
         count->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         count->setVisible(all.total() > 0);
     };
@@ -308,10 +353,12 @@ void MainWindow::addProblems()
     refresh();
 }
 
-void MainWindow::addPanel(QWidget *panel, const QString &id, const QString &title, const QString &toolTip, CountBadge *badge)
+void MainWindow::addPanel(QWidget *panel, const QString &id, const QString &title,
+                          const QString &toolTip, CountBadge *badge)
 {
     const int index = m_bottom->addPage(panel, title, badge);
-    QAction *action = m_registry->add(QStringLiteral("view.panel.") + id, {title, {}, QStringLiteral("Alt+%1").arg(index + 1), toolTip},
+    QAction *action = m_registry->add(u"view.panel."_s + id,
+                                      {title, {}, u"Alt+%1"_s.arg(index + 1), toolTip},
                                       [this, index] { m_bottom->toggle(index); });
     m_bottom->setToolTip(index, action->toolTip());
 }
@@ -319,9 +366,12 @@ void MainWindow::addPanel(QWidget *panel, const QString &id, const QString &titl
 void MainWindow::makeMenus()
 {
     auto *look = new LookCommands(*m_registry, m_theme, m_language);
-    connect(look, &LookCommands::rebuildRequested, this, [this] { m_unsaved->whenAllIsSaved(tr("continue"), [this] { Q_EMIT rebuildRequested(); }); });
+    connect(look, &LookCommands::rebuildRequested, this, [this] {
+        m_unsaved->whenAllIsSaved(tr("continue"), [this] { Q_EMIT rebuildRequested(); });
+    });
     auto *menus = new WindowMenus(this, *m_registry, m_newChannelMenu);
-    m_locator = new Locator(new LocatorIndex(m_engine, m_channels, m_commands, *m_registry, *m_pages, this), this);
+    m_locator = new Locator(
+        new LocatorIndex(m_engine, m_channels, m_commands, *m_registry, *m_pages, this), this);
     connect(m_locator, &Locator::navigationRequested, this, &MainWindow::navigateTo);
     menus->addToToolBar(m_locator);
     auto *gap = new QWidget(this);
@@ -356,14 +406,19 @@ void MainWindow::connectParts()
             m_bottomHeight = m_bottom->height();
     });
     connect(m_workspace, &WorkspacePane::channelOpened, this, [this](const QString &id) {
-        navigateTo(m_pages->knows(channelPage) ? NavigationTarget{channelPage, id, {}} : messagesPlace(id));
+        navigateTo(m_pages->knows(channelPage) ? NavigationTarget{channelPage, id, {}}
+                                               : messagesPlace(id));
     });
     connect(m_workspace, &WorkspacePane::navigationRequested, this, &MainWindow::navigateTo);
-    connect(m_workspace, &WorkspacePane::groupExportRequested, m_dialogs, &ChannelDialogs::chooseGroupExport);
-    connect(m_workspace, &WorkspacePane::newChannelRequested, this, [this] { m_registry->run(QStringLiteral("file.newChannel")); });
-    connect(&m_commands, &ChannelCommands::editRequested, this, [this](const QString &id) { navigateTo({channelPage, id, {}}); });
-    connect(&m_commands, &ChannelCommands::renameRequested, this,
-            [this](const QString &id) { navigateTo({channelPage, id, {QStringLiteral("summary"), QStringLiteral("name")}}); });
+    connect(m_workspace, &WorkspacePane::groupExportRequested, m_dialogs,
+            &ChannelDialogs::chooseGroupExport);
+    connect(m_workspace, &WorkspacePane::newChannelRequested, this,
+            [this] { m_registry->run(u"file.newChannel"_s); });
+    connect(&m_commands, &ChannelCommands::editRequested, this,
+            [this](const QString &id) { navigateTo({channelPage, id, {}}); });
+    connect(&m_commands, &ChannelCommands::renameRequested, this, [this](const QString &id) {
+        navigateTo({channelPage, id, {u"summary"_s, u"name"_s}});
+    });
     connect(&m_commands, &ChannelCommands::cloneRequested, &m_maker, &ChannelMaker::clone);
     connect(&m_commands, &ChannelCommands::selectionChanged, m_workspace, [this] {
         if (m_commands.selection().size() == 1)
@@ -373,7 +428,6 @@ void MainWindow::connectParts()
         m_dialogs->showFailure(tr("Unsaved edits can't be backed up for crash recovery."), reason);
     });
 }
-
 
 void MainWindow::showFirstPage()
 {
@@ -414,8 +468,8 @@ void MainWindow::currentTextChanged()
 {
     const Page *page = m_pages->current();
     m_status->setPageText(page ? page->statusText() : QString());
-    m_registry->find(QStringLiteral("file.save"))->setEnabled(page && page->isModified());
-    m_registry->find(QStringLiteral("file.saveAll"))->setEnabled(!m_pages->modifiedPages().isEmpty());
+    m_registry->find(u"file.save"_s)->setEnabled(page && page->isModified());
+    m_registry->find(u"file.saveAll"_s)->setEnabled(!m_pages->modifiedPages().isEmpty());
 }
 
 void MainWindow::offerRecovery()
@@ -429,46 +483,54 @@ void MainWindow::offerRecovery()
     const ChannelDocuments::Recovery &first = recoveries.front();
     const QString time = QLocale().toString(first.written, QLocale::ShortFormat);
     m_recovery->setDismissable(false);
-    m_recovery->show(MessageBar::Kind::Warning, tr("Unsaved edits of %1 from %2 can be recovered.").arg(first.name, time), {},
-                     {{tr("Recover"),
-                       [this, id = first.channelId] {
-                           // The page holds the document from here on.
-                           const Result<std::shared_ptr<ChannelDocument>> document = m_documents.recover(id);
-                           if (document)
-                               navigateTo({channelPage, id, {}});
-                           else
-                               m_dialogs->showFailure(tr("The edits can't be recovered."), document.error().message);
-                           offerRecovery();
-                       }},
-                      {tr("Discard"), [this, id = first.channelId] {
-                           m_documents.discardRecovery(id);
-                           offerRecovery();
-                       }}});
+    m_recovery->show(
+        MessageBar::Kind::Warning,
+        tr("Unsaved edits of %1 from %2 can be recovered.").arg(first.name, time), {},
+        {{tr("Recover"),
+          [this, id = first.channelId] {
+              // The page holds the document from here on.
+              const Result<std::shared_ptr<ChannelDocument>> document = m_documents.recover(id);
+              if (document)
+                  navigateTo({channelPage, id, {}});
+              else
+                  m_dialogs->showFailure(tr("The edits can't be recovered."),
+                                         document.error().message);
+              offerRecovery();
+          }},
+         {tr("Discard"), [this, id = first.channelId] {
+              m_documents.discardRecovery(id);
+              offerRecovery();
+          }}});
 }
 
 void MainWindow::chooseWorkspace()
 {
-    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open a workspace"), QFileInfo(m_engine.dataDir()).path());
+    const QString folder = QFileDialog::getExistingDirectory(this, tr("Open a workspace"),
+                                                             QFileInfo(m_engine.dataDir()).path());
     if (!folder.isEmpty())
-        m_unsaved->whenAllIsSaved(tr("open the workspace"), [this, folder] { Q_EMIT openWorkspaceRequested(folder); });
+        m_unsaved->whenAllIsSaved(tr("open the workspace"),
+                                  [this, folder] { Q_EMIT openWorkspaceRequested(folder); });
 }
 
 void MainWindow::showAbout()
 {
-    auto *box = new QMessageBox(QMessageBox::NoIcon, tr("About Millrace"),
-                                tr("Millrace %1\nQt %2\n\nA workbench that builds, runs and debugs healthcare message channels.\n"
-                                   "Free software under the GNU General Public License, version 3 or later.")
-                                    .arg(QLatin1String(MILLRACE_VERSION), QLatin1String(qVersion())),
-                                QMessageBox::Close, this);
+    auto *box = new QMessageBox(
+        QMessageBox::NoIcon, tr("About Millrace"),
+        tr("Millrace %1\nQt %2\n\nA workbench that builds, runs and debugs healthcare message "
+           "channels.\n"
+           "Free software under the GNU General Public License, version 3 or later.")
+            .arg(QLatin1String(MILLRACE_VERSION), QLatin1String(qVersion())),
+        QMessageBox::Close, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->open();
 }
 
-
 void MainWindow::focusNextPane(int step)
 {
     QList<QWidget *> panes;
-    for (QWidget *pane : {static_cast<QWidget *>(m_workspace), static_cast<QWidget *>(m_pages->current()), static_cast<QWidget *>(m_bottom)}) {
+    for (QWidget *pane :
+         {static_cast<QWidget *>(m_workspace), static_cast<QWidget *>(m_pages->current()),
+          static_cast<QWidget *>(m_bottom)}) {
         if (pane && pane->isVisible() && focusTarget(pane))
             panes << pane;
     }
@@ -480,7 +542,8 @@ void MainWindow::focusNextPane(int step)
     }
     const qsizetype count = panes.size();
     if (count > 0)
-        focusTarget(panes[(at + step + count) % count])->setFocus(step > 0 ? Qt::TabFocusReason : Qt::BacktabFocusReason);
+        focusTarget(panes[(at + step + count) % count])
+            ->setFocus(step > 0 ? Qt::TabFocusReason : Qt::BacktabFocusReason);
 }
 
 void MainWindow::restoreLayout()
@@ -491,7 +554,7 @@ void MainWindow::restoreLayout()
     if (!m_columns->restoreState(settings.value(columnsKey).toByteArray()))
         m_columns->setSizes({scaled(240, this), width() - scaled(240, this)});
     m_bottomHeight = settings.value(bottomHeightKey, scaled(260, this)).toInt();
-    m_registry->find(QStringLiteral("view.workspace"))->setChecked(settings.value(workspaceKey, true).toBool());
+    m_registry->find(u"view.workspace"_s)->setChecked(settings.value(workspaceKey, true).toBool());
     m_bottom->setCurrent(settings.value(paneKey, 0).toInt());
     m_bottom->setFolded(settings.value(foldedKey, true).toBool());
 }
@@ -499,7 +562,8 @@ void MainWindow::restoreLayout()
 // Each workspace has a session of its own.
 QString MainWindow::sessionKey() const
 {
-    return QStringLiteral("session/") + QString::fromLatin1(QUrl::toPercentEncoding(QDir(m_engine.dataDir()).absolutePath()));
+    return u"session/"_s
+        + QString::fromLatin1(QUrl::toPercentEncoding(QDir(m_engine.dataDir()).absolutePath()));
 }
 
 void MainWindow::layOutRows()
@@ -514,7 +578,7 @@ void MainWindow::saveLayout()
     settings.setValue(geometryKey, saveGeometry());
     settings.setValue(columnsKey, m_columns->saveState());
     settings.setValue(bottomHeightKey, m_bottomHeight);
-    settings.setValue(workspaceKey, m_registry->find(QStringLiteral("view.workspace"))->isChecked());
+    settings.setValue(workspaceKey, m_registry->find(u"view.workspace"_s)->isChecked());
     settings.setValue(paneKey, m_bottom->current());
     settings.setValue(foldedKey, m_bottom->isFolded());
     settings.setValue(sessionKey(), m_pages->session());

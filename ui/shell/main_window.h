@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/commands/channel_commands.h"
+#include "ui/commands/channel_maker.h"
+#include "ui/core/activity.h"
+#include "ui/core/channel_list.h"
+#include "ui/core/navigation_target.h"
 #include "ui/document/channel_documents.h"
 #include "ui/problems/problem_list.h"
-#include "ui/core/activity.h"
-#include "ui/commands/channel_commands.h"
-#include "ui/core/channel_list.h"
-#include "ui/commands/channel_maker.h"
-#include "ui/core/navigation_target.h"
 #include "ui/theme/language.h"
 #include "ui/theme/theme.h"
 
@@ -71,7 +71,8 @@ private:
     void makePageCommands();
     void makePanels();
     void addProblems();
-    void addPanel(QWidget *panel, const QString &id, const QString &title, const QString &toolTip, CountBadge *badge = nullptr);
+    void addPanel(QWidget *panel, const QString &id, const QString &title, const QString &toolTip,
+                  CountBadge *badge = nullptr);
     void makeMenus();
     void connectParts();
 

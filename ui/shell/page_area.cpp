@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/page_area.h"
 
-#include "ui/document/channel_documents.h"
+#include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
+#include "ui/document/channel_documents.h"
 #include "ui/shell/page_pane.h"
 #include "ui/shell/page_panes.h"
 #include "ui/widgets/focus_target.h"
@@ -24,9 +25,10 @@
 namespace millrace::ui {
 
 PageArea::PageArea(const std::vector<PageType> &types, const PageContext &context, QWidget *parent)
-    : QWidget(parent), m_types(types), m_context(context), m_panes(new PagePanes(this)), m_undoGroup(new QUndoGroup(this))
+    : QWidget(parent), m_types(types), m_context(context), m_panes(new PagePanes(this)),
+      m_undoGroup(new QUndoGroup(this))
 {
-    setObjectName(QStringLiteral("pages"));
+    setObjectName(u"pages"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_panes);
@@ -34,7 +36,8 @@ PageArea::PageArea(const std::vector<PageType> &types, const PageContext &contex
     connect(m_panes, &PagePanes::entered, this, &PageArea::entered);
     connect(m_panes, &PagePanes::closeRequested, this, [this](Page *page) { close({page}); });
     connect(m_panes, &PagePanes::menuRequested, this, &PageArea::showMenu);
-    connect(m_panes, &PagePanes::windowCreated, this, [this](QWidget *window) { m_context.registry.attachTo(window); });
+    connect(m_panes, &PagePanes::windowCreated, this,
+            [this](QWidget *window) { m_context.registry.attachTo(window); });
 }
 
 PageArea::~PageArea()
@@ -49,7 +52,8 @@ PageArea::~PageArea()
 
 bool PageArea::knows(const QString &page) const
 {
-    return std::any_of(m_types.begin(), m_types.end(), [&page](const PageType &type) { return type.name == page; });
+    return std::any_of(m_types.begin(), m_types.end(),
+                       [&page](const PageType &type) { return type.name == page; });
 }
 
 QList<Page *> PageArea::pages() const
@@ -65,13 +69,17 @@ Page *PageArea::current() const
 Page *PageArea::find(const NavigationTarget &place) const
 {
     const QList<Page *> open = pages();
-    const auto found = std::find_if(open.begin(), open.end(), [&place](const Page *page) { return page->place().isSamePage(place); });
+    const auto found = std::find_if(open.begin(), open.end(), [&place](const Page *page) {
+        return page->place().isSamePage(place);
+    });
     return found == open.end() ? nullptr : *found;
 }
 
 Page *PageArea::make(const NavigationTarget &place, PagePane *pane)
 {
-    const auto type = std::find_if(m_types.begin(), m_types.end(), [&place](const PageType &candidate) { return candidate.name == place.page; });
+    const auto type = std::find_if(
+        m_types.begin(), m_types.end(),
+        [&place](const PageType &candidate) { return candidate.name == place.page; });
     Page *page = type == m_types.end() ? nullptr : type->make(place, m_context, this);
     if (page) {
         watch(page);
@@ -166,7 +174,6 @@ void PageArea::stepTab(int step)
     next->setFocus(Qt::TabFocusReason);
 }
 
-
 bool PageArea::hasOwnEdits(const Page *page, const QList<Page *> &among) const
 {
     if (!page->isModified())
@@ -256,26 +263,26 @@ void PageArea::closeNow(Page *page)
         Q_EMIT emptied();
 }
 
-
 void PageArea::goBack()
 {
     m_isNavigating = true;
-    while (m_history.canGoBack() && !open(m_history.back())) { }
+    while (m_history.canGoBack() && !open(m_history.back())) {
+    }
     m_isNavigating = false;
 }
 
 void PageArea::goForward()
 {
     m_isNavigating = true;
-    while (m_history.canGoForward() && !open(m_history.forward())) { }
+    while (m_history.canGoForward() && !open(m_history.forward())) {
+    }
     m_isNavigating = false;
 }
-
 
 void PageArea::showMenu(Page *page, const QPoint &position)
 {
     QMenu menu;
-    menu.setObjectName(QStringLiteral("tabMenu"));
+    menu.setObjectName(u"tabMenu"_s);
     const QList<Page *> beside = m_panes->paneOf(page)->pages();
     menu.addAction(tr("&Close"), this, [this, page] { close({page}); });
     QAction *others = menu.addAction(tr("Close &others"), this, [this, beside, page] {
@@ -284,37 +291,45 @@ void PageArea::showMenu(Page *page, const QPoint &position)
         close(pages);
     });
     others->setEnabled(beside.size() > 1);
-    QAction *right = menu.addAction(tr("Close tabs to the &right"), this, [this, beside, page] { close(beside.mid(beside.indexOf(page) + 1)); });
+    QAction *right = menu.addAction(tr("Close tabs to the &right"), this, [this, beside, page] {
+        close(beside.mid(beside.indexOf(page) + 1));
+    });
     right->setEnabled(beside.last() != page);
     menu.addSeparator();
     if (m_panes->isInWindow(page)) {
-        menu.addAction(tr("Move &back to the main window"), this, [this, page] { m_panes->moveBack(page); });
+        menu.addAction(tr("Move &back to the main window"), this,
+                       [this, page] { m_panes->moveBack(page); });
     } else {
-        QAction *aside = menu.addAction(m_panes->isSplit() ? tr("Move to the other &side") : tr("&Split to the right"), this, [this, page] { m_panes->moveToOtherSide(page); });
+        QAction *aside = menu.addAction(m_panes->isSplit() ? tr("Move to the other &side")
+                                                           : tr("&Split to the right"),
+                                        this, [this, page] { m_panes->moveToOtherSide(page); });
         aside->setEnabled(m_panes->canMoveToOtherSide(page));
-        menu.addAction(tr("Move to a new &window"), this, [this, page] { m_panes->moveToWindow(page); });
+        menu.addAction(tr("Move to a new &window"), this,
+                       [this, page] { m_panes->moveToWindow(page); });
     }
     menu.exec(position);
 }
 
 bool PageArea::eventFilter(QObject *watched, QEvent *event)
 {
-    if ((event->type() == QEvent::ActionAdded || event->type() == QEvent::ActionRemoved) && watched == current())
+    if ((event->type() == QEvent::ActionAdded || event->type() == QEvent::ActionRemoved)
+        && watched == current())
         Q_EMIT actionsChanged();
     // A click on the page's background also activates it.
-    if (auto *page = event->type() == QEvent::MouseButtonPress ? qobject_cast<Page *>(watched) : nullptr)
+    if (auto *page = event->type() == QEvent::MouseButtonPress ? qobject_cast<Page *>(watched)
+                                                               : nullptr)
         takeFocus(page);
     return QWidget::eventFilter(watched, event);
 }
-
 
 QByteArray PageArea::session() const
 {
     QJsonArray panes;
     for (const PagePanes::State &state : m_panes->state()) {
-        QJsonObject pane{{QStringLiteral("places"), QJsonArray::fromStringList(state.places)}, {QStringLiteral("current"), state.current}};
+        QJsonObject pane{{u"places"_s, QJsonArray::fromStringList(state.places)},
+                         {u"current"_s, state.current}};
         if (state.where == PagePanes::State::Where::Window)
-            pane.insert(QStringLiteral("window"), QString::fromLatin1(state.geometry.toBase64()));
+            pane.insert(u"window"_s, QString::fromLatin1(state.geometry.toBase64()));
         panes.append(pane);
     }
     return QJsonDocument(panes).toJson(QJsonDocument::Compact);
@@ -326,12 +341,13 @@ bool PageArea::restoreSession(const QByteArray &session)
     Page *front = nullptr; // of the first side
     for (const QJsonValue &value : QJsonDocument::fromJson(session).array()) {
         PagePanes::State state;
-        const QJsonValue window = value[QStringLiteral("window")];
-        state.where = window.isUndefined() ? PagePanes::State::Where::Side : PagePanes::State::Where::Window;
+        const QJsonValue window = value[u"window"_s];
+        state.where = window.isUndefined() ? PagePanes::State::Where::Side
+                                           : PagePanes::State::Where::Window;
         state.geometry = QByteArray::fromBase64(window.toString().toLatin1());
         PagePane *pane = nullptr;
         Page *current = nullptr;
-        const QJsonArray places = value[QStringLiteral("places")].toArray();
+        const QJsonArray places = value[u"places"_s].toArray();
         for (qsizetype at = 0; at < places.size(); ++at) {
             const NavigationTarget place = NavigationTarget::fromString(places[at].toString());
             if (place.isNull() || find(place))
@@ -342,7 +358,7 @@ bool PageArea::restoreSession(const QByteArray &session)
             if (!page)
                 continue; // Its subject has been deleted.
             page->goTo(place);
-            if (!current || at == value[QStringLiteral("current")].toInt())
+            if (!current || at == value[u"current"_s].toInt())
                 current = page;
         }
         if (current)

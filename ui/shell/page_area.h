@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/shell/pages.h"
 #include "ui/shell/navigation_history.h"
+#include "ui/shell/pages.h"
 
 #include <QPointer>
 
@@ -23,7 +23,8 @@ class PageArea : public QWidget
     Q_OBJECT
 
 public:
-    PageArea(const std::vector<PageType> &types, const PageContext &context, QWidget *parent = nullptr);
+    PageArea(const std::vector<PageType> &types, const PageContext &context,
+             QWidget *parent = nullptr);
     ~PageArea() override;
 
     /// Navigates to the target, creating its page if needed. Returns null if the page type or

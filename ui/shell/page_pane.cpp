@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/page_pane.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -63,8 +64,8 @@ protected:
             painter.drawRoundedRect(rect(), scaled(3, this), scaled(3, this));
         }
         const int side = scaled(14, this);
-        paintIcon(&painter, QRect((width() - side) / 2, (height() - side) / 2, side, side), QStringLiteral("close"),
-                  tokens[underMouse() ? Token::Text : Token::Text2]);
+        paintIcon(&painter, QRect((width() - side) / 2, (height() - side) / 2, side, side),
+                  u"close"_s, tokens[underMouse() ? Token::Text : Token::Text2]);
     }
 
 private:
@@ -82,8 +83,7 @@ class PageTabBar : public QTabBar
 public:
     PageTabBar(QWidget *parent, std::function<void(int tab, const QPoint &position)> dropped)
         : QTabBar(parent), m_dropped(std::move(dropped))
-    {
-    }
+    {}
 
 protected:
     // A hidden QTabBar does not invalidate its layout, nor does showing it once tab geometry has
@@ -101,7 +101,10 @@ protected:
         return {std::min(whole.width(), scaled(widestTab, this)), whole.height()};
     }
 
-    QSize minimumTabSizeHint(int tab) const override { return tabSizeHint(tab); } // a full row is scrolled, not squeezed
+    QSize minimumTabSizeHint(int tab) const override
+    {
+        return tabSizeHint(tab);
+    } // a full row is scrolled, not squeezed
 
     void mousePressEvent(QMouseEvent *event) override
     {
@@ -113,10 +116,12 @@ protected:
     void mouseMoveEvent(QMouseEvent *event) override
     {
         const QPoint position = event->position().toPoint();
-        const bool isOut = m_dragged >= 0 && !rect().adjusted(-height(), -height(), height(), height()).contains(position);
+        const bool isOut = m_dragged >= 0
+            && !rect().adjusted(-height(), -height(), height(), height()).contains(position);
         if (isOut && !m_isOut) {
             // End QTabBar's own drag with a synthetic release.
-            QMouseEvent release(QEvent::MouseButtonRelease, event->position(), event->globalPosition(), Qt::LeftButton, {}, {});
+            QMouseEvent release(QEvent::MouseButtonRelease, event->position(),
+                                event->globalPosition(), Qt::LeftButton, {}, {});
             QTabBar::mouseReleaseEvent(&release);
             m_dragged = currentIndex(); // it may have moved along the row before
             m_isOut = true;
@@ -146,15 +151,14 @@ private:
 } // namespace
 
 PagePane::PagePane(QWidget *parent)
-    : QWidget(parent)
-    , m_tabs(new PageTabBar(this, [this](int tab, const QPoint &position) {
-        if (Page *page = pageAt(tab))
-            Q_EMIT dropped(page, position);
-    }))
-    , m_question(new MessageBar(this))
-    , m_stack(new QStackedWidget(this))
+    : QWidget(parent), m_tabs(new PageTabBar(this,
+                                             [this](int tab, const QPoint &position) {
+                                                 if (Page *page = pageAt(tab))
+                                                     Q_EMIT dropped(page, position);
+                                             })),
+      m_question(new MessageBar(this)), m_stack(new QStackedWidget(this))
 {
-    m_tabs->setObjectName(QStringLiteral("pageTabs"));
+    m_tabs->setObjectName(u"pageTabs"_s);
     m_tabs->setAccessibleName(tr("Pages"));
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
@@ -162,7 +166,7 @@ PagePane::PagePane(QWidget *parent)
     m_tabs->setUsesScrollButtons(true);
     m_tabs->setElideMode(Qt::ElideMiddle);
     m_tabs->installEventFilter(this);
-    m_question->setObjectName(QStringLiteral("pageQuestion"));
+    m_question->setObjectName(u"pageQuestion"_s);
     auto *row = new QHBoxLayout;
     row->setContentsMargins(0, 0, 0, 1);
     row->addWidget(m_tabs);
@@ -264,7 +268,8 @@ void PagePane::refreshTab(Page *page)
     QString text = page->title();
     m_tabs->setTabIcon(tab, icon(page->iconName()));
     m_tabs->setTabText(tab, text.replace(QLatin1Char('&'), QLatin1String("&&")));
-    m_tabs->setTabToolTip(tab, page->isModified() ? tr("%1 (not saved)").arg(page->title()) : page->title());
+    m_tabs->setTabToolTip(
+        tab, page->isModified() ? tr("%1 (not saved)").arg(page->title()) : page->title());
     m_tabs->setAccessibleTabName(tab, m_tabs->tabToolTip(tab));
     auto *cross = static_cast<TabCross *>(m_tabs->tabButton(tab, QTabBar::RightSide));
     cross->setModified(page->isModified());
@@ -277,7 +282,8 @@ bool PagePane::eventFilter(QObject *watched, QEvent *event)
         Q_EMIT pressed();
     if (watched == m_tabs && event->type() == QEvent::MouseButtonRelease) {
         const auto *mouse = static_cast<QMouseEvent *>(event);
-        if (Page *page = pageAt(m_tabs->tabAt(mouse->position().toPoint())); page && mouse->button() == Qt::MiddleButton) {
+        if (Page *page = pageAt(m_tabs->tabAt(mouse->position().toPoint()));
+            page && mouse->button() == Qt::MiddleButton) {
             Q_EMIT closeRequested(page);
             return true;
         }
@@ -288,7 +294,8 @@ bool PagePane::eventFilter(QObject *watched, QEvent *event)
 void PagePane::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.fillRect(QRect(0, m_tabs->geometry().bottom() + 1, width(), 1), Tokens::of(palette())[Token::Line]);
+    painter.fillRect(QRect(0, m_tabs->geometry().bottom() + 1, width(), 1),
+                     Tokens::of(palette())[Token::Line]);
 }
 
 } // namespace millrace::ui

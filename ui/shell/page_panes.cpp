@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/page_panes.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 
 #include <QApplication>
@@ -14,15 +15,17 @@
 
 namespace millrace::ui {
 
-PagePanes::PagePanes(QWidget *parent) : QWidget(parent), m_splitter(new QSplitter(Qt::Horizontal, this))
+PagePanes::PagePanes(QWidget *parent)
+    : QWidget(parent), m_splitter(new QSplitter(Qt::Horizontal, this))
 {
-    m_splitter->setObjectName(QStringLiteral("pageSides"));
+    m_splitter->setObjectName(u"pageSides"_s);
     m_splitter->setChildrenCollapsible(false);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_splitter);
     m_active = m_lastSide = makeSide();
-    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) { focusMoved(now); });
+    connect(qApp, &QApplication::focusChanged, this,
+            [this](QWidget *, QWidget *now) { focusMoved(now); });
 }
 
 PagePanes::~PagePanes()
@@ -56,15 +59,17 @@ QList<Page *> PagePanes::pages() const
 PagePane *PagePanes::paneOf(const Page *page) const
 {
     const QList<PagePane *> all = panes();
-    const auto found = std::find_if(all.begin(), all.end(), [page](const PagePane *pane) { return pane->isAncestorOf(page); });
+    const auto found = std::find_if(
+        all.begin(), all.end(), [page](const PagePane *pane) { return pane->isAncestorOf(page); });
     return found == all.end() ? nullptr : *found;
 }
 
 PagePane *PagePanes::otherSide(const PagePane *pane) const
 {
-    return m_sides.size() < 2 ? nullptr : m_sides.first() == pane ? m_sides.last() : m_sides.first();
+    return m_sides.size() < 2     ? nullptr
+        : m_sides.first() == pane ? m_sides.last()
+                                  : m_sides.first();
 }
-
 
 PagePane *PagePanes::makePane(QWidget *parent)
 {
@@ -98,7 +103,7 @@ PagePane *PagePanes::makeSide()
 PagePane *PagePanes::makeWindow(const QByteArray &geometry)
 {
     auto *window = new QWidget;
-    window->setObjectName(QStringLiteral("pageWindow"));
+    window->setObjectName(u"pageWindow"_s);
     window->setFont(font());
     auto *layout = new QVBoxLayout(window);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -116,7 +121,9 @@ PagePane *PagePanes::makePane(const State &state)
 {
     if (state.where == State::Where::Window)
         return makeWindow(state.geometry);
-    return m_sides.size() == 1 && m_sides.first()->pages().isEmpty() ? m_sides.first() : m_sides.size() < 2 ? makeSide() : m_sides.last();
+    return m_sides.size() == 1 && m_sides.first()->pages().isEmpty() ? m_sides.first()
+        : m_sides.size() < 2                                         ? makeSide()
+                                                                     : m_sides.last();
 }
 
 void PagePanes::removeIfEmpty(PagePane *pane)
@@ -140,7 +147,6 @@ void PagePanes::removeIfEmpty(PagePane *pane)
     if (m_active == pane)
         activate(m_lastSide);
 }
-
 
 void PagePanes::activate(PagePane *pane)
 {
@@ -181,7 +187,6 @@ void PagePanes::bringToFront(Page *page)
     activate(pane);
     pane->setCurrent(page);
 }
-
 
 void PagePanes::add(Page *page, PagePane *pane)
 {
@@ -275,7 +280,9 @@ void PagePanes::drop(Page *page, const QPoint &globalPosition)
         return;
     }
     if (!window()->geometry().contains(globalPosition))
-        moveToWindow(page, QRect(globalPosition - QPoint(scaled(80, this), scaled(16, this)), QSize(scaled(960, this), scaled(680, this))));
+        moveToWindow(page,
+                     QRect(globalPosition - QPoint(scaled(80, this), scaled(16, this)),
+                           QSize(scaled(960, this), scaled(680, this))));
 }
 
 bool PagePanes::eventFilter(QObject *watched, QEvent *event)
@@ -304,7 +311,10 @@ std::vector<PagePanes::State> PagePanes::state() const
     std::vector<State> all;
     for (const PagePane *pane : panes()) {
         const bool isWindow = m_windows.contains(pane);
-        State state{isWindow ? State::Where::Window : State::Where::Side, {}, 0, isWindow ? pane->window()->saveGeometry() : QByteArray()};
+        State state{isWindow ? State::Where::Window : State::Where::Side,
+                    {},
+                    0,
+                    isWindow ? pane->window()->saveGeometry() : QByteArray()};
         for (const Page *page : pane->pages()) {
             if (page == pane->current())
                 state.current = int(state.places.size());

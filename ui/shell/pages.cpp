@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/pages.h"
 
+#include "engine/base/literals.h"
 #include "ui/channel/channel_page.h"
+#include "ui/commands/channel_commands.h"
+#include "ui/commands/channel_maker.h"
+#include "ui/core/command_registry.h"
 #include "ui/dashboard/dashboard_page.h"
 #include "ui/document/channel_documents.h"
 #include "ui/messages/browser/message_browser.h"
-#include "ui/messages/viewer/message_panes.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/messages/viewer/message_panes.h"
 #include "ui/scripts/code_templates_page.h"
 #include "ui/scripts/global_scripts_page.h"
 #include "ui/settings/configuration_page.h"
 #include "ui/settings/settings_page.h"
-#include "ui/commands/channel_commands.h"
-#include "ui/commands/channel_maker.h"
-#include "ui/core/command_registry.h"
 #include "ui/shell/keys_page.h"
 #include "ui/start/start_page.h"
 #include "ui/steps/steps_page.h"
@@ -27,13 +28,17 @@ namespace {
 Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     auto *page = new StartPage(context.channels, context.engine.dataDir(), parent);
-    QObject::connect(page, &StartPage::exampleRequested, &context.maker, &ChannelMaker::makeExample);
-    QObject::connect(page, &StartPage::channelRequested, &context.maker, &ChannelMaker::makeFromTemplate);
+    QObject::connect(page, &StartPage::exampleRequested, &context.maker,
+                     &ChannelMaker::makeExample);
+    QObject::connect(page, &StartPage::channelRequested, &context.maker,
+                     &ChannelMaker::makeFromTemplate);
     QObject::connect(&context.maker, &ChannelMaker::made, page, &StartPage::closeForm);
     QObject::connect(&context.maker, &ChannelMaker::editable, page, &StartPage::closeForm);
     CommandRegistry *registry = &context.registry;
-    QObject::connect(page, &StartPage::importRequested, registry, [registry] { registry->run(QStringLiteral("file.import")); });
-    QObject::connect(page, &StartPage::workspaceRequested, registry, [registry] { registry->run(QStringLiteral("file.openWorkspace")); });
+    QObject::connect(page, &StartPage::importRequested, registry,
+                     [registry] { registry->run(u"file.import"_s); });
+    QObject::connect(page, &StartPage::workspaceRequested, registry,
+                     [registry] { registry->run(u"file.openWorkspace"_s); });
     return page;
 }
 
@@ -41,10 +46,15 @@ Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidge
 {
     auto *page = new DashboardPage(context.channels, context.activity, context.commands, parent);
     CommandRegistry *registry = &context.registry;
-    QObject::connect(page, &DashboardPage::importRequested, registry, [registry] { registry->run(QStringLiteral("file.import")); });
+    QObject::connect(page, &DashboardPage::importRequested, registry,
+                     [registry] { registry->run(u"file.import"_s); });
     QObject::connect(page, &DashboardPage::messagesRequested, page,
-                     [page, engine = &context.engine](const QString &channel, const std::vector<MessageStatus> &statuses, int connector) {
-                         Q_EMIT page->navigationRequested(messagesPlace(*engine, channel, statuses, connector < 0 ? std::nullopt : std::optional<MetaDataId>(connector)));
+                     [page, engine = &context.engine](const QString &channel,
+                                                      const std::vector<MessageStatus> &statuses,
+                                                      int connector) {
+                         Q_EMIT page->navigationRequested(messagesPlace(
+                             *engine, channel, statuses,
+                             connector < 0 ? std::nullopt : std::optional<MetaDataId>(connector)));
                      });
     return page;
 }
@@ -55,18 +65,24 @@ Page *makeMessages(const NavigationTarget &place, const PageContext &context, QW
         return nullptr;
     auto *page = new MessagesPage(context.engine, context.channels, place.subject, parent);
     const auto knows = [](const char *name) {
-        return std::any_of(pageTypes().begin(), pageTypes().end(), [name](const PageType &type) { return type.name == QLatin1String(name); });
+        return std::any_of(pageTypes().begin(), pageTypes().end(), [name](const PageType &type) {
+            return type.name == QLatin1String(name);
+        });
     };
-    page->browser()->panes()->setEditorLinks({.storage = knows("channel"), .steps = knows("steps")});
-    QObject::connect(page->browser(), &MessageBrowser::resendRequested, &context.commands, &ChannelCommands::resendRequested);
+    page->browser()->panes()->setEditorLinks(
+        {.storage = knows("channel"), .steps = knows("steps")});
+    QObject::connect(page->browser(), &MessageBrowser::resendRequested, &context.commands,
+                     &ChannelCommands::resendRequested);
     return page;
 }
 
 Page *makeChannel(const NavigationTarget &place, const PageContext &context, QWidget *parent)
 {
     std::shared_ptr<ChannelDocument> document = context.documents.open(place.subject);
-    return document ? new ChannelPage(std::move(document), context.engine, context.channels, context.commands, context.problems, place.subpath.value(0), parent)
-                    : nullptr;
+    return document
+        ? new ChannelPage(std::move(document), context.engine, context.channels, context.commands,
+                          context.problems, place.subpath.value(0), parent)
+        : nullptr;
 }
 
 Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *parent)
@@ -97,7 +113,9 @@ Page *makeSettings(const NavigationTarget &, const PageContext &context, QWidget
 Page *makeSteps(const NavigationTarget &place, const PageContext &context, QWidget *parent)
 {
     auto document = context.documents.open(place.subject);
-    return document ? new StepsPage(std::move(document), context.engine, context.channels, context.commands, context.problems, parent) : nullptr;
+    return document ? new StepsPage(std::move(document), context.engine, context.channels,
+                                    context.commands, context.problems, parent)
+                    : nullptr;
 }
 
 } // namespace
@@ -105,16 +123,19 @@ Page *makeSteps(const NavigationTarget &place, const PageContext &context, QWidg
 const std::vector<PageType> &pageTypes()
 {
     static const std::vector<PageType> types{
-        {QStringLiteral("start"), makeStart},
-        {QStringLiteral("dashboard"), makeDashboard},
-        {QStringLiteral("messages"), makeMessages},
-        {QStringLiteral("keys"), makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
-        {QStringLiteral("channel"), makeChannel},
-        {QStringLiteral("globalScripts"), makeGlobalScripts, [] { return GlobalScriptsPage::tr("Global scripts"); }},
-        {QStringLiteral("codeTemplates"), makeCodeTemplates, [] { return CodeTemplatesPage::tr("Code templates"); }},
-        {QStringLiteral("configurationMap"), makeConfiguration, [] { return ConfigurationPage::tr("Configuration map"); }},
-        {QStringLiteral("settings"), makeSettings, [] { return SettingsPage::tr("Settings"); }},
-        {QStringLiteral("steps"), makeSteps},
+        {u"start"_s, makeStart},
+        {u"dashboard"_s, makeDashboard},
+        {u"messages"_s, makeMessages},
+        {u"keys"_s, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
+        {u"channel"_s, makeChannel},
+        {u"globalScripts"_s, makeGlobalScripts,
+         [] { return GlobalScriptsPage::tr("Global scripts"); }},
+        {u"codeTemplates"_s, makeCodeTemplates,
+         [] { return CodeTemplatesPage::tr("Code templates"); }},
+        {u"configurationMap"_s, makeConfiguration,
+         [] { return ConfigurationPage::tr("Configuration map"); }},
+        {u"settings"_s, makeSettings, [] { return SettingsPage::tr("Settings"); }},
+        {u"steps"_s, makeSteps},
     };
     return types;
 }

@@ -15,14 +15,16 @@ constexpr int letterBehindLast = 6;
 
 bool startsWord(const QString &text, qsizetype at)
 {
-    return at == 0 || !text[at - 1].isLetterOrNumber() || (text[at].isUpper() && text[at - 1].isLower());
+    return at == 0 || !text[at - 1].isLetterOrNumber()
+        || (text[at].isUpper() && text[at - 1].isLower());
 }
 
 // Finds a substring, preferably at the start of a word.
 std::optional<PhraseMatch> findWhole(const QString &word, const QString &text)
 {
     qsizetype best = -1;
-    for (qsizetype at = text.indexOf(word, 0, Qt::CaseInsensitive); at >= 0; at = text.indexOf(word, at + 1, Qt::CaseInsensitive)) {
+    for (qsizetype at = text.indexOf(word, 0, Qt::CaseInsensitive); at >= 0;
+         at = text.indexOf(word, at + 1, Qt::CaseInsensitive)) {
         if (best < 0 || (startsWord(text, at) && !startsWord(text, best)))
             best = at;
     }
@@ -45,7 +47,8 @@ std::optional<PhraseMatch> findLetters(const QString &word, const QString &text)
         if (at < 0)
             return std::nullopt;
         const bool follows = !match.positions.isEmpty() && match.positions.last() == at - 1;
-        for (qsizetype later = at; later >= 0 && !follows; later = text.indexOf(letter, later + 1, Qt::CaseInsensitive)) {
+        for (qsizetype later = at; later >= 0 && !follows;
+             later = text.indexOf(letter, later + 1, Qt::CaseInsensitive)) {
             // Skip ahead by about two words at most, so the remaining letters can still match.
             if (startsWord(text, later) && later - at < 24) {
                 at = later;
@@ -61,7 +64,8 @@ std::optional<PhraseMatch> findLetters(const QString &word, const QString &text)
 
 } // namespace
 
-std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &text, PhraseLetters letters)
+std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &text,
+                                       PhraseLetters letters)
 {
     PhraseMatch all;
     for (const QString &word : pattern.split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
@@ -78,7 +82,8 @@ std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &te
         all.positions += match->positions;
     }
     std::sort(all.positions.begin(), all.positions.end());
-    all.positions.erase(std::unique(all.positions.begin(), all.positions.end()), all.positions.end());
+    all.positions.erase(std::unique(all.positions.begin(), all.positions.end()),
+                        all.positions.end());
     all.score -= int(text.size()) / 8; // Prefer shorter texts.
     return all;
 }

@@ -22,6 +22,7 @@ struct PhraseMatch
 enum class PhraseLetters { Apart, Together };
 /// Matches every word of `pattern` in `text`, ignoring case; "dp adt" matches "Deploy ADT in".
 /// Returns nullopt if any word is not found.
-std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &text, PhraseLetters letters = PhraseLetters::Apart);
+std::optional<PhraseMatch> matchPhrase(const QString &pattern, const QString &text,
+                                       PhraseLetters letters = PhraseLetters::Apart);
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/stall_watchdog.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 
 namespace millrace::ui {
@@ -33,7 +34,7 @@ void StallWatchdog::beat()
     if (late <= limitMillis)
         return;
     ++m_stalls;
-    Log::debug("window", QStringLiteral("The window's thread was busy for %1 ms").arg(late));
+    Log::debug("window", u"The window's thread was busy for %1 ms"_s.arg(late));
 }
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/state_panel.h"
 
+#include "engine/base/literals.h"
 #include "ui/shell/dock_table.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
@@ -22,10 +23,10 @@ constexpr int readMillis = 1000;
 
 } // namespace
 
-StateModel::StateModel(const QStringList &columns, const QList<int> &numbers, int link, QObject *parent)
+StateModel::StateModel(const QStringList &columns, const QList<int> &numbers, int link,
+                       QObject *parent)
     : QAbstractTableModel(parent), m_columns(columns), m_numbers(numbers), m_link(link)
-{
-}
+{}
 
 void StateModel::setRows(std::vector<StateRow> rows)
 {
@@ -66,9 +67,11 @@ void StateModel::setRows(std::vector<StateRow> rows)
 size_t StateModel::insertNew(std::vector<StateRow> &rows, size_t at, const QSet<QString> &kept)
 {
     const auto first = rows.begin() + std::ptrdiff_t(at);
-    const auto end = std::find_if(first, rows.end(), [&kept](const StateRow &row) { return kept.contains(row.key); });
+    const auto end = std::find_if(first, rows.end(),
+                                  [&kept](const StateRow &row) { return kept.contains(row.key); });
     beginInsertRows({}, int(at), int(end - rows.begin()) - 1);
-    m_rows.insert(m_rows.begin() + std::ptrdiff_t(at), std::make_move_iterator(first), std::make_move_iterator(end));
+    m_rows.insert(m_rows.begin() + std::ptrdiff_t(at), std::make_move_iterator(first),
+                  std::make_move_iterator(end));
     endInsertRows();
     return size_t(end - rows.begin());
 }
@@ -76,7 +79,8 @@ size_t StateModel::insertNew(std::vector<StateRow> &rows, size_t at, const QSet<
 void StateModel::moveUp(const QString &key, size_t at)
 {
     const auto to = m_rows.begin() + std::ptrdiff_t(at);
-    const auto from = std::find_if(to, m_rows.end(), [&key](const StateRow &row) { return row.key == key; });
+    const auto from = std::find_if(to, m_rows.end(),
+                                   [&key](const StateRow &row) { return row.key == key; });
     const int row = int(from - m_rows.begin());
     beginMoveRows({}, row, row, {}, int(at));
     std::rotate(to, from, from + 1);
@@ -99,9 +103,12 @@ QVariant StateModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole: return row.cells.value(index.column());
     case Qt::ToolTipRole: return row.cells.value(index.column()).left(1000);
-    case Qt::TextAlignmentRole: return int((m_numbers.contains(index.column()) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    case Qt::TextAlignmentRole:
+        return int((m_numbers.contains(index.column()) ? Qt::AlignRight : Qt::AlignLeft)
+                   | Qt::AlignVCenter);
     case LinkRole: return index.column() == m_link && !row.place.isNull();
-    case TextColorTokenRole: return index.column() == m_link ? QVariant(int(Token::Accent)) : QVariant();
+    case TextColorTokenRole:
+        return index.column() == m_link ? QVariant(int(Token::Accent)) : QVariant();
     default: return {};
     }
 }
@@ -111,29 +118,25 @@ QVariant StateModel::headerData(int section, Qt::Orientation orientation, int ro
     if (orientation != Qt::Horizontal)
         return {};
     if (role == Qt::TextAlignmentRole)
-        return int((m_numbers.contains(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+        return int((m_numbers.contains(section) ? Qt::AlignRight : Qt::AlignLeft)
+                   | Qt::AlignVCenter);
     return role == Qt::DisplayRole ? QVariant(m_columns.value(section)) : QVariant();
 }
 
 StatePanel::StatePanel(const Form &form, QWidget *parent)
-    : QWidget(parent)
-    , m_settingsKey(form.name + QStringLiteral("/header1"))
-    , m_emptyText(form.empty)
-    , m_link(form.link)
-    , m_model(new StateModel(form.columns, form.numbers, form.link, this))
-    , m_proxy(new QSortFilterProxyModel(this))
-    , m_filter(new FilterEdit(QStringLiteral("filter"), tr("Filter rows"), this))
-    , m_body(new QWidget(this))
-    , m_view(new QTableView(m_body))
-    , m_empty(makeDockNotice(this))
+    : QWidget(parent), m_settingsKey(form.name + u"/header1"_s), m_emptyText(form.empty),
+      m_link(form.link), m_model(new StateModel(form.columns, form.numbers, form.link, this)),
+      m_proxy(new QSortFilterProxyModel(this)),
+      m_filter(new FilterEdit(u"filter"_s, tr("Filter rows"), this)), m_body(new QWidget(this)),
+      m_view(new QTableView(m_body)), m_empty(makeDockNotice(this))
 {
-    setObjectName(form.name + QStringLiteral("Panel"));
+    setObjectName(form.name + u"Panel"_s);
     m_proxy->setSourceModel(m_model);
     m_proxy->setFilterKeyColumn(-1);
     m_proxy->setFilterCaseSensitivity(Qt::CaseInsensitive);
-    m_filter->setObjectName(form.name + QStringLiteral("Filter"));
+    m_filter->setObjectName(form.name + u"Filter"_s);
     m_filter->setMaximumWidth(scaled(420, this));
-    m_view->setObjectName(form.name + QStringLiteral("Table"));
+    m_view->setObjectName(form.name + u"Table"_s);
     m_view->setAccessibleName(form.title);
     setUpDockTable(m_view, m_proxy, form.widths, m_settingsKey);
     for (const int column : form.numbers)

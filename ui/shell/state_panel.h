@@ -39,7 +39,8 @@ class StateModel : public QAbstractTableModel
 public:
     /// `numbers` lists the right-aligned columns. `link` is the column that links to the row's
     /// target, or -1.
-    StateModel(const QStringList &columns, const QList<int> &numbers, int link, QObject *parent = nullptr);
+    StateModel(const QStringList &columns, const QList<int> &numbers, int link,
+               QObject *parent = nullptr);
 
     /// Updates the rows by key without resetting the model, so the selection is preserved.
     void setRows(std::vector<StateRow> rows);

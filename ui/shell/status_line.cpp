@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/status_line.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
-#include "ui/widgets/revision_text.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
 
 #include <QLabel>
@@ -13,21 +14,15 @@
 
 namespace millrace::ui {
 
-StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels, const ChannelCommands &commands, const Theme &theme)
-    : QObject(bar)
-    , m_bar(bar)
-    , m_channels(channels)
-    , m_commands(commands)
-    , m_theme(theme)
-    , m_text(new ElidedLabel(bar))
-    , m_count(new QLabel(bar))
-    , m_queued(new QLabel(bar))
-    , m_errorChannels(new QMenu(bar))
-    , m_errors(new QToolButton(bar))
+StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
+                       const ChannelCommands &commands, const Theme &theme)
+    : QObject(bar), m_bar(bar), m_channels(channels), m_commands(commands), m_theme(theme),
+      m_text(new ElidedLabel(bar)), m_count(new QLabel(bar)), m_queued(new QLabel(bar)),
+      m_errorChannels(new QMenu(bar)), m_errors(new QToolButton(bar))
 {
     bar->setSizeGripEnabled(false);
     bar->setFixedHeight(scaled(26, bar));
-    m_text->setObjectName(QStringLiteral("statusText"));
+    m_text->setObjectName(u"statusText"_s);
     m_text->setContentsMargins(scaled(8, bar), 0, 0, 0);
     bar->addWidget(m_text, 1);
     for (QLabel *label : {m_count, m_queued}) {
@@ -35,12 +30,12 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels, const Chann
         bar->addPermanentWidget(label);
     }
     bar->addPermanentWidget(m_errors);
-    m_queued->setObjectName(QStringLiteral("statusQueued"));
-    m_errors->setObjectName(QStringLiteral("statusErrors"));
+    m_queued->setObjectName(u"statusQueued"_s);
+    m_errors->setObjectName(u"statusErrors"_s);
     m_errors->setAutoRaise(true);
     m_errors->setFocusPolicy(Qt::TabFocus);
     m_errors->setToolTip(tr("Show the messages with errors"));
-    m_errorChannels->setObjectName(QStringLiteral("statusErrorChannels"));
+    m_errorChannels->setObjectName(u"statusErrorChannels"_s);
     connect(m_errors, &QToolButton::clicked, this, &StatusLine::openErrors);
     connect(&theme, &Theme::changed, this, &StatusLine::refresh);
     connect(&channels, &ChannelList::channelsChanged, this, &StatusLine::refresh);
@@ -58,11 +53,12 @@ void StatusLine::setPageText(const QString &text)
 QString StatusLine::channelText() const
 {
     const auto &selection = m_commands.selection();
-    const ChannelSnapshot *channel = selection.size() == 1 ? m_channels.find(selection.front()) : nullptr;
+    const ChannelSnapshot *channel = selection.size() == 1 ? m_channels.find(selection.front())
+                                                           : nullptr;
     if (channel && !channel->problem.isEmpty())
-        return QStringLiteral("%1: %2").arg(channel->name, channel->problem);
+        return u"%1: %2"_s.arg(channel->name, channel->problem);
     if (channel && channel->isChangedSinceDeployed())
-        return QStringLiteral("%1: %2").arg(channel->name, changeText(*channel));
+        return u"%1: %2"_s.arg(channel->name, changeText(*channel));
     return tr("Ready");
 }
 
@@ -78,7 +74,8 @@ void StatusLine::refresh()
         QPalette palette; // only this role is set: all others follow the application
         palette.setColor(QPalette::WindowText, m_theme.tokens()[stands ? ink : Token::Text2]);
         label->setPalette(palette);
-        label->setFont(stands ? semibold(secondaryFont(m_bar->font())) : secondaryFont(m_bar->font()));
+        label->setFont(stands ? semibold(secondaryFont(m_bar->font()))
+                              : secondaryFont(m_bar->font()));
         label->setText(text);
     };
     const auto count = qint64(m_channels.all().size());
@@ -91,9 +88,11 @@ void StatusLine::refresh()
 void StatusLine::refreshErrors(qint64 errors)
 {
     QPalette palette;
-    palette.setColor(QPalette::ButtonText, m_theme.tokens()[errors > 0 ? Token::Error : Token::Text2]);
+    palette.setColor(QPalette::ButtonText,
+                     m_theme.tokens()[errors > 0 ? Token::Error : Token::Text2]);
     m_errors->setPalette(palette);
-    m_errors->setFont(errors > 0 ? semibold(secondaryFont(m_bar->font())) : secondaryFont(m_bar->font()));
+    m_errors->setFont(errors > 0 ? semibold(secondaryFont(m_bar->font()))
+                                 : secondaryFont(m_bar->font()));
     m_errors->setText(errors == 1 ? tr("1 error") : tr("%1 errors").arg(grouped(errors)));
     m_errors->setEnabled(errors > 0);
 }
@@ -104,15 +103,19 @@ void StatusLine::openErrors()
     m_errorChannels->clear();
     for (const ChannelSnapshot &channel : m_channels.all()) {
         if (channel.statistics.current.error > 0) {
-            m_errorChannels->addAction(QStringLiteral("%1: %2").arg(QString(channel.name).replace(QLatin1Char('&'), QLatin1String("&&")), grouped(channel.statistics.current.error)),
-                                       this, [this, id = channel.id] { Q_EMIT errorsRequested(id); });
+            m_errorChannels->addAction(
+                u"%1: %2"_s.arg(
+                    QString(channel.name).replace(QLatin1Char('&'), QLatin1String("&&")),
+                    grouped(channel.statistics.current.error)),
+                this, [this, id = channel.id] { Q_EMIT errorsRequested(id); });
         }
     }
     const QList<QAction *> channels = m_errorChannels->actions();
     if (channels.size() == 1)
         channels.front()->trigger();
     else if (!channels.isEmpty())
-        m_errorChannels->popup(m_errors->mapToGlobal(QPoint(0, -m_errorChannels->sizeHint().height())));
+        m_errorChannels->popup(
+            m_errors->mapToGlobal(QPoint(0, -m_errorChannels->sizeHint().height())));
 }
 
 } // namespace millrace::ui

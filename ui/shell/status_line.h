@@ -20,7 +20,8 @@ class StatusLine : public QObject
 
 public:
     /// Adds its widgets to `bar`, which takes ownership of this object.
-    StatusLine(QStatusBar *bar, const ChannelList &channels, const ChannelCommands &commands, const Theme &theme);
+    StatusLine(QStatusBar *bar, const ChannelList &channels, const ChannelCommands &commands,
+               const Theme &theme);
 
     /// Sets the current page's status text. If it is empty, the channel's status is shown.
     void setPageText(const QString &text);

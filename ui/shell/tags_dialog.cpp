@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/tags_dialog.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/style.h"
 #include "ui/theme/tokens.h"
-#include "ui/widgets/error_line.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/tag_chips.h"
 
@@ -32,7 +33,8 @@ namespace {
 class Swatch : public QAbstractButton
 {
 public:
-    Swatch(const QString &name, const TagColor &colour, QWidget *parent) : QAbstractButton(parent), m_colour(colour)
+    Swatch(const QString &name, const TagColor &colour, QWidget *parent)
+        : QAbstractButton(parent), m_colour(colour)
     {
         setCheckable(true);
         setText(name);
@@ -50,7 +52,8 @@ protected:
         painter.setRenderHint(QPainter::Antialiasing);
         const Tokens &tokens = Tokens::of(palette());
         const double inset = scaled(7, this);
-        paintTagDot(&painter, QRectF(rect()).adjusted(inset, inset, -inset, -inset), m_colour, tokens);
+        paintTagDot(&painter, QRectF(rect()).adjusted(inset, inset, -inset, -inset), m_colour,
+                    tokens);
         if (isChecked()) {
             const double ring = scaled(3, this);
             painter.setPen(QPen(tokens[Token::Text], scaled(1.5, this)));
@@ -67,7 +70,8 @@ private:
 
 const ChannelTag *findTag(const std::vector<ChannelTag> &tags, const QString &id)
 {
-    const auto found = std::find_if(tags.begin(), tags.end(), [&id](const ChannelTag &tag) { return tag.id == id; });
+    const auto found = std::find_if(tags.begin(), tags.end(),
+                                    [&id](const ChannelTag &tag) { return tag.id == id; });
     return found == tags.end() ? nullptr : &*found;
 }
 
@@ -80,7 +84,8 @@ QIcon dotIcon(const TagColor &colour, const QWidget *widget)
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     const double inset = scaled(3, widget);
-    paintTagDot(&painter, QRectF(0, 0, side, side).adjusted(inset, inset, -inset, -inset), colour, Tokens::of(widget->palette()));
+    paintTagDot(&painter, QRectF(0, 0, side, side).adjusted(inset, inset, -inset, -inset), colour,
+                Tokens::of(widget->palette()));
     QIcon icon(pixmap);
     icon.addPixmap(pixmap, QIcon::Selected); // Prevent the selection from tinting the color.
     return icon;
@@ -89,22 +94,19 @@ QIcon dotIcon(const TagColor &colour, const QWidget *widget)
 } // namespace
 
 TagsDialog::TagsDialog(std::vector<ChannelTag> tags, QWidget *parent)
-    : QDialog(parent)
-    , m_stored(tags)
-    , m_tags(std::move(tags))
-    , m_list(new QListWidget(this))
-    , m_empty(new ColorLabel(Token::Text2, m_list->viewport()))
-    , m_remove(new LinkButton(tr("Delete tag"), this))
+    : QDialog(parent), m_stored(tags), m_tags(std::move(tags)), m_list(new QListWidget(this)),
+      m_empty(new ColorLabel(Token::Text2, m_list->viewport())),
+      m_remove(new LinkButton(tr("Delete tag"), this))
 {
-    setObjectName(QStringLiteral("tagsDialog"));
+    setObjectName(u"tagsDialog"_s);
     setWindowTitle(tr("Tags"));
-    m_list->setObjectName(QStringLiteral("tagsList"));
+    m_list->setObjectName(u"tagsList"_s);
     m_list->setAccessibleName(tr("Tags"));
     m_list->setUniformItemSizes(true);
     auto *add = new LinkButton(tr("New tag"), this);
-    add->setObjectName(QStringLiteral("tagsNew"));
-    m_remove->setObjectName(QStringLiteral("tagsDelete"));
-    m_empty->setObjectName(QStringLiteral("tagsEmpty"));
+    add->setObjectName(u"tagsNew"_s);
+    m_remove->setObjectName(u"tagsDelete"_s);
+    m_empty->setObjectName(u"tagsEmpty"_s);
     m_empty->setText(tr("There are no tags yet. Use tags to label and filter channels."));
     m_empty->setWordWrap(true);
     auto *inList = new QVBoxLayout(m_list->viewport());
@@ -118,10 +120,11 @@ TagsDialog::TagsDialog(std::vector<ChannelTag> tags, QWidget *parent)
     m_form = buildForm();
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     m_save = buttons->button(QDialogButtonBox::Save);
-    m_save->setObjectName(QStringLiteral("tagsSave"));
+    m_save->setObjectName(u"tagsSave"_s);
     m_save->setProperty("primary", true);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this), scaled(16, this));
+    layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
+                               scaled(16, this));
     layout->setSpacing(scaled(8, this));
     layout->addWidget(m_list, 1);
     layout->addLayout(links);
@@ -140,12 +143,12 @@ QWidget *TagsDialog::buildForm()
 {
     auto *form = new QWidget(this);
     m_name = new QLineEdit(form);
-    m_name->setObjectName(QStringLiteral("tagName"));
+    m_name->setObjectName(u"tagName"_s);
     m_name->setAccessibleName(tr("Tag name"));
     m_problem = new ErrorLine(form);
-    m_problem->setObjectName(QStringLiteral("tagProblem"));
+    m_problem->setObjectName(u"tagProblem"_s);
     m_channels = new ColorLabel(Token::Text2, form);
-    m_channels->setObjectName(QStringLiteral("tagChannels"));
+    m_channels->setObjectName(u"tagChannels"_s);
     m_channels->setFont(secondaryFont(font()));
     auto *swatches = new QWidget(form);
     addSwatches(swatches);
@@ -174,13 +177,14 @@ void TagsDialog::addSwatches(QWidget *row)
     layout->setSpacing(0);
     for (const NamedTagColor &named : tagColors()) {
         auto *swatch = new Swatch(named.name, named.colour, row);
-        swatch->setObjectName(QStringLiteral("tagColour%1").arg(m_swatches->buttons().size()));
+        swatch->setObjectName(u"tagColour%1"_s.arg(m_swatches->buttons().size()));
         m_swatches->addButton(swatch);
         layout->addWidget(swatch);
-        connect(swatch, &QAbstractButton::clicked, this, [this, colour = named.colour] { setColour(colour); });
+        connect(swatch, &QAbstractButton::clicked, this,
+                [this, colour = named.colour] { setColour(colour); });
     }
     auto *other = new LinkButton(tr("Other…"), row);
-    other->setObjectName(QStringLiteral("tagColourOther"));
+    other->setObjectName(u"tagColourOther"_s);
     other->setAccessibleName(tr("Other color"));
     layout->addSpacing(scaled(8, this));
     layout->addWidget(other);
@@ -228,7 +232,6 @@ void TagsDialog::fillList(int row)
     showCurrent();
 }
 
-
 void TagsDialog::showCurrent()
 {
     const int row = m_list->currentRow();
@@ -239,7 +242,9 @@ void TagsDialog::showCurrent()
         const ChannelTag &tag = m_tags[size_t(row)];
         if (m_name->text() != tag.name)
             m_name->setText(tag.name);
-        m_channels->setText(tag.channels.size() == 1 ? tr("On 1 channel") : tr("On %n channels", nullptr, int(tag.channels.size())));
+        m_channels->setText(tag.channels.size() == 1
+                                ? tr("On 1 channel")
+                                : tr("On %n channels", nullptr, int(tag.channels.size())));
     }
     refresh();
 }
@@ -260,14 +265,17 @@ void TagsDialog::refresh()
     QString problem;
     if (row >= 0) {
         const QString name = m_tags[size_t(row)].name;
-        const auto isSame = [&name](const ChannelTag &tag) { return tag.name.compare(name, Qt::CaseInsensitive) == 0; };
+        const auto isSame = [&name](const ChannelTag &tag) {
+            return tag.name.compare(name, Qt::CaseInsensitive) == 0;
+        };
         if (name.isEmpty())
             problem = tr("The tag needs a name.");
         else if (std::count_if(m_tags.begin(), m_tags.end(), isSame) > 1)
             problem = tr("A tag with this name already exists.");
         m_swatches->setExclusive(false); // A custom color matches no swatch.
         for (QAbstractButton *swatch : m_swatches->buttons())
-            swatch->setChecked(static_cast<Swatch *>(swatch)->colour() == m_tags[size_t(row)].colour);
+            swatch->setChecked(static_cast<Swatch *>(swatch)->colour()
+                               == m_tags[size_t(row)].colour);
         m_swatches->setExclusive(true);
     }
     m_problem->setText(problem);
@@ -297,20 +305,26 @@ void TagsDialog::chooseOther()
     const ChannelTag &tag = m_tags[size_t(m_list->currentRow())];
     auto *dialog = new QColorDialog(tagColor(tag), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QColorDialog::colorSelected, this,
-            [this](const QColor &colour) { setColour({colour.red(), colour.green(), colour.blue(), colour.alpha()}); });
+    connect(dialog, &QColorDialog::colorSelected, this, [this](const QColor &colour) {
+        setColour({colour.red(), colour.green(), colour.blue(), colour.alpha()});
+    });
     dialog->open();
 }
 
 void TagsDialog::addTag()
 {
     const auto isTaken = [this](const QString &name) {
-        return std::any_of(m_tags.begin(), m_tags.end(), [&name](const ChannelTag &tag) { return tag.name.compare(name, Qt::CaseInsensitive) == 0; });
+        return std::any_of(m_tags.begin(), m_tags.end(), [&name](const ChannelTag &tag) {
+            return tag.name.compare(name, Qt::CaseInsensitive) == 0;
+        });
     };
     QString name = tr("New tag");
     for (int number = 2; isTaken(name); ++number)
         name = tr("New tag %1").arg(number);
-    m_tags.push_back({QUuid::createUuid().toString(QUuid::WithoutBraces), name, nextTagColor(m_tags.size()), {}});
+    m_tags.push_back({QUuid::createUuid().toString(QUuid::WithoutBraces),
+                      name,
+                      nextTagColor(m_tags.size()),
+                      {}});
     m_list->addItem(new QListWidgetItem);
     refreshRow(m_list->count() - 1);
     m_list->setCurrentRow(m_list->count() - 1);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/tail_panel.h"
 
+#include "engine/base/literals.h"
 #include "ui/shell/dock_table.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -43,11 +44,9 @@ QString levelWord(LogLevel level)
 
 } // namespace
 
-
 TailModel::TailModel(const QStringList &columns, int messageColumn, QObject *parent)
     : QAbstractTableModel(parent), m_columns(columns), m_messageColumn(messageColumn)
-{
-}
+{}
 
 void TailModel::append(const std::vector<TailRow> &rows)
 {
@@ -75,7 +74,8 @@ void TailModel::clear()
 
 qint64 TailModel::count(LogLevel level) const
 {
-    return std::count_if(m_rows.begin(), m_rows.end(), [&](const TailRow &row) { return row.level == level; });
+    return std::count_if(m_rows.begin(), m_rows.end(),
+                         [&](const TailRow &row) { return row.level == level; });
 }
 
 int TailModel::rowCount(const QModelIndex &parent) const
@@ -97,19 +97,22 @@ QVariant TailModel::data(const QModelIndex &index, int role) const
     case Qt::DisplayRole: return column == 0 ? clockTime(row.time) : row.cells.value(column - 1);
     case Qt::ToolTipRole: return column == 0 ? dateAndTime(row.time) : row.cells.value(column - 1);
     case Qt::TextAlignmentRole:
-        return int(column == m_messageColumn ? Qt::AlignRight | Qt::AlignVCenter : Qt::AlignLeft | Qt::AlignVCenter);
+        return int(column == m_messageColumn ? Qt::AlignRight | Qt::AlignVCenter
+                                             : Qt::AlignLeft | Qt::AlignVCenter);
     case TextColorTokenRole:
         if (column == 0 || (column == 3 && column != m_messageColumn))
             return int(Token::Text2);
         if (column == m_messageColumn)
             return int(Token::Accent);
         if (isLevel || column == 1)
-            return int(row.level == LogLevel::Error ? Token::Error : row.level == LogLevel::Warning ? Token::Warning : Token::Text);
+            return int(row.level == LogLevel::Error         ? Token::Error
+                           : row.level == LogLevel::Warning ? Token::Warning
+                                                            : Token::Text);
         return int(Token::Text);
     case IconRole:
         if (isLevel && row.level == LogLevel::Error)
-            return QStringLiteral("error");
-        return isLevel && row.level == LogLevel::Warning ? QStringLiteral("warning") : QString();
+            return u"error"_s;
+        return isLevel && row.level == LogLevel::Warning ? u"warning"_s : QString();
     case LinkRole: return column == m_messageColumn && row.message > 0 && !row.channel.isEmpty();
     case LevelRole: return int(row.level);
     case ChannelIdRole: return row.channel;
@@ -125,10 +128,10 @@ QVariant TailModel::headerData(int section, Qt::Orientation orientation, int rol
     if (role == Qt::DisplayRole)
         return m_columns.value(section);
     if (role == Qt::TextAlignmentRole)
-        return int(section == m_messageColumn ? Qt::AlignRight | Qt::AlignVCenter : Qt::AlignLeft | Qt::AlignVCenter);
+        return int(section == m_messageColumn ? Qt::AlignRight | Qt::AlignVCenter
+                                              : Qt::AlignLeft | Qt::AlignVCenter);
     return {};
 }
-
 
 class TailProxy : public QSortFilterProxyModel
 {
@@ -156,8 +159,9 @@ protected:
         QString text;
         for (int column = 0; column < sourceModel()->columnCount(); ++column)
             text += first.siblingAtColumn(column).data().toString() + QLatin1Char(' ');
-        return std::all_of(m_words.begin(), m_words.end(),
-                           [&](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
+        return std::all_of(m_words.begin(), m_words.end(), [&](const QString &word) {
+            return text.contains(word, Qt::CaseInsensitive);
+        });
     }
 
 private:
@@ -167,51 +171,48 @@ private:
 
 TailPanel::TailPanel(const QString &settingsName, const QStringList &columns, int messageColumn,
                      const QList<double> &widths, QWidget *parent)
-    : QWidget(parent)
-    , m_settingsKey(settingsName + QStringLiteral("/header1"))
-    , m_model(new TailModel(columns, messageColumn, this))
-    , m_proxy(new TailProxy(this))
-    , m_header(new QHBoxLayout)
-    , m_filter(new FilterEdit(QStringLiteral("filter"), tr("Filter rows"), this))
-    , m_view(new QTableView(this))
-    , m_empty(makeDockNotice(this))
-    , m_follow(new QToolButton(this))
+    : QWidget(parent), m_settingsKey(settingsName + u"/header1"_s),
+      m_model(new TailModel(columns, messageColumn, this)), m_proxy(new TailProxy(this)),
+      m_header(new QHBoxLayout), m_filter(new FilterEdit(u"filter"_s, tr("Filter rows"), this)),
+      m_view(new QTableView(this)), m_empty(makeDockNotice(this)), m_follow(new QToolButton(this))
 {
     m_proxy->setSourceModel(m_model);
-    m_filter->setObjectName(settingsName + QStringLiteral("Filter"));
+    m_filter->setObjectName(settingsName + u"Filter"_s);
     m_filter->setMinimumWidth(scaled(280, this));
     m_filter->setMaximumWidth(scaled(420, this));
-    m_follow->setObjectName(settingsName + QStringLiteral("Follow"));
+    m_follow->setObjectName(settingsName + u"Follow"_s);
     m_follow->setText(tr("Follow"));
-    m_follow->setIcon(icon(QStringLiteral("follow")));
+    m_follow->setIcon(icon(u"follow"_s));
     m_follow->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_follow->setCheckable(true);
     m_follow->setChecked(true);
     m_follow->setFocusPolicy(Qt::TabFocus);
     m_follow->setToolTip(tr("Keep the newest line in view"));
     auto *clear = new QToolButton(this);
-    clear->setObjectName(settingsName + QStringLiteral("Clear"));
+    clear->setObjectName(settingsName + u"Clear"_s);
     clear->setText(tr("Clear"));
-    clear->setIcon(icon(QStringLiteral("trash")));
+    clear->setIcon(icon(u"trash"_s));
     clear->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     clear->setFocusPolicy(Qt::TabFocus);
     clear->setToolTip(tr("Clear this panel; the log file is not changed"));
 
-    m_header->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
+    m_header->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this),
+                                 scaled(4, this));
     m_header->setSpacing(scaled(8, this));
     m_header->addWidget(m_filter, 1);
     m_header->addStretch();
     m_header->addWidget(m_follow);
     m_header->addWidget(clear);
 
-    m_view->setObjectName(settingsName + QStringLiteral("Table"));
+    m_view->setObjectName(settingsName + u"Table"_s);
     setUpDockTable(m_view, m_proxy, widths, m_settingsKey);
     m_view->setAlternatingRowColors(true);
     if (messageColumn >= 0) {
         auto *link = new CountDelegate(m_view);
         m_view->setItemDelegateForColumn(messageColumn, link);
         connect(link, &CountDelegate::activated, this, [this](const QModelIndex &index) {
-            Q_EMIT messageRequested(index.data(TailModel::ChannelIdRole).toString(), index.data(TailModel::MessageIdRole).toLongLong());
+            Q_EMIT messageRequested(index.data(TailModel::ChannelIdRole).toString(),
+                                    index.data(TailModel::MessageIdRole).toLongLong());
         });
     }
 
@@ -295,21 +296,20 @@ void TailPanel::followEnd()
         m_view->scrollToBottom();
 }
 
-
 LogPanel::LogPanel(const ChannelList &channels, QWidget *parent)
-    : TailPanel(QStringLiteral("log"),
-                {tr("Time"), tr("Level"), tr("Channel"), tr("Connector"), tr("Message"), tr("Text")}, 4,
-                {104, 76, 128, 120, 76}, parent)
-    , m_channels(channels)
-    , m_levels(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
+    : TailPanel(
+          u"log"_s,
+          {tr("Time"), tr("Level"), tr("Channel"), tr("Connector"), tr("Message"), tr("Text")}, 4,
+          {104, 76, 128, 120, 76}, parent),
+      m_channels(channels), m_levels(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
 {
     view()->setAccessibleName(tr("Log"));
     setEmptyText(tr("Nothing has been logged yet."));
-    m_levels->setObjectName(QStringLiteral("logLevels"));
+    m_levels->setObjectName(u"logLevels"_s);
     const LogLevel levels[] = {LogLevel::Error, LogLevel::Warning, LogLevel::Info, LogLevel::Debug};
-    m_levels->addSegment(tr("Error"), QStringLiteral("error"), tr("Failures that need attention"));
-    m_levels->addSegment(tr("Warn"), QStringLiteral("warning"), tr("Problems that were handled"));
-    m_levels->addSegment(tr("Info"), QStringLiteral("info"), tr("Start and stop events"));
+    m_levels->addSegment(tr("Error"), u"error"_s, tr("Failures that need attention"));
+    m_levels->addSegment(tr("Warn"), u"warning"_s, tr("Problems that were handled"));
+    m_levels->addSegment(tr("Info"), u"info"_s, tr("Start and stop events"));
     m_levels->addSegment(tr("Debug"), {}, tr("Per-message details, logged only while this is on"));
     for (int at : {0, 1, 2})
         m_levels->setOn(at, true);
@@ -331,14 +331,19 @@ std::vector<TailRow> LogPanel::newRows()
         // A log entry may identify its channel by ID or by name. The link needs the ID.
         const QString channel = entry.field(u"channel");
         const QString name = m_channels.name(channel);
-        TailRow row{entry.time, entry.level, {}, name.isEmpty() ? m_channels.idOf(channel) : channel, entry.field(u"message").toLongLong()};
+        TailRow row{entry.time,
+                    entry.level,
+                    {},
+                    name.isEmpty() ? m_channels.idOf(channel) : channel,
+                    entry.field(u"message").toLongLong()};
         QString text = entry.text;
         for (const auto &[key, value] : entry.fields) {
-            if (key != QStringLiteral("channel") && key != QStringLiteral("message") && key != QStringLiteral("connector"))
-                text += QStringLiteral("  %1=%2").arg(key, value);
+            if (key != u"channel"_s && key != u"message"_s && key != u"connector"_s)
+                text += u"  %1=%2"_s.arg(key, value);
         }
-        row.cells = {levelWord(entry.level), name.isEmpty() ? channel : name, entry.field(u"connector"),
-                     row.message > 0 ? grouped(row.message) : QString(), text};
+        row.cells = {levelWord(entry.level), name.isEmpty() ? channel : name,
+                     entry.field(u"connector"), row.message > 0 ? grouped(row.message) : QString(),
+                     text};
         rows.push_back(std::move(row));
     }
     return rows;
@@ -355,11 +360,11 @@ void LogPanel::rowsAdded()
     Q_EMIT countsChanged(errors, warnings);
 }
 
-
 ConnectionsPanel::ConnectionsPanel(const Engine &engine, QWidget *parent)
-    : TailPanel(QStringLiteral("connections"), {tr("Time"), tr("State"), tr("Channel"), tr("Connector"), tr("Info")}, -1,
-                {104, 148, 148, 148}, parent)
-    , m_engine(engine)
+    : TailPanel(u"connections"_s,
+                {tr("Time"), tr("State"), tr("Channel"), tr("Connector"), tr("Info")}, -1,
+                {104, 148, 148, 148}, parent),
+      m_engine(engine)
 {
     view()->setAccessibleName(tr("Connections"));
     setEmptyText(tr("No connection events since startup."));
@@ -371,11 +376,15 @@ std::vector<TailRow> ConnectionsPanel::newRows()
     std::vector<TailRow> rows;
     for (const ConnectionEvent &event : m_engine.connectionEvents(m_last)) {
         m_last = event.number;
-        const LogLevel level = event.state == ConnectionState::Failure ? LogLevel::Error : LogLevel::Info;
-        rows.push_back({event.time, level,
-                        {connectionStateLabel(event.state), event.channelName, event.metaDataId == sourceMetaDataId ? tr("Source") : event.connectorName,
+        const LogLevel level = event.state == ConnectionState::Failure ? LogLevel::Error
+                                                                       : LogLevel::Info;
+        rows.push_back({event.time,
+                        level,
+                        {connectionStateLabel(event.state), event.channelName,
+                         event.metaDataId == sourceMetaDataId ? tr("Source") : event.connectorName,
                          event.text},
-                        event.channelId, 0});
+                        event.channelId,
+                        0});
     }
     return rows;
 }

@@ -68,8 +68,8 @@ class TailPanel : public QWidget
     Q_OBJECT
 
 public:
-    TailPanel(const QString &settingsName, const QStringList &columns, int messageColumn, const QList<double> &widths,
-              QWidget *parent = nullptr);
+    TailPanel(const QString &settingsName, const QStringList &columns, int messageColumn,
+              const QList<double> &widths, QWidget *parent = nullptr);
     ~TailPanel() override;
 
     QTableView *view() const { return m_view; }

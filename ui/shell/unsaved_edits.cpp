@@ -10,7 +10,9 @@
 
 namespace millrace::ui {
 
-UnsavedEdits::UnsavedEdits(PageArea *pages, MessageBar *notice, QObject *parent) : QObject(parent), m_pages(pages), m_notice(notice) {}
+UnsavedEdits::UnsavedEdits(PageArea *pages, MessageBar *notice, QObject *parent)
+    : QObject(parent), m_pages(pages), m_notice(notice)
+{}
 
 void UnsavedEdits::save()
 {
@@ -49,7 +51,8 @@ void UnsavedEdits::whenAllIsSaved(const QString &doing, std::function<void()> th
                          then();
                          // If the action failed, the window and its edits remain and need a new
                          // confirmation.
-                         QMetaObject::invokeMethod(this, [this] { m_discardOnClose = false; }, Qt::QueuedConnection);
+                         QMetaObject::invokeMethod(
+                             this, [this] { m_discardOnClose = false; }, Qt::QueuedConnection);
                      }},
                     {tr("Cancel"), [this] { m_notice->dismiss(); }}});
 }
@@ -63,11 +66,13 @@ void UnsavedEdits::saveAllThen(const std::function<void()> &then)
     const QList<Page *> saving = m_pages->modifiedPages();
     for (const Page *page : saving) {
         if (page->undoStack())
-            connect(page->undoStack(), &QUndoStack::indexChanged, m_pendingAction, [this] { delete m_pendingAction; });
+            connect(page->undoStack(), &QUndoStack::indexChanged, m_pendingAction,
+                    [this] { delete m_pendingAction; });
     }
     const auto look = [this, saving, then] {
         const QList<Page *> left = m_pages->modifiedPages();
-        if (std::any_of(left.begin(), left.end(), [&saving](Page *page) { return !saving.contains(page); })) {
+        if (std::any_of(left.begin(), left.end(),
+                        [&saving](Page *page) { return !saving.contains(page); })) {
             delete m_pendingAction;
         } else if (left.isEmpty()) {
             delete m_pendingAction;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/window_menus.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
 #include "ui/theme/icons.h"
 
@@ -11,29 +12,36 @@
 
 namespace millrace::ui {
 
-WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry, QMenu *newChannelMenu)
+WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
+                         QMenu *newChannelMenu)
     : QObject(window), m_window(window), m_registry(registry), m_newChannelMenu(newChannelMenu)
 {
-    QMenu *file = addMenu(tr("&File"), {"file.newChannel", "file.import", "-", "file.openWorkspace", "-", "file.save", "file.saveAll", "-",
-                                        "window.closeTab", "file.quit"});
-    file->insertMenu(m_registry.find(QStringLiteral("file.import")), newChannelMenu);
+    QMenu *file = addMenu(tr("&File"),
+                          {"file.newChannel", "file.import", "-", "file.openWorkspace", "-",
+                           "file.save", "file.saveAll", "-", "window.closeTab", "file.quit"});
+    file->insertMenu(m_registry.find(u"file.import"_s), newChannelMenu);
     addMenu(tr("&Edit"), {"edit.undo", "edit.redo"});
-    QMenu *view = addMenu(tr("&View"), {"view.dashboard", "-", "go.locator", "go.command", "-", "go.back", "go.forward", "-", "view.workspace"});
-    addAll(view, QStringLiteral("view.panel."));
+    QMenu *view = addMenu(tr("&View"),
+                          {"view.dashboard", "-", "go.locator", "go.command", "-", "go.back",
+                           "go.forward", "-", "view.workspace"});
+    addAll(view, u"view.panel."_s);
     view->addSeparator();
-    addAll(view->addMenu(tr("&Theme")), QStringLiteral("view.theme."));
-    addAll(view->addMenu(tr("S&cale")), QStringLiteral("view.scale."));
-    if (m_registry.find(QStringLiteral("view.language.system"))) // there is more than one
-        addAll(view->addMenu(tr("&Language")), QStringLiteral("view.language."));
-    view->addAction(m_registry.find(QStringLiteral("view.reduceMotion")));
+    addAll(view->addMenu(tr("&Theme")), u"view.theme."_s);
+    addAll(view->addMenu(tr("S&cale")), u"view.scale."_s);
+    if (m_registry.find(u"view.language.system"_s)) // there is more than one
+        addAll(view->addMenu(tr("&Language")), u"view.language."_s);
+    view->addAction(m_registry.find(u"view.reduceMotion"_s));
     QMenu *channel = addMenu(tr("&Channel"), {});
-    addAll(channel, QStringLiteral("channel."));
-    for (const char *group : {"channel.start", "channel.sendMessage", "channel.edit", "channel.enable", "channel.export"})
+    addAll(channel, u"channel."_s);
+    for (const char *group : {"channel.start", "channel.sendMessage", "channel.edit",
+                              "channel.enable", "channel.export"})
         channel->insertSeparator(m_registry.find(QLatin1String(group)));
     m_pageMenu = addMenu(tr("&Page"), {});
-    addAll(addMenu(tr("&Tools"), {}), QStringLiteral("tools."));
-    addMenu(tr("&Window"), {"window.nextTab", "window.previousTab", "-", "window.split", "window.moveAside", "window.moveOut", "window.moveBack", "-",
-                              "window.closeTab", "window.closeOthers", "-", "window.nextPane", "window.previousPane"});
+    addAll(addMenu(tr("&Tools"), {}), u"tools."_s);
+    addMenu(tr("&Window"),
+            {"window.nextTab", "window.previousTab", "-", "window.split", "window.moveAside",
+             "window.moveOut", "window.moveBack", "-", "window.closeTab", "window.closeOthers", "-",
+             "window.nextPane", "window.previousPane"});
     addMenu(tr("&Help"), {"help.start", "help.about"});
     makeToolBar();
     connect(&registry, &CommandRegistry::pageCommandsChanged, this, &WindowMenus::fillPageMenu);
@@ -72,22 +80,23 @@ void WindowMenus::fillPageMenu()
 void WindowMenus::makeToolBar()
 {
     m_bar = m_window->addToolBar(tr("Main"));
-    m_bar->setObjectName(QStringLiteral("mainToolBar"));
+    m_bar->setObjectName(u"mainToolBar"_s);
     m_bar->setMovable(false);
     m_bar->setContextMenuPolicy(Qt::PreventContextMenu);
     m_bar->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     addToToolBar({"view.workspace", "go.back", "go.forward", "-"});
     auto *newChannel = new QToolButton(m_bar);
-    newChannel->setObjectName(QStringLiteral("toolNewChannel"));
+    newChannel->setObjectName(u"toolNewChannel"_s);
     newChannel->setText(tr("New channel"));
     newChannel->setAccessibleName(newChannel->text());
-    newChannel->setIcon(icon(QStringLiteral("plus")));
+    newChannel->setIcon(icon(u"plus"_s));
     newChannel->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    newChannel->setToolTip(m_registry.find(QStringLiteral("file.newChannel"))->toolTip());
+    newChannel->setToolTip(m_registry.find(u"file.newChannel"_s)->toolTip());
     newChannel->setMenu(m_newChannelMenu);
     newChannel->setPopupMode(QToolButton::InstantPopup);
     m_bar->addWidget(newChannel);
-    addToToolBar({"file.import", "-", "channel.deploy", "channel.start", "channel.pause", "channel.stop", "-", "edit.undo", "edit.redo", "-"});
+    addToToolBar({"file.import", "-", "channel.deploy", "channel.start", "channel.pause",
+                  "channel.stop", "-", "edit.undo", "edit.redo", "-"});
     for (const char *id : {"view.workspace", "go.back", "go.forward", "edit.undo", "edit.redo"}) {
         QAction *action = m_registry.find(QLatin1String(id));
         if (auto *button = qobject_cast<QToolButton *>(m_bar->widgetForAction(action)))
@@ -106,7 +115,7 @@ void WindowMenus::addToToolBar(std::initializer_list<const char *> ids)
         }
         m_bar->addAction(action);
         if (QWidget *button = m_bar->widgetForAction(action)) {
-            button->setObjectName(QStringLiteral("tool.") + action->objectName());
+            button->setObjectName(u"tool."_s + action->objectName());
             button->setAccessibleName(action->text().remove(QLatin1Char('&')));
         }
     }

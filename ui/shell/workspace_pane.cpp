@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/workspace_pane.h"
 
-#include "ui/shell/workspace_tree.h"
+#include "engine/base/literals.h"
 #include "ui/shell/tags_dialog.h"
+#include "ui/shell/workspace_tree.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/filter_edit.h"
@@ -39,24 +40,21 @@ QString newId()
 
 } // namespace
 
-WorkspacePane::WorkspacePane(ChannelList &channels, ChannelCommands &commands, QMenu *newChannelMenu, QWidget *parent)
-    : QWidget(parent)
-    , m_channels(channels)
-    , m_commands(commands)
-    , m_model(new WorkspaceModel(channels, this))
-    , m_proxy(new WorkspaceProxy(this))
-    , m_filter(new FilterEdit(QStringLiteral("search"), tr("Filter by name or tag"), this))
-    , m_view(new WorkspaceTree(this))
-    , m_empty(makeEmptyState())
-    , m_newGroup(new QAction(icon(QStringLiteral("group")), tr("New group"), this))
-    , m_editTags(new QAction(tr("Edit tags…"), this))
+WorkspacePane::WorkspacePane(ChannelList &channels, ChannelCommands &commands,
+                             QMenu *newChannelMenu, QWidget *parent)
+    : QWidget(parent), m_channels(channels), m_commands(commands),
+      m_model(new WorkspaceModel(channels, this)), m_proxy(new WorkspaceProxy(this)),
+      m_filter(new FilterEdit(u"search"_s, tr("Filter by name or tag"), this)),
+      m_view(new WorkspaceTree(this)), m_empty(makeEmptyState()),
+      m_newGroup(new QAction(icon(u"group"_s), tr("New group"), this)),
+      m_editTags(new QAction(tr("Edit tags…"), this))
 {
     m_proxy->setSourceModel(m_model);
     m_view->setModel(m_proxy);
-    m_filter->setObjectName(QStringLiteral("workspaceFilter"));
-    m_newGroup->setObjectName(QStringLiteral("workspace.newGroup"));
+    m_filter->setObjectName(u"workspaceFilter"_s);
+    m_newGroup->setObjectName(u"workspace.newGroup"_s);
     m_newGroup->setToolTip(tr("Create a channel group"));
-    m_editTags->setObjectName(QStringLiteral("workspace.editTags"));
+    m_editTags->setObjectName(u"workspace.editTags"_s);
     m_editTags->setToolTip(tr("Edit tag names and colors"));
     connect(m_editTags, &QAction::triggered, this, &WorkspacePane::editTags);
     connect(m_newGroup, &QAction::triggered, this, [this] { newGroup({}); });
@@ -94,20 +92,22 @@ void WorkspacePane::makeTitle(QMenu *newChannelMenu, QVBoxLayout *layout)
     auto *title = new QLabel(tr("Workspace"), this);
     title->setFont(semibold(font()));
     auto *add = new QToolButton(this);
-    add->setObjectName(QStringLiteral("workspaceNew"));
-    add->setIcon(icon(QStringLiteral("plus")));
+    add->setObjectName(u"workspaceNew"_s);
+    add->setIcon(icon(u"plus"_s));
     add->setToolTip(tr("New channel from a template (Ctrl+N)"));
     add->setAccessibleName(tr("New channel from a template"));
     add->setMenu(newChannelMenu);
     add->setPopupMode(QToolButton::InstantPopup);
     add->setFocusPolicy(Qt::TabFocus);
     auto *titleRow = new QHBoxLayout;
-    titleRow->setContentsMargins(scaled(12, this), scaled(2, this), scaled(4, this), scaled(2, this));
+    titleRow->setContentsMargins(scaled(12, this), scaled(2, this), scaled(4, this),
+                                 scaled(2, this));
     titleRow->addWidget(title);
     titleRow->addStretch();
     titleRow->addWidget(add);
     auto *filterRow = new QHBoxLayout;
-    filterRow->setContentsMargins(scaled(8, this), scaled(7, this), scaled(8, this), scaled(7, this));
+    filterRow->setContentsMargins(scaled(8, this), scaled(7, this), scaled(8, this),
+                                  scaled(7, this));
     filterRow->addWidget(m_filter);
     const auto line = [this] {
         auto *frame = new QWidget(this);
@@ -143,14 +143,16 @@ QWidget *WorkspacePane::makeEmptyState()
 void WorkspacePane::connectTree()
 {
     m_view->installEventFilter(this);
-    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &WorkspacePane::selectionChanged);
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &WorkspacePane::selectionChanged);
     connect(m_view, &QTreeView::doubleClicked, this, [this](const QModelIndex &index) {
         if (workspaceRowKind(index) != WorkspaceModel::Kind::NavigationTarget)
             openRow(index);
     });
     connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex &index) {
         // A plain click opens a page's row. With a modifier it only changes the selection.
-        if (workspaceRowKind(index) == WorkspaceModel::Kind::NavigationTarget && QApplication::keyboardModifiers() == Qt::NoModifier)
+        if (workspaceRowKind(index) == WorkspaceModel::Kind::NavigationTarget
+            && QApplication::keyboardModifiers() == Qt::NoModifier)
             openRow(index);
     });
     connect(m_view, &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
@@ -159,7 +161,9 @@ void WorkspacePane::connectTree()
         menu.exec(m_view->viewport()->mapToGlobal(position));
     });
     connect(m_view, &WorkspaceTree::channelsDropped, this,
-            [this](const std::vector<QString> &channels, const QString &groupId) { moveTo(groupId, channels); });
+            [this](const std::vector<QString> &channels, const QString &groupId) {
+                moveTo(groupId, channels);
+            });
     connect(m_model, &WorkspaceModel::groupRenamed, this, &WorkspacePane::renameGroup);
     connect(m_proxy, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &parent) {
         if (parent.isValid())
@@ -170,7 +174,8 @@ void WorkspacePane::connectTree()
 void WorkspacePane::fillMenu(QMenu *menu, const QModelIndex &index)
 {
     if (index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::NavigationTarget) {
-        menu->addAction(tr("Open"), this, [this, index = QPersistentModelIndex(index)] { openRow(index); });
+        menu->addAction(tr("Open"), this,
+                        [this, index = QPersistentModelIndex(index)] { openRow(index); });
         return;
     }
     if (index.isValid() && !m_commands.selection().empty()) {
@@ -184,7 +189,9 @@ void WorkspacePane::fillMenu(QMenu *menu, const QModelIndex &index)
     if (!index.isValid() || workspaceRowKind(index) != WorkspaceModel::Kind::Group)
         return;
     const QString id = idOf(index);
-    QAction *rename = menu->addAction(tr("Rename group"), this, [this, index = QPersistentModelIndex(index)] { m_view->edit(index); });
+    QAction *rename = menu->addAction(
+        tr("Rename group"), this,
+        [this, index = QPersistentModelIndex(index)] { m_view->edit(index); });
     rename->setShortcut(Qt::Key_F2);
     menu->addAction(tr("Export group…"), this, [this, id] { Q_EMIT groupExportRequested(id); });
     menu->addAction(tr("Delete group, keep its channels"), this, [this, id] { removeGroup(id); });
@@ -194,9 +201,10 @@ void WorkspacePane::addGroupMenu(QMenu *menu)
 {
     const std::vector<ChannelId> channels = m_commands.selection();
     QMenu *groups = menu->addMenu(tr("Move to group"));
-    groups->setObjectName(QStringLiteral("moveToGroup"));
+    groups->setObjectName(u"moveToGroup"_s);
     for (const ChannelGroup &group : m_channels.groups())
-        groups->addAction(group.name, this, [this, channels, id = group.id] { moveTo(id, channels); });
+        groups->addAction(group.name, this,
+                          [this, channels, id = group.id] { moveTo(id, channels); });
     if (!m_channels.groups().empty()) {
         groups->addAction(tr("No group"), this, [this, channels] { moveTo({}, channels); });
         groups->addSeparator();
@@ -208,12 +216,15 @@ void WorkspacePane::addTagMenu(QMenu *menu)
 {
     const std::vector<ChannelId> channels = m_commands.selection();
     QMenu *tags = menu->addMenu(tr("Tags"));
-    tags->setObjectName(QStringLiteral("tags"));
+    tags->setObjectName(u"tags"_s);
     for (const ChannelTag &tag : m_channels.tags()) {
         QAction *action = tags->addAction(tag.name);
         action->setCheckable(true);
-        action->setChecked(std::all_of(channels.begin(), channels.end(), [&tag](const ChannelId &id) { return tag.channels.contains(id); }));
-        connect(action, &QAction::triggered, this, [this, channels, id = tag.id](bool isOn) { setTag(id, channels, isOn); });
+        action->setChecked(
+            std::all_of(channels.begin(), channels.end(),
+                        [&tag](const ChannelId &id) { return tag.channels.contains(id); }));
+        connect(action, &QAction::triggered, this,
+                [this, channels, id = tag.id](bool isOn) { setTag(id, channels, isOn); });
     }
     if (!m_channels.tags().empty())
         tags->addSeparator();
@@ -226,7 +237,9 @@ void WorkspacePane::openRow(const QModelIndex &index)
     switch (workspaceRowKind(index)) {
     case WorkspaceModel::Kind::Group: m_view->setExpanded(index, !m_view->isExpanded(index)); break;
     case WorkspaceModel::Kind::Channel: Q_EMIT channelOpened(idOf(index)); break;
-    case WorkspaceModel::Kind::NavigationTarget: Q_EMIT navigationRequested({idOf(index), {}, {}}); break;
+    case WorkspaceModel::Kind::NavigationTarget:
+        Q_EMIT navigationRequested({idOf(index), {}, {}});
+        break;
     }
 }
 
@@ -234,7 +247,8 @@ void WorkspacePane::newGroup(const std::vector<ChannelId> &channels)
 {
     std::vector<ChannelGroup> groups = m_channels.groups();
     const auto isTaken = [&groups](const QString &name) {
-        return std::any_of(groups.begin(), groups.end(), [&name](const ChannelGroup &group) { return group.name == name; });
+        return std::any_of(groups.begin(), groups.end(),
+                           [&name](const ChannelGroup &group) { return group.name == name; });
     };
     QString name = tr("New group");
     for (int number = 2; isTaken(name); ++number)
@@ -257,7 +271,8 @@ void WorkspacePane::newGroup(const std::vector<ChannelId> &channels)
 void WorkspacePane::renameGroup(const QString &id, const QString &name)
 {
     std::vector<ChannelGroup> groups = m_channels.groups();
-    const auto group = std::find_if(groups.begin(), groups.end(), [&id](const ChannelGroup &one) { return one.id == id; });
+    const auto group = std::find_if(groups.begin(), groups.end(),
+                                    [&id](const ChannelGroup &one) { return one.id == id; });
     if (group == groups.end() || group->name == name)
         return;
     group->name = name;
@@ -297,14 +312,17 @@ void WorkspacePane::setTag(const QString &tagId, const std::vector<ChannelId> &c
 void WorkspacePane::askForTag(const std::vector<ChannelId> &channels)
 {
     auto *dialog = new QInputDialog(this);
-    dialog->setObjectName(QStringLiteral("newTag"));
+    dialog->setObjectName(u"newTag"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("New tag"));
     dialog->setLabelText(tr("Tag name:"));
     connect(dialog, &QInputDialog::textValueSelected, this, [this, channels](const QString &text) {
         std::vector<ChannelTag> tags = m_channels.tags();
         if (!text.trimmed().isEmpty()) {
-            tags.push_back({newId(), text.trimmed(), nextTagColor(tags.size()), {channels.begin(), channels.end()}});
+            tags.push_back({newId(),
+                            text.trimmed(),
+                            nextTagColor(tags.size()),
+                            {channels.begin(), channels.end()}});
             m_channels.saveTags(tags);
         }
     });
@@ -315,8 +333,10 @@ void WorkspacePane::editTags()
 {
     auto *dialog = new TagsDialog(m_channels.tags(), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(&m_channels, &ChannelList::groupsOrTagsChanged, dialog, [this, dialog] { dialog->follow(m_channels.tags()); });
-    connect(dialog, &QDialog::accepted, this, [this, dialog] { m_channels.saveTags(dialog->tags()); });
+    connect(&m_channels, &ChannelList::groupsOrTagsChanged, dialog,
+            [this, dialog] { dialog->follow(m_channels.tags()); });
+    connect(dialog, &QDialog::accepted, this,
+            [this, dialog] { m_channels.saveTags(dialog->tags()); });
     dialog->open();
 }
 
@@ -335,7 +355,8 @@ void WorkspacePane::select(const QStandardItem *item)
 {
     const QModelIndex index = item ? m_proxy->mapFromSource(item->index()) : QModelIndex();
     const QItemSelectionModel *selection = m_view->selectionModel();
-    if (index.isValid() && selection->currentIndex() == index && selection->selectedRows() == QModelIndexList{index})
+    if (index.isValid() && selection->currentIndex() == index
+        && selection->selectedRows() == QModelIndexList{index})
         return; // Avoid scrolling to it again.
     const QScopedValueRollback following(m_following, true);
     if (index.isValid())
@@ -353,7 +374,8 @@ bool WorkspacePane::eventFilter(QObject *watched, QEvent *event)
             return true;
         }
         // Groups are renamed inline.
-        if (key == Qt::Key_F2 && workspaceRowKind(m_view->currentIndex()) == WorkspaceModel::Kind::Channel) {
+        if (key == Qt::Key_F2
+            && workspaceRowKind(m_view->currentIndex()) == WorkspaceModel::Kind::Channel) {
             m_commands.run(ChannelCommands::Command::Rename, idOf(m_view->currentIndex()));
             return true;
         }

@@ -28,7 +28,8 @@ class WorkspacePane : public QWidget
     Q_OBJECT
 
 public:
-    WorkspacePane(ChannelList &channels, ChannelCommands &commands, QMenu *newChannelMenu, QWidget *parent = nullptr);
+    WorkspacePane(ChannelList &channels, ChannelCommands &commands, QMenu *newChannelMenu,
+                  QWidget *parent = nullptr);
     ~WorkspacePane() override;
 
     /// Selects the channel's row without updating ChannelCommands. Clears the selection if the

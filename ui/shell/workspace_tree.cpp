@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/workspace_tree.h"
 
+#include "engine/base/literals.h"
 #include "ui/shell/pages.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
@@ -22,8 +23,8 @@ namespace millrace::ui {
 
 namespace {
 
-const QString channelsMime = QStringLiteral("application/x-millrace-channels");
-const QString dashboardPage = QStringLiteral("dashboard");
+const QString channelsMime = u"application/x-millrace-channels"_s;
+const QString dashboardPage = u"dashboard"_s;
 
 WorkspaceModel::Kind workspaceRowKind(const QStandardItem *item)
 {
@@ -47,7 +48,8 @@ class WorkspaceDelegate : public TextDelegate
 public:
     using TextDelegate::TextDelegate;
 
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
     {
         TextDelegate::paint(painter, option, index);
         const Tokens &tokens = Tokens::of(option.palette);
@@ -56,7 +58,8 @@ public:
             painter->save();
             painter->setFont(option.font);
             painter->setPen(tokens[Token::Text2]);
-            painter->drawText(right, Qt::AlignRight | Qt::AlignVCenter, grouped(count.toLongLong()));
+            painter->drawText(right, Qt::AlignRight | Qt::AlignVCenter,
+                              grouped(count.toLongLong()));
             painter->restore();
         }
         const QVariant state = index.data(ChannelStateRole);
@@ -66,13 +69,18 @@ public:
         const QRect glyph(right.right() - side, right.center().y() - side / 2 + 1, side, side);
         paintChannelStateGlyph(painter, glyph, ChannelState(state.toInt()), option.font, tokens);
         if (index.data(WorkspaceModel::DifferentRole).toBool()) {
-            QRect box(QPoint(0, 0), tagSize(QStringLiteral("≠"), option.font));
+            QRect box(QPoint(0, 0), tagSize(u"≠"_s, option.font));
             box.moveCenter(glyph.center());
             box.moveRight(glyph.left() - scaled(6, option.font));
-            paintTag(painter, box, QStringLiteral("≠"), option.font, tokens);
+            paintTag(painter, box, u"≠"_s, option.font, tokens);
         }
-        const QRect room = option.rect.adjusted(TextDelegate::sizeHint(option, index).width(), 0, -roomAtRight(index, option.font), 0);
-        paintTagChips(painter, room, tagsThatFit(index.data(WorkspaceModel::TagsRole).value<std::vector<ChannelTag>>(), room, option.font), option.font, tokens);
+        const QRect room = option.rect.adjusted(TextDelegate::sizeHint(option, index).width(), 0,
+                                                -roomAtRight(index, option.font), 0);
+        paintTagChips(
+            painter, room,
+            tagsThatFit(index.data(WorkspaceModel::TagsRole).value<std::vector<ChannelTag>>(), room,
+                        option.font),
+            option.font, tokens);
     }
 
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
@@ -84,15 +92,17 @@ public:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
     {
         TextDelegate::initStyleOption(option, index);
-        const int room = option->rect.width() - scaled(22 + 16, option->font) - roomAtRight(index, option->font);
+        const int room = option->rect.width() - scaled(22 + 16, option->font)
+            - roomAtRight(index, option->font);
         if (room > 0)
             option->text = option->fontMetrics.elidedText(option->text, Qt::ElideRight, room);
     }
 
-    QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const override
     {
         QWidget *editor = TextDelegate::createEditor(parent, option, index);
-        editor->setObjectName(QStringLiteral("groupName"));
+        editor->setObjectName(u"groupName"_s);
         editor->setAccessibleName(WorkspaceModel::tr("Group name"));
         if (auto *line = qobject_cast<QLineEdit *>(editor))
             line->setFrame(true); // Without a frame the editor is transparent.
@@ -100,21 +110,26 @@ public:
     }
 
     // The editor covers the name and the indicators, but not the icon.
-    void updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option, const QModelIndex &) const override
+    void updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
+                              const QModelIndex &) const override
     {
         const int text = scaled(4 + 16 + 6, option.font); // TextDelegate's text offset.
-        editor->setGeometry(option.rect.adjusted(text - scaled(5, option.font), 0, -scaled(4, option.font), 0));
+        editor->setGeometry(
+            option.rect.adjusted(text - scaled(5, option.font), 0, -scaled(4, option.font), 0));
     }
 
 private:
     static int roomAtRight(const QModelIndex &index, const QFont &font)
     {
-        const int mark = index.data(WorkspaceModel::DifferentRole).toBool() ? tagSize(QStringLiteral("≠"), font).width() + scaled(6, font) : 0;
+        const int mark = index.data(WorkspaceModel::DifferentRole).toBool()
+            ? tagSize(u"≠"_s, font).width() + scaled(6, font)
+            : 0;
         return scaled(28, font) + mark;
     }
 
     // Returns the tags that fit with their names. The tooltip lists all of them.
-    static std::vector<ChannelTag> tagsThatFit(std::vector<ChannelTag> tags, const QRect &room, const QFont &font)
+    static std::vector<ChannelTag> tagsThatFit(std::vector<ChannelTag> tags, const QRect &room,
+                                               const QFont &font)
     {
         while (!tags.empty() && tagChipsWidth(tags, font) > room.width())
             tags.pop_back();
@@ -124,8 +139,8 @@ private:
 
 } // namespace
 
-
-WorkspaceModel::WorkspaceModel(const ChannelList &channels, QObject *parent) : QStandardItemModel(parent), m_channels(channels)
+WorkspaceModel::WorkspaceModel(const ChannelList &channels, QObject *parent)
+    : QStandardItemModel(parent), m_channels(channels)
 {
     addPlaces();
     reconcile();
@@ -147,15 +162,16 @@ void WorkspaceModel::addPlaces()
         QString text;
         QString iconName;
     } places[] = {
-        {dashboardPage, tr("Dashboard"), QStringLiteral("columns")},
-        {QStringLiteral("codeTemplates"), tr("Code templates"), QStringLiteral("code")},
-        {QStringLiteral("globalScripts"), tr("Global scripts"), QStringLiteral("script")},
-        {QStringLiteral("configurationMap"), tr("Configuration map"), QStringLiteral("braces")},
-        {QStringLiteral("settings"), tr("Settings"), QStringLiteral("settings")},
+        {dashboardPage, tr("Dashboard"), u"columns"_s},
+        {u"codeTemplates"_s, tr("Code templates"), u"code"_s},
+        {u"globalScripts"_s, tr("Global scripts"), u"script"_s},
+        {u"configurationMap"_s, tr("Configuration map"), u"braces"_s},
+        {u"settings"_s, tr("Settings"), u"settings"_s},
     };
     for (const auto &place : places) {
         const auto &types = pageTypes();
-        if (std::none_of(types.begin(), types.end(), [&](const PageType &type) { return type.name == place.page; }))
+        if (std::none_of(types.begin(), types.end(),
+                         [&](const PageType &type) { return type.name == place.page; }))
             continue;
         QStandardItem *item = newItem(Kind::NavigationTarget, place.page, place.iconName);
         item->setText(place.text);
@@ -175,7 +191,9 @@ QStandardItem *WorkspaceModel::findGroup(const QString &id) const
 
 QStandardItem *WorkspaceModel::findChannel(const ChannelId &id) const
 {
-    const auto isIt = [&id](const QStandardItem *item) { return workspaceRowKind(item) == Kind::Channel && item->data(IdRole).toString() == id; };
+    const auto isIt = [&id](const QStandardItem *item) {
+        return workspaceRowKind(item) == Kind::Channel && item->data(IdRole).toString() == id;
+    };
     for (int row = 0; row < rowCount(); ++row) {
         if (isIt(item(row)))
             return item(row);
@@ -190,7 +208,8 @@ QStandardItem *WorkspaceModel::findChannel(const ChannelId &id) const
 QStandardItem *WorkspaceModel::findPlace(const QString &page) const
 {
     for (int row = 0; row < rowCount(); ++row) {
-        if (workspaceRowKind(item(row)) == Kind::NavigationTarget && item(row)->data(IdRole).toString() == page)
+        if (workspaceRowKind(item(row)) == Kind::NavigationTarget
+            && item(row)->data(IdRole).toString() == page)
             return item(row);
     }
     return nullptr;
@@ -202,7 +221,7 @@ void WorkspaceModel::reconcile()
     for (const ChannelGroup &group : m_channels.groups()) {
         QStandardItem *known = findGroup(group.id);
         if (!known) {
-            known = newItem(Kind::Group, group.id, QStringLiteral("group"));
+            known = newItem(Kind::Group, group.id, u"group"_s);
             fill(known, group);
             appendRow(known);
         }
@@ -212,9 +231,10 @@ void WorkspaceModel::reconcile()
         const ChannelGroup *group = groupOf(m_channels.groups(), channel.id);
         QStandardItem *parent = group ? findGroup(group->id) : invisibleRootItem();
         QStandardItem *known = findChannel(channel.id);
-        QStandardItem *knownParent = known && known->parent() ? known->parent() : invisibleRootItem();
+        QStandardItem *knownParent = known && known->parent() ? known->parent()
+                                                              : invisibleRootItem();
         if (!known) {
-            known = newItem(Kind::Channel, channel.id, QStringLiteral("channel"));
+            known = newItem(Kind::Channel, channel.id, u"channel"_s);
             fill(known, channel);
             parent->appendRow(known);
         } else if (knownParent != parent) {
@@ -238,8 +258,11 @@ void WorkspaceModel::removeStaleRows()
                 top->removeRow(child);
         }
         const QString id = top->data(IdRole).toString();
-        const bool isGone = workspaceRowKind(top) == Kind::Channel ? !m_channels.find(id)
-            : workspaceRowKind(top) == Kind::Group && std::none_of(m_channels.groups().begin(), m_channels.groups().end(), [&id](const ChannelGroup &group) { return group.id == id; });
+        const bool isGone = workspaceRowKind(top) == Kind::Channel
+            ? !m_channels.find(id)
+            : workspaceRowKind(top) == Kind::Group
+                && std::none_of(m_channels.groups().begin(), m_channels.groups().end(),
+                                [&id](const ChannelGroup &group) { return group.id == id; });
         if (isGone)
             removeRow(row);
     }
@@ -273,22 +296,23 @@ void WorkspaceModel::fill(QStandardItem *item, const ChannelSnapshot &channel) c
     item->setData(int(channel.enabled ? Token::Text : Token::Text2), TextColorTokenRole);
     item->setData(int(channel.state), ChannelStateRole);
     item->setData(channel.isChangedSinceDeployed(), DifferentRole);
-    item->setData(QString(channel.name + QLatin1Char(' ') + tags.join(QLatin1Char(' '))), FilterRole);
-    QStringList toolTip{channel.problem.isEmpty() ? state : QStringLiteral("%1: %2").arg(state, channel.problem)};
+    item->setData(QString(channel.name + QLatin1Char(' ') + tags.join(QLatin1Char(' '))),
+                  FilterRole);
+    QStringList toolTip{channel.problem.isEmpty() ? state
+                                                  : u"%1: %2"_s.arg(state, channel.problem)};
     if (channel.isChangedSinceDeployed())
         toolTip << changeText(channel);
     if (!channel.enabled)
         toolTip << tr("Disabled: excluded from deployment");
     if (!tags.isEmpty())
-        toolTip << tr("Tags: %1").arg(tags.join(QStringLiteral(", ")));
+        toolTip << tr("Tags: %1").arg(tags.join(u", "_s));
     item->setToolTip(toolTip.join(QLatin1Char('\n')));
     QStringList spoken{channel.name, state};
     if (channel.isChangedSinceDeployed())
         spoken << changeText(channel);
     spoken << tags;
-    item->setData(spoken.join(QStringLiteral(", ")), Qt::AccessibleTextRole);
+    item->setData(spoken.join(u", "_s), Qt::AccessibleTextRole);
 }
-
 
 WorkspaceProxy::WorkspaceProxy(QObject *parent) : QSortFilterProxyModel(parent)
 {
@@ -304,7 +328,8 @@ WorkspaceProxy::WorkspaceProxy(QObject *parent) : QSortFilterProxyModel(parent)
 bool WorkspaceProxy::lessThan(const QModelIndex &left, const QModelIndex &right) const
 {
     const auto isDashboard = [](const QModelIndex &index) {
-        return workspaceRowKind(index) == WorkspaceModel::Kind::NavigationTarget && index.data(WorkspaceModel::IdRole).toString() == dashboardPage;
+        return workspaceRowKind(index) == WorkspaceModel::Kind::NavigationTarget
+            && index.data(WorkspaceModel::IdRole).toString() == dashboardPage;
     };
     if (isDashboard(left) || isDashboard(right))
         return !isDashboard(right); // above all others
@@ -315,10 +340,9 @@ bool WorkspaceProxy::lessThan(const QModelIndex &left, const QModelIndex &right)
     return m_order.compare(left.data().toString(), right.data().toString()) < 0;
 }
 
-
 WorkspaceTree::WorkspaceTree(QWidget *parent) : QTreeView(parent)
 {
-    setObjectName(QStringLiteral("workspaceTree"));
+    setObjectName(u"workspaceTree"_s);
     setAccessibleName(tr("Workspace"));
     setHeaderHidden(true);
     setFrameShape(QFrame::NoFrame);
@@ -339,7 +363,8 @@ std::vector<ChannelId> WorkspaceTree::selectedChannels() const
     std::vector<ChannelId> channels;
     const auto add = [&channels](const QModelIndex &index) {
         const ChannelId id = index.data(WorkspaceModel::IdRole).toString();
-        if (workspaceRowKind(index) == WorkspaceModel::Kind::Channel && std::find(channels.begin(), channels.end(), id) == channels.end())
+        if (workspaceRowKind(index) == WorkspaceModel::Kind::Channel
+            && std::find(channels.begin(), channels.end(), id) == channels.end())
             channels.push_back(id);
     };
     for (const QModelIndex &index : selectionModel()->selectedRows()) {
@@ -353,7 +378,8 @@ std::vector<ChannelId> WorkspaceTree::selectedChannels() const
 QMimeData *WorkspaceTree::mimeOf(const std::vector<ChannelId> &channels)
 {
     auto *mime = new QMimeData;
-    mime->setData(channelsMime, QStringList(channels.begin(), channels.end()).join(QLatin1Char('\n')).toUtf8());
+    mime->setData(channelsMime,
+                  QStringList(channels.begin(), channels.end()).join(QLatin1Char('\n')).toUtf8());
     return mime;
 }
 
@@ -388,9 +414,12 @@ void WorkspaceTree::dropEvent(QDropEvent *event)
     markTarget({});
     if (!event->mimeData()->hasFormat(channelsMime))
         return;
-    const QStringList ids = QString::fromUtf8(event->mimeData()->data(channelsMime)).split(QLatin1Char('\n'), Qt::SkipEmptyParts);
+    const QStringList ids = QString::fromUtf8(event->mimeData()->data(channelsMime))
+                                .split(QLatin1Char('\n'), Qt::SkipEmptyParts);
     event->acceptProposedAction();
-    Q_EMIT channelsDropped({ids.begin(), ids.end()}, groupAt(event->position().toPoint()).data(WorkspaceModel::IdRole).toString());
+    Q_EMIT channelsDropped(
+        {ids.begin(), ids.end()},
+        groupAt(event->position().toPoint()).data(WorkspaceModel::IdRole).toString());
 }
 
 QModelIndex WorkspaceTree::groupAt(const QPoint &position) const
@@ -398,7 +427,9 @@ QModelIndex WorkspaceTree::groupAt(const QPoint &position) const
     QModelIndex index = indexAt(position);
     if (index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::Channel)
         index = index.parent();
-    return index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::Group ? index : QModelIndex();
+    return index.isValid() && workspaceRowKind(index) == WorkspaceModel::Kind::Group
+        ? index
+        : QModelIndex();
 }
 
 void WorkspaceTree::markTarget(const QModelIndex &group)
@@ -407,7 +438,8 @@ void WorkspaceTree::markTarget(const QModelIndex &group)
     viewport()->update();
 }
 
-void WorkspaceTree::drawRow(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+void WorkspaceTree::drawRow(QPainter *painter, const QStyleOptionViewItem &option,
+                            const QModelIndex &index) const
 {
     QTreeView::drawRow(painter, option, index);
     if (m_target.isValid() && m_target == index) {

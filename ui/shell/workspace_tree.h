@@ -24,7 +24,14 @@ class WorkspaceModel : public QStandardItemModel
 public:
     /// The kinds of rows, in display order.
     enum class Kind { Group, Channel, NavigationTarget };
-    enum Role { KindRole = Qt::UserRole + 1, IdRole, CountRole, DifferentRole, FilterRole, TagsRole };
+    enum Role {
+        KindRole = Qt::UserRole + 1,
+        IdRole,
+        CountRole,
+        DifferentRole,
+        FilterRole,
+        TagsRole
+    };
 
     explicit WorkspaceModel(const ChannelList &channels, QObject *parent = nullptr);
 
@@ -87,7 +94,8 @@ protected:
     void dragMoveEvent(QDragMoveEvent *event) override;
     void dragLeaveEvent(QDragLeaveEvent *event) override;
     void dropEvent(QDropEvent *event) override;
-    void drawRow(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
+    void drawRow(QPainter *painter, const QStyleOptionViewItem &option,
+                 const QModelIndex &index) const override;
 
 private:
     QModelIndex groupAt(const QPoint &position) const; ///< Invalid if there is none.

@@ -22,7 +22,8 @@ constexpr double textHeight = 40; // title and sentence
 
 StartChoice::StartChoice(const QString &iconName, const QString &title, const QString &description,
                          const QString &keys, QWidget *parent)
-    : QAbstractButton(parent), m_iconName(iconName), m_description(description), m_extra(new QVBoxLayout)
+    : QAbstractButton(parent), m_iconName(iconName), m_description(description),
+      m_extra(new QVBoxLayout)
 {
     setText(title);
     setAccessibleName(title);
@@ -32,7 +33,8 @@ StartChoice::StartChoice(const QString &iconName, const QString &title, const QS
     setCursor(Qt::PointingHandCursor);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(scaled(textLeft, this), scaled(top, this), scaled(16, this), scaled(top, this));
+    layout->setContentsMargins(scaled(textLeft, this), scaled(top, this), scaled(16, this),
+                               scaled(top, this));
     layout->setSpacing(0);
     auto *first = new QHBoxLayout;
     first->addStretch();
@@ -68,9 +70,11 @@ void StartChoice::paintEvent(QPaintEvent *)
     painter.drawRoundedRect(tileRect, 3, 3);
     painter.restore();
     const int inset = scaled(8, this);
-    paintIcon(&painter, tileRect.adjusted(inset, inset, -inset, -inset), m_iconName, tokens[Token::Accent]);
+    paintIcon(&painter, tileRect.adjusted(inset, inset, -inset, -inset), m_iconName,
+              tokens[Token::Accent]);
 
-    QRect line(scaled(textLeft, this), scaled(top, this), width() - scaled(textLeft + 16, this), scaled(20, this));
+    QRect line(scaled(textLeft, this), scaled(top, this), width() - scaled(textLeft + 16, this),
+               scaled(20, this));
     painter.setFont(semibold(font()));
     painter.setPen(tokens[Token::Text]);
     painter.drawText(line, Qt::AlignVCenter | Qt::TextSingleLine, text());
@@ -90,7 +94,8 @@ void StartChoice::keyPressEvent(QKeyEvent *event)
     case Qt::Key_Enter: click(); return;
     case Qt::Key_Down:
     case Qt::Key_Up: {
-        const QList<StartChoice *> choices = parentWidget()->findChildren<StartChoice *>(QString(), Qt::FindDirectChildrenOnly);
+        const QList<StartChoice *> choices = parentWidget()->findChildren<StartChoice *>(
+            QString(), Qt::FindDirectChildrenOnly);
         const qsizetype at = choices.indexOf(this) + (event->key() == Qt::Key_Down ? 1 : -1);
         if (at >= 0 && at < choices.size())
             choices[at]->setFocus(Qt::TabFocusReason);

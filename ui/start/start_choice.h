@@ -14,8 +14,8 @@ class StartChoice : public QAbstractButton
     Q_OBJECT
 
 public:
-    StartChoice(const QString &iconName, const QString &title, const QString &description, const QString &keys,
-                QWidget *parent = nullptr);
+    StartChoice(const QString &iconName, const QString &title, const QString &description,
+                const QString &keys, QWidget *parent = nullptr);
 
     /// Returns the layout for additional widgets below the description.
     QVBoxLayout *extra() const { return m_extra; }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/start/start_page.h"
 
+#include "engine/base/literals.h"
 #include "ui/start/start_choice.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -46,7 +47,7 @@ QLabel *secondary(const QString &text, QWidget *parent)
 QString withHome(const QString &path)
 {
     const QString home = QDir::homePath();
-    return path.startsWith(home + QLatin1Char('/')) ? QStringLiteral("~") + path.mid(home.size()) : path;
+    return path.startsWith(home + QLatin1Char('/')) ? u"~"_s + path.mid(home.size()) : path;
 }
 
 } // namespace
@@ -54,7 +55,7 @@ QString withHome(const QString &path)
 StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder, QWidget *parent)
     : Page(parent), m_channels(channels), m_folder(workspaceFolder)
 {
-    setObjectName(QStringLiteral("startPage"));
+    setObjectName(u"startPage"_s);
     auto *scroll = new QScrollArea(this);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
@@ -67,7 +68,8 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
     column->setMaximumWidth(scaled(columnWidth, this));
     column->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     auto *outer = new QHBoxLayout(page);
-    outer->setContentsMargins(scaled(24, this), scaled(40, this), scaled(24, this), scaled(24, this));
+    outer->setContentsMargins(scaled(24, this), scaled(40, this), scaled(24, this),
+                              scaled(24, this));
     outer->addStretch(1);
     outer->addWidget(column, 1000, Qt::AlignTop);
     outer->addStretch(1);
@@ -79,7 +81,9 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
     layout->setSpacing(0);
     layout->addWidget(m_title);
     layout->addSpacing(scaled(4, this));
-    QLabel *lead = secondary(tr("The engine is running, so a channel can receive messages as soon as it is deployed."), column);
+    QLabel *lead = secondary(
+        tr("The engine is running, so a channel can receive messages as soon as it is deployed."),
+        column);
     lead->setWordWrap(true);
     layout->addWidget(lead);
     layout->addSpacing(scaled(24, this));
@@ -92,9 +96,10 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
     auto *hint = new QHBoxLayout;
     hint->setSpacing(scaled(8, this));
     auto *hintIcon = new QLabel(column);
-    hintIcon->setPixmap(icon(QStringLiteral("info"), Token::Text2).pixmap(scaled(16, this)));
+    hintIcon->setPixmap(icon(u"info"_s, Token::Text2).pixmap(scaled(16, this)));
     hint->addWidget(hintIcon);
-    hint->addWidget(secondary(tr("You can also drop channel and message files anywhere on this window."), column));
+    hint->addWidget(secondary(
+        tr("You can also drop channel and message files anywhere on this window."), column));
     hint->addStretch();
     layout->addLayout(hint);
     scroll->setWidget(page);
@@ -110,7 +115,8 @@ QWidget *StartPage::makeChoices()
     auto *layout = new QVBoxLayout(box);
     layout->setContentsMargins(1, 1, 1, 1);
     layout->setSpacing(0);
-    auto add = [&](const char *name, const QString &iconName, const QString &title, const QString &text, const QString &keys) {
+    auto add = [&](const char *name, const QString &iconName, const QString &title,
+                   const QString &text, const QString &keys) {
         if (layout->count() > 0)
             layout->addWidget(makeLine(box));
         auto *choice = new StartChoice(iconName, title, text, keys, box);
@@ -118,20 +124,22 @@ QWidget *StartPage::makeChoices()
         layout->addWidget(choice);
         return choice;
     };
-    m_example = add("startExample", QStringLiteral("star"), tr("Open the example"),
+    m_example = add("startExample", u"star"_s, tr("Open the example"),
                     tr("Starts a local admissions channel with five sample messages."), {});
-    m_template = add("startTemplate", QStringLiteral("plus"), tr("New channel from a template"),
-                     tr("Deploy a ready-made channel from a template, or start with a blank one."), tr("Ctrl+N"));
-    StartChoice *import = add("startImport", QStringLiteral("import"), tr("Import channels from OIE or Mirth Connect"),
+    m_template = add("startTemplate", u"plus"_s, tr("New channel from a template"),
+                     tr("Deploy a ready-made channel from a template, or start with a blank one."),
+                     tr("Ctrl+N"));
+    StartChoice *import = add("startImport", u"import"_s,
+                              tr("Import channels from OIE or Mirth Connect"),
                               tr("Channel, channel group or backup, as XML."), tr("Ctrl+I"));
-    StartChoice *open = add("startOpen", QStringLiteral("folder"), tr("Open another workspace"),
+    StartChoice *open = add("startOpen", u"folder"_s, tr("Open another workspace"),
                             tr("An existing workspace or an empty folder."), tr("Ctrl+O"));
 
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(scaled(8, this));
     for (size_t at = 0; at < channelTemplates().size(); ++at) {
         auto *button = new QPushButton(channelTemplates()[at].title, m_template);
-        button->setObjectName(QStringLiteral("template%1").arg(at));
+        button->setObjectName(u"template%1"_s.arg(at));
         button->setAccessibleName(tr("New channel %1").arg(channelTemplates()[at].title));
         button->setAutoDefault(true);
         button->setCursor(Qt::ArrowCursor);
@@ -144,7 +152,8 @@ QWidget *StartPage::makeChoices()
     m_template->extra()->addWidget(makeNameForm());
 
     connect(m_example, &StartChoice::clicked, this, &StartPage::exampleRequested);
-    connect(m_template, &StartChoice::clicked, this, [this] { m_templateButtons.first()->setFocus(Qt::TabFocusReason); });
+    connect(m_template, &StartChoice::clicked, this,
+            [this] { m_templateButtons.first()->setFocus(Qt::TabFocusReason); });
     connect(import, &StartChoice::clicked, this, &StartPage::importRequested);
     connect(open, &StartChoice::clicked, this, &StartPage::workspaceRequested);
     return box;
@@ -155,19 +164,19 @@ QWidget *StartPage::makeNameForm()
     m_form = new QWidget(m_template);
     m_form->setCursor(Qt::ArrowCursor);
     m_name = new QLineEdit(m_form);
-    m_name->setObjectName(QStringLiteral("templateName"));
+    m_name->setObjectName(u"templateName"_s);
     m_name->setAccessibleName(tr("Name of the new channel"));
     m_name->setFixedWidth(scaled(220, this));
     m_name->installEventFilter(this);
     auto *label = new QLabel(tr("Name"), m_form);
     label->setBuddy(m_name);
     m_create = new QPushButton(tr("Create"), m_form);
-    m_create->setObjectName(QStringLiteral("templateCreate"));
+    m_create->setObjectName(u"templateCreate"_s);
     m_create->setAccessibleName(m_create->text());
     m_create->setProperty("primary", true);
     m_create->setAutoDefault(true);
     m_nameProblem = new ErrorLine(m_form);
-    m_nameProblem->setObjectName(QStringLiteral("templateNameProblem"));
+    m_nameProblem->setObjectName(u"templateNameProblem"_s);
     m_nameProblem->hide();
     m_formText = secondary({}, m_form);
     auto *row = new QHBoxLayout;
@@ -208,11 +217,13 @@ QBoxLayout *StartPage::makeFacts()
     facts->addWidget(secondary(tr("Directory"), parent), 1, 0);
     auto *folderRow = new QHBoxLayout;
     folderRow->setSpacing(scaled(8, this));
-    auto *folder = new QLabel(fontMetrics().elidedText(withHome(m_folder), Qt::ElideMiddle, scaled(180, this)), parent);
+    auto *folder = new QLabel(
+        fontMetrics().elidedText(withHome(m_folder), Qt::ElideMiddle, scaled(180, this)), parent);
     folder->setToolTip(m_folder);
     auto *show = new LinkButton(tr("Show"), parent);
-    show->setObjectName(QStringLiteral("startShowFolder"));
-    connect(show, &LinkButton::clicked, this, [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_folder)); });
+    show->setObjectName(u"startShowFolder"_s);
+    connect(show, &LinkButton::clicked, this,
+            [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_folder)); });
     folderRow->addWidget(folder);
     folderRow->addWidget(show);
     folderRow->addStretch();
@@ -229,10 +240,11 @@ QBoxLayout *StartPage::makeFacts()
     keys->setVerticalSpacing(scaled(5, this));
     keys->setColumnMinimumWidth(0, scaled(80, this));
     keys->addWidget(heading(tr("Shortcuts")), 0, 0, 1, 2);
-    const std::pair<QString, QString> rows[] = {{tr("F9"), tr("Deploy the selected channel")},
-                                                {tr("Ctrl+M"), tr("View its messages, stages side by side")},
-                                                {tr("Ctrl+K"), tr("Go to anything by name")},
-                                                {tr("F6"), tr("Move to the next pane")}};
+    const std::pair<QString, QString> rows[] = {
+        {tr("F9"), tr("Deploy the selected channel")},
+        {tr("Ctrl+M"), tr("View its messages, stages side by side")},
+        {tr("Ctrl+K"), tr("Go to anything by name")},
+        {tr("F6"), tr("Move to the next pane")}};
     for (int at = 0; at < int(std::size(rows)); ++at) {
         keys->addWidget(new KeyCap(rows[at].first, parent), at + 1, 0, Qt::AlignLeft);
         auto *what = new QLabel(rows[at].second, parent);
@@ -260,7 +272,7 @@ void StartPage::refresh()
     }
     m_title->setText(m_channels.all().empty() ? tr("This workspace is empty") : tr("Start"));
     m_messages->setText(received == 0 ? tr("None yet") : tr("%1 received").arg(grouped(received)));
-    m_ports->setText(ports.isEmpty() ? tr("Nothing yet") : ports.join(QStringLiteral(", ")));
+    m_ports->setText(ports.isEmpty() ? tr("Nothing yet") : ports.join(u", "_s));
 }
 
 void StartPage::showEvent(QShowEvent *event)
@@ -272,7 +284,7 @@ void StartPage::showEvent(QShowEvent *event)
 
 NavigationTarget StartPage::place() const
 {
-    return {QStringLiteral("start"), {}, {}};
+    return {u"start"_s, {}, {}};
 }
 
 void StartPage::goTo(const NavigationTarget &place)
@@ -292,7 +304,7 @@ QString StartPage::title() const
 
 QString StartPage::iconName() const
 {
-    return QStringLiteral("star");
+    return u"star"_s;
 }
 
 void StartPage::askForName(int templateIndex)
@@ -301,19 +313,22 @@ void StartPage::askForName(int templateIndex)
     m_templateIndex = templateIndex;
     auto taken = [this](const QString &name) {
         return std::any_of(m_channels.all().begin(), m_channels.all().end(),
-                           [&](const ChannelSnapshot &channel) { return channel.name.compare(name, Qt::CaseInsensitive) == 0; });
+                           [&](const ChannelSnapshot &channel) {
+                               return channel.name.compare(name, Qt::CaseInsensitive) == 0;
+                           });
     };
     QString name = chosen.defaultName;
     for (int number = 2; taken(name); ++number)
-        name = QStringLiteral("%1 %2").arg(chosen.defaultName).arg(number);
+        name = u"%1 %2"_s.arg(chosen.defaultName).arg(number);
     m_values.port = chosen.listens ? m_channels.freePort(examplePort) : 0;
-    m_values.folder = chosen.writesFiles ? QDir(m_folder).filePath(QStringLiteral("out")) : QString();
+    m_values.folder = chosen.writesFiles ? QDir(m_folder).filePath(u"out"_s) : QString();
     QStringList facts;
     if (chosen.listens)
         facts << tr("listens on 127.0.0.1:%1").arg(m_values.port);
     if (chosen.writesFiles)
         facts << tr("writes to %1").arg(withHome(m_values.folder));
-    m_formText->setText(chosen.isBlank ? tr("The channel opens in the editor.") : tr("The channel %1.").arg(facts.join(tr(" and "))));
+    m_formText->setText(chosen.isBlank ? tr("The channel opens in the editor.")
+                                       : tr("The channel %1.").arg(facts.join(tr(" and "))));
     m_create->setText(chosen.isBlank ? tr("Create") : tr("Create and deploy"));
     m_create->setAccessibleName(m_create->text());
     setNameProblem({});
@@ -326,7 +341,8 @@ void StartPage::askForName(int templateIndex)
 
 bool StartPage::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == m_name && event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Escape) {
+    if (watched == m_name && event->type() == QEvent::KeyPress
+        && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Escape) {
         closeForm();
         m_templateButtons[m_templateIndex]->setFocus(Qt::TabFocusReason);
         return true;

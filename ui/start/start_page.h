@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/commands/channel_template.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/page.h"
-#include "ui/commands/channel_template.h"
 
 class QBoxLayout;
 class QLabel;
@@ -26,7 +26,8 @@ class StartPage : public Page
     Q_OBJECT
 
 public:
-    StartPage(const ChannelList &channels, const QString &workspaceFolder, QWidget *parent = nullptr);
+    StartPage(const ChannelList &channels, const QString &workspaceFolder,
+              QWidget *parent = nullptr);
 
     NavigationTarget place() const override;
     void goTo(const NavigationTarget &place) override;

@@ -16,10 +16,12 @@ namespace millrace::ui {
 
 QString stepsMimeType();
 /// Returns the steps at `paths` as XML, together with their origin.
-std::unique_ptr<QMimeData> stepsMimeData(const ChannelId &channel, const PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths);
+std::unique_ptr<QMimeData> stepsMimeData(const ChannelId &channel, const PropertyTree &document,
+                                         const StepList &list, const std::vector<StepPath> &paths);
 /// Returns the paths of the dragged steps, or an empty list unless they come from `list` in
 /// `channel`.
-std::vector<StepPath> draggedSteps(const QMimeData &data, const ChannelId &channel, const StepList &list);
+std::vector<StepPath> draggedSteps(const QMimeData &data, const ChannelId &channel,
+                                   const StepList &list);
 
 /// A field of a message template.
 struct FieldDrag
@@ -45,7 +47,8 @@ QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTre
 
 /// Returns the step that dropping `field` creates: a Rule Builder in a filter, otherwise a Mapper
 /// for an inbound field or a Message Builder for an outbound one.
-PropertyTree stepForField(const FieldDrag &field, StepPart part, const std::vector<const PropertyTree *> &iterators);
+PropertyTree stepForField(const FieldDrag &field, StepPart part,
+                          const std::vector<const PropertyTree *> &iterators);
 /// Suggests a variable name: "familyName" from the label, or "pid5_1" if there is none.
 QString variableName(const FieldDrag &field);
 

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/sample_pane.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/messages/viewer/code_spans.h"
-#include "ui/core/message_text.h"
 #include "ui/commands/channel_template.h"
+#include "ui/core/message_text.h"
+#include "ui/messages/viewer/code_spans.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/filter_edit.h"
@@ -14,7 +15,6 @@
 #include "ui/widgets/text.h"
 #include "ui/widgets/undo_keys.h"
 
-#include <QtConcurrentRun>
 #include <QApplication>
 #include <QClipboard>
 #include <QEvent>
@@ -35,6 +35,7 @@
 #include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
+#include <QtConcurrentRun>
 
 namespace millrace::ui {
 
@@ -42,7 +43,9 @@ namespace millrace::ui {
 class SampleHighlighter : public QSyntaxHighlighter
 {
 public:
-    explicit SampleHighlighter(QPlainTextEdit &text) : QSyntaxHighlighter(text.document()), m_text(text) {}
+    explicit SampleHighlighter(QPlainTextEdit &text)
+        : QSyntaxHighlighter(text.document()), m_text(text)
+    {}
 
     void setKind(TextKind kind, const QString &start)
     {
@@ -58,7 +61,8 @@ protected:
     void highlightBlock(const QString &line) override
     {
         std::vector<CodeSpan> spans;
-        const LineState before = previousBlockState() < 0 ? LineState::Normal : LineState(previousBlockState());
+        const LineState before = previousBlockState() < 0 ? LineState::Normal
+                                                          : LineState(previousBlockState());
         setCurrentBlockState(int(codeSpans(line, m_kind, before, m_delimiters, &spans)));
         const Tokens &tokens = Tokens::of(m_text.palette());
         for (const CodeSpan &span : spans)
@@ -99,18 +103,19 @@ QString shownText(const QByteArray &content)
 // Converts the step list's notation "PID-5.1" to the tree's "PID.5.1".
 QString asInTheTree(QString filter)
 {
-    static const QRegularExpression field(QStringLiteral("^([A-Za-z][A-Za-z0-9]{2})-(?=\\d)"));
-    return filter.replace(field, QStringLiteral("\\1."));
+    static const QRegularExpression field(u"^([A-Za-z][A-Za-z0-9]{2})-(?=\\d)"_s);
+    return filter.replace(field, u"\\1."_s);
 }
 
 } // namespace
 
 SamplePane::SamplePane(Engine &engine, ChannelDocument &document, QWidget *parent)
-    : QWidget(parent), m_engine(engine), m_document(document), m_model(new SampleTreeModel(this)), m_proxy(new QSortFilterProxyModel(this)),
-      m_text(new QPlainTextEdit(this)), m_splitter(new QSplitter(Qt::Vertical, this)), m_notice(new MessageBar(this))
+    : QWidget(parent), m_engine(engine), m_document(document), m_model(new SampleTreeModel(this)),
+      m_proxy(new QSortFilterProxyModel(this)), m_text(new QPlainTextEdit(this)),
+      m_splitter(new QSplitter(Qt::Vertical, this)), m_notice(new MessageBar(this))
 {
     m_pool.setMaxThreadCount(1);
-    m_text->setObjectName(QStringLiteral("sampleText"));
+    m_text->setObjectName(u"sampleText"_s);
     m_text->setFont(editorFont());
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
@@ -129,7 +134,7 @@ SamplePane::SamplePane(Engine &engine, ChannelDocument &document, QWidget *paren
     textLayout->addWidget(m_textTitle);
     textLayout->addWidget(m_text, 1);
 
-    m_splitter->setObjectName(QStringLiteral("sampleSplitter"));
+    m_splitter->setObjectName(u"sampleSplitter"_s);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->addWidget(makeTree());
     m_splitter->addWidget(textPart);
@@ -141,7 +146,7 @@ SamplePane::SamplePane(Engine &engine, ChannelDocument &document, QWidget *paren
     layout->addWidget(makeHeader());
     layout->addWidget(m_splitter, 1);
     layout->addWidget(m_notice);
-    m_notice->setObjectName(QStringLiteral("sampleNotice"));
+    m_notice->setObjectName(u"sampleNotice"_s);
 
     m_textTimer.setSingleShot(true);
     m_textTimer.setInterval(textDelay);
@@ -158,13 +163,13 @@ QWidget *SamplePane::makeHeader()
     auto *header = new QWidget(this);
     header->setFixedHeight(scaled(36, this));
     m_sides = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, header);
-    m_sides->setObjectName(QStringLiteral("sampleSide"));
+    m_sides->setObjectName(u"sampleSide"_s);
     m_sides->addSegment(tr("Inbound"), {}, tr("The inbound message template: msg in scripts"));
     m_sides->addSegment(tr("Outbound"), {}, tr("The outbound message template: tmp in scripts"));
     m_take = new QToolButton(header);
-    m_take->setObjectName(QStringLiteral("sampleTake"));
+    m_take->setObjectName(u"sampleTake"_s);
     m_take->setText(tr("Load"));
-    m_take->setIcon(icon(QStringLiteral("flask")));
+    m_take->setIcon(icon(u"flask"_s));
     m_take->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_take->setToolTip(tr("Load a message as the sample"));
     m_take->setAccessibleName(m_take->toolTip());
@@ -172,11 +177,13 @@ QWidget *SamplePane::makeHeader()
     m_take->setFocusPolicy(Qt::TabFocus);
     auto *menu = new QMenu(m_take);
     m_storedMenu = menu->addMenu(tr("A stored message of this channel"));
-    m_storedMenu->setObjectName(QStringLiteral("sampleStored"));
+    m_storedMenu->setObjectName(u"sampleStored"_s);
     connect(m_storedMenu, &QMenu::aboutToShow, this, &SamplePane::fillStoredMenu);
     auto *samples = menu->addMenu(tr("A synthetic HL7 v2 message"));
     for (const SampleMessage &sample : sampleMessages())
-        samples->addAction(sample.name, this, [this, sample] { take(sample.content, tr("Load %1 as the sample").arg(sample.name)); });
+        samples->addAction(sample.name, this, [this, sample] {
+            take(sample.content, tr("Load %1 as the sample").arg(sample.name));
+        });
     menu->addAction(tr("A file…"), this, &SamplePane::openFile);
     m_take->setMenu(menu);
     auto *title = new QLabel(tr("Template"), header);
@@ -188,18 +195,19 @@ QWidget *SamplePane::makeHeader()
     layout->addWidget(m_sides);
     layout->addStretch();
     layout->addWidget(m_take);
-    connect(m_sides, &SegmentedSwitch::currentChanged, this, [this](int side) { setSide(TemplateSide(side)); });
+    connect(m_sides, &SegmentedSwitch::currentChanged, this,
+            [this](int side) { setSide(TemplateSide(side)); });
     return header;
 }
 
 QWidget *SamplePane::makeTree()
 {
     auto *part = new QWidget(this);
-    m_filter = new FilterEdit(QStringLiteral("filter"), tr("Filter fields and values"), part);
-    m_filter->setObjectName(QStringLiteral("sampleFilter"));
+    m_filter = new FilterEdit(u"filter"_s, tr("Filter fields and values"), part);
+    m_filter->setObjectName(u"sampleFilter"_s);
     m_filter->setAccessibleName(tr("Filter fields and values"));
     m_tree = new QTreeView(part);
-    m_tree->setObjectName(QStringLiteral("sampleTree"));
+    m_tree->setObjectName(u"sampleTree"_s);
     m_tree->setAccessibleName(tr("Fields of the template"));
     m_proxy->setSourceModel(m_model);
     m_proxy->setRecursiveFilteringEnabled(true);
@@ -220,20 +228,22 @@ QWidget *SamplePane::makeTree()
     m_state->setBackgroundRole(QPalette::Base);
     m_state->setAutoFillBackground(true);
     m_stateText = new QLabel(m_state);
-    m_stateText->setObjectName(QStringLiteral("sampleState"));
+    m_stateText->setObjectName(u"sampleState"_s);
     m_stateText->setWordWrap(true);
     m_stateText->setForegroundRole(QPalette::PlaceholderText);
     m_state->hide();
     m_stateLink = new LinkButton(tr("Load a stored message"), m_state);
-    m_stateLink->setObjectName(QStringLiteral("sampleStateLink"));
+    m_stateLink->setObjectName(u"sampleStateLink"_s);
     auto *stateLayout = new QVBoxLayout(m_state);
-    stateLayout->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this), scaled(8, this));
+    stateLayout->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this),
+                                    scaled(8, this));
     stateLayout->addWidget(m_stateText);
     stateLayout->addWidget(m_stateLink);
     stateLayout->addStretch();
     auto *line = new QWidget(part);
     auto *lineLayout = new QHBoxLayout(line);
-    lineLayout->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
+    lineLayout->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this),
+                                   scaled(4, this));
     lineLayout->addWidget(m_filter);
     auto *layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -246,10 +256,14 @@ QWidget *SamplePane::makeTree()
         if (!text.isEmpty())
             m_tree->expandAll();
     });
-    connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, &SamplePane::fieldChanged);
-    connect(m_tree, &QTreeView::activated, this, [this] { Q_EMIT insertRequested(currentField()); });
+    connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &SamplePane::fieldChanged);
+    connect(m_tree, &QTreeView::activated, this,
+            [this] { Q_EMIT insertRequested(currentField()); });
     connect(m_tree, &QWidget::customContextMenuRequested, this, &SamplePane::showTreeMenu);
-    connect(m_stateLink, &LinkButton::clicked, this, [this] { m_storedMenu->popup(m_stateLink->mapToGlobal(QPoint(0, m_stateLink->height()))); });
+    connect(m_stateLink, &LinkButton::clicked, this, [this] {
+        m_storedMenu->popup(m_stateLink->mapToGlobal(QPoint(0, m_stateLink->height())));
+    });
     return part;
 }
 
@@ -293,7 +307,9 @@ const TransformerConfig *SamplePane::transformer() const
 QByteArray SamplePane::content() const
 {
     const TransformerConfig *config = transformer();
-    return !config ? QByteArray() : m_side == TemplateSide::Inbound ? config->inboundTemplate : config->outboundTemplate;
+    return !config                        ? QByteArray()
+        : m_side == TemplateSide::Inbound ? config->inboundTemplate
+                                          : config->outboundTemplate;
 }
 
 void SamplePane::refresh()
@@ -303,8 +319,11 @@ void SamplePane::refresh()
         return; // Do not overwrite pending typing.
     const QByteArray bytes = content();
     const QString text = shownText(bytes);
-    const QString &type = (m_side == TemplateSide::Inbound ? config->inbound : config->outbound).name;
-    m_textTitle->setText(m_side == TemplateSide::Inbound ? tr("Inbound message template · %1").arg(dataTypeLabel(type)) : tr("Outbound message template · %1").arg(dataTypeLabel(type)));
+    const QString &type =
+        (m_side == TemplateSide::Inbound ? config->inbound : config->outbound).name;
+    m_textTitle->setText(m_side == TemplateSide::Inbound
+                             ? tr("Inbound message template · %1").arg(dataTypeLabel(type))
+                             : tr("Outbound message template · %1").arg(dataTypeLabel(type)));
     m_text->setAccessibleName(m_textTitle->text());
     m_text->setPlaceholderText(tr("Paste a message here"));
     m_isReading = true;
@@ -312,7 +331,9 @@ void SamplePane::refresh()
         m_text->setPlainText(text);
     m_highlighter->setKind(textKindOf(bytes, type), text.left(200));
     m_isReading = false;
-    const QString by = type + QLatin1Char('/') + QString::number(int(m_side)) + QString::fromUtf8(writeProperties((m_side == TemplateSide::Inbound ? config->inbound : config->outbound).properties));
+    const QString by = type + QLatin1Char('/') + QString::number(int(m_side))
+        + QString::fromUtf8(writeProperties(
+            (m_side == TemplateSide::Inbound ? config->inbound : config->outbound).properties));
     if (bytes == m_shownContent && by == m_shownType)
         return;
     const bool isAnother = by != m_shownType; // The old fields must not be dragged.
@@ -343,10 +364,12 @@ void SamplePane::flush()
     m_textTimer.stop();
     if (!std::exchange(m_isTextWaiting, false) || !transformer())
         return;
-    const QString type = (m_side == TemplateSide::Inbound ? transformer()->inbound : transformer()->outbound).name;
+    const QString type =
+        (m_side == TemplateSide::Inbound ? transformer()->inbound : transformer()->outbound).name;
     QByteArray bytes = m_text->toPlainText().toUtf8();
     bytes.replace("\n", lineEndOf(content(), type));
-    const QString key = QStringLiteral("template/%1/%2/%3").arg(m_list.connector).arg(int(m_list.part)).arg(int(m_side));
+    const QString key =
+        u"template/%1/%2/%3"_s.arg(m_list.connector).arg(int(m_list.part)).arg(int(m_side));
     take(bytes, tr("Edit message template"), key);
 }
 
@@ -356,7 +379,9 @@ void SamplePane::take(const QByteArray &content, const QString &undoText, const 
     if (mergeKey.isEmpty())
         m_document.endMerging();
     // Changing a template cannot make the channel unreadable.
-    [[maybe_unused]] const Result<void> done = m_document.edit(undoText, [&](PropertyTree &tree) { setMessageTemplate(tree, m_list, m_side, content); }, mergeKey);
+    [[maybe_unused]] const Result<void> done = m_document.edit(
+        undoText, [&](PropertyTree &tree) { setMessageTemplate(tree, m_list, m_side, content); },
+        mergeKey);
     Q_ASSERT(done.ok());
 }
 
@@ -387,12 +412,17 @@ void SamplePane::parse()
     const TransformerConfig *config = transformer();
     if (!config)
         return;
-    const DataTypeConfig &type = m_side == TemplateSide::Inbound ? config->inbound : config->outbound;
+    const DataTypeConfig &type = m_side == TemplateSide::Inbound ? config->inbound
+                                                                 : config->outbound;
     const QByteArray bytes = content();
     const int round = ++m_round;
     if (bytes.trimmed().isEmpty()) {
-        const QString script = m_side == TemplateSide::Inbound ? QString() : tr(" Without one, tmp is undefined and msg is the output.");
-        showState(tr("No template yet. Load a sample message to list its fields, then drag them into scripts or the list.") + script);
+        const QString script = m_side == TemplateSide::Inbound
+            ? QString()
+            : tr(" Without one, tmp is undefined and msg is the output.");
+        showState(tr("No template yet. Load a sample message to list its fields, then drag them "
+                     "into scripts or the list.")
+                  + script);
         m_stateLink->show();
         return;
     }
@@ -407,10 +437,11 @@ void SamplePane::parse()
             parsed.tree = sampleTree(*parsed.serialized);
         return parsed;
     };
-    whenReady(this, QtConcurrent::run(&m_pool, std::move(work)), [this, round](const Parsed &parsed) {
-        if (round == m_round)
-            show(parsed.serialized, parsed.tree);
-    });
+    whenReady(this, QtConcurrent::run(&m_pool, std::move(work)),
+              [this, round](const Parsed &parsed) {
+                  if (round == m_round)
+                      show(parsed.serialized, parsed.tree);
+              });
 }
 
 void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
@@ -420,8 +451,11 @@ void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
         return;
     }
     if (tree.nodes.size() < 2) {
-        const bool isText = !serialized->trimmed().startsWith('<') && !serialized->trimmed().startsWith('{') && !serialized->trimmed().startsWith('[');
-        showState(isText ? tr("Scripts see messages of this data type as strings; they have no fields.") : tr("There are no fields in the template."));
+        const bool isText = !serialized->trimmed().startsWith('<')
+            && !serialized->trimmed().startsWith('{') && !serialized->trimmed().startsWith('[');
+        showState(
+            isText ? tr("Scripts see messages of this data type as strings; they have no fields.")
+                   : tr("There are no fields in the template."));
         return;
     }
     m_state->hide();
@@ -459,7 +493,7 @@ QString SamplePane::fieldText() const
     if (!node || m_tree->isHidden())
         return {};
     const QString what = node->description.isEmpty() ? node->label : node->description;
-    return what.isEmpty() ? node->name : node->name + QStringLiteral("  ") + what;
+    return what.isEmpty() ? node->name : node->name + u"  "_s + what;
 }
 
 void SamplePane::showTreeMenu(const QPoint &position)
@@ -468,10 +502,15 @@ void SamplePane::showTreeMenu(const QPoint &position)
         return;
     const FieldDrag field = currentField();
     QMenu menu(this);
-    menu.addAction(tr("Insert into the script or field"), this, [this, field] { Q_EMIT insertRequested(field); });
-    menu.addAction(m_list.part == StepPart::Filter ? tr("Add a rule for this field") : m_side == TemplateSide::Inbound ? tr("Add a Mapper step") : tr("Add a Message Builder step"), this,
-                   [this, field] { Q_EMIT stepRequested(field); });
-    menu.addAction(tr("Copy as JavaScript"), this, [field] { QApplication::clipboard()->setText(field.isText ? field.expression() : field.path); });
+    menu.addAction(tr("Insert into the script or field"), this,
+                   [this, field] { Q_EMIT insertRequested(field); });
+    menu.addAction(m_list.part == StepPart::Filter       ? tr("Add a rule for this field")
+                       : m_side == TemplateSide::Inbound ? tr("Add a Mapper step")
+                                                         : tr("Add a Message Builder step"),
+                   this, [this, field] { Q_EMIT stepRequested(field); });
+    menu.addAction(tr("Copy as JavaScript"), this, [field] {
+        QApplication::clipboard()->setText(field.isText ? field.expression() : field.path);
+    });
     menu.exec(m_tree->viewport()->mapToGlobal(position));
 }
 
@@ -490,9 +529,10 @@ void SamplePane::fillStoredMenu()
             return;
         }
         for (const MessageSummary &message : page->messages) {
-            QString text = tr("Message %1   %2").arg(grouped(message.messageId), shortTime(message.receivedDate));
-            if (const QString type = message.metaData.value(QStringLiteral("TYPE")).toText(); !type.isEmpty())
-                text += QStringLiteral("   ") + type;
+            QString text = tr("Message %1   %2")
+                               .arg(grouped(message.messageId), shortTime(message.receivedDate));
+            if (const QString type = message.metaData.value(u"TYPE"_s).toText(); !type.isEmpty())
+                text += u"   "_s + type;
             m_storedMenu->addAction(text, this, [this, id = message.messageId] { takeStored(id); });
         }
     });
@@ -501,7 +541,9 @@ void SamplePane::fillStoredMenu()
 QByteArray SamplePane::contentFor(const Message &message, const StepList &list, TemplateSide side)
 {
     const auto at = [&](MetaDataId id) {
-        const auto found = std::find_if(message.connectorMessages.begin(), message.connectorMessages.end(), [&](const ConnectorMessage &one) { return one.metaDataId == id; });
+        const auto found = std::find_if(
+            message.connectorMessages.begin(), message.connectorMessages.end(),
+            [&](const ConnectorMessage &one) { return one.metaDataId == id; });
         return found == message.connectorMessages.end() ? nullptr : &*found;
     };
     const auto first = [](std::initializer_list<const std::optional<Content> *> contents) {
@@ -523,21 +565,27 @@ QByteArray SamplePane::contentFor(const Message &message, const StepList &list, 
     if (side == TemplateSide::Outbound)
         return first({&own->encoded});
     // A destination gets what the source encoded.
-    return own->isSource() || !source ? first({&own->processedRaw, &own->raw}) : first({&own->raw, &source->encoded});
+    return own->isSource() || !source ? first({&own->processedRaw, &own->raw})
+                                      : first({&own->raw, &source->encoded});
 }
 
 void SamplePane::takeStored(MessageId messageId)
 {
-    whenReady(this, m_engine.loadMessage(m_document.id(), messageId), [this, messageId, list = m_list, side = m_side](const Result<Message> &message) {
-        if (list != m_list || side != m_side)
-            return; // The user has switched to another template.
-        const QByteArray bytes = message ? contentFor(*message, m_list, m_side) : QByteArray();
-        if (bytes.isEmpty())
-            m_notice->show(MessageBar::Kind::Warning, tr("Message %1 could not be loaded.").arg(grouped(messageId)),
-                           message ? tr("The connector did not receive the message, or its content was not stored.") : message.error().message);
-        else
-            take(bytes, tr("Load message %1 as the sample").arg(grouped(messageId)));
-    });
+    whenReady(this, m_engine.loadMessage(m_document.id(), messageId),
+              [this, messageId, list = m_list, side = m_side](const Result<Message> &message) {
+                  if (list != m_list || side != m_side)
+                      return; // The user has switched to another template.
+                  const QByteArray bytes = message ? contentFor(*message, m_list, m_side)
+                                                   : QByteArray();
+                  if (bytes.isEmpty())
+                      m_notice->show(MessageBar::Kind::Warning,
+                                     tr("Message %1 could not be loaded.").arg(grouped(messageId)),
+                                     message ? tr("The connector did not receive the message, or "
+                                                  "its content was not stored.")
+                                             : message.error().message);
+                  else
+                      take(bytes, tr("Load message %1 as the sample").arg(grouped(messageId)));
+              });
 }
 
 void SamplePane::openFile()
@@ -545,15 +593,17 @@ void SamplePane::openFile()
     auto *dialog = new QFileDialog(this, tr("Load a file as the sample"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, [this, list = m_list, side = m_side](const QString &fileName) {
-        if (list != m_list || side != m_side)
-            return;
-        QFile file(fileName);
-        if (file.open(QIODevice::ReadOnly))
-            take(file.readAll(), tr("Load a file as the sample"));
-        else
-            m_notice->show(MessageBar::Kind::Error, tr("%1 can't be read.").arg(fileName), file.errorString());
-    });
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this, list = m_list, side = m_side](const QString &fileName) {
+                if (list != m_list || side != m_side)
+                    return;
+                QFile file(fileName);
+                if (file.open(QIODevice::ReadOnly))
+                    take(file.readAll(), tr("Load a file as the sample"));
+                else
+                    m_notice->show(MessageBar::Kind::Error, tr("%1 can't be read.").arg(fileName),
+                                   file.errorString());
+            });
     dialog->open();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/sample_tree.h"
 
+#include "engine/base/literals.h"
 #include "ui/hl7/hl7_names.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
@@ -22,17 +23,18 @@ QString quotedKey(QString name)
 {
     name.replace(QLatin1Char('\\'), QLatin1String("\\\\"));
     name.replace(QLatin1Char('\''), QLatin1String("\\'"));
-    return QStringLiteral("['%1']").arg(name);
+    return u"['%1']"_s.arg(name);
 }
 
 // In E4X, a plain name matches only elements without a namespace.
 QString memberOf(QStringView name, bool isInNamespace, bool isAttribute)
 {
-    static const QRegularExpression plain(QStringLiteral("^[A-Za-z_$][\\w$]*$"));
-    const QString mark = isAttribute ? QStringLiteral("@") : QString();
+    static const QRegularExpression plain(u"^[A-Za-z_$][\\w$]*$"_s);
+    const QString mark = isAttribute ? u"@"_s : QString();
     if (!isInNamespace)
         return quotedKey(mark + name.toString());
-    return QStringLiteral(".%1*::%2").arg(mark, plain.match(name).hasMatch() ? name.toString() : quotedKey(name.toString()));
+    return u".%1*::%2"_s.arg(
+        mark, plain.match(name).hasMatch() ? name.toString() : quotedKey(name.toString()));
 }
 
 class XmlTreeReader
@@ -79,12 +81,15 @@ private:
     }
     int addElement(int parent)
     {
-        return add(parent, m_reader.name().toString(), memberOf(m_reader.name(), !m_reader.namespaceUri().isEmpty(), false));
+        return add(parent, m_reader.name().toString(),
+                   memberOf(m_reader.name(), !m_reader.namespaceUri().isEmpty(), false));
     }
     void addAttributes(int element)
     {
         for (const QXmlStreamAttribute &attribute : m_reader.attributes()) {
-            const int at = add(element, QLatin1Char('@') + attribute.qualifiedName().toString(), memberOf(attribute.name(), !attribute.namespaceUri().isEmpty(), true));
+            const int at = add(
+                element, QLatin1Char('@') + attribute.qualifiedName().toString(),
+                memberOf(attribute.name(), !attribute.namespaceUri().isEmpty(), true));
             m_tree.nodes[size_t(at)].value = attribute.value().toString();
         }
     }
@@ -106,7 +111,7 @@ void completePaths(SampleTree &tree)
             QString index;
             if (counts.value(node.name) > 1) {
                 const int place = seen[node.name]++;
-                index = QStringLiteral("[%1]").arg(place);
+                index = u"[%1]"_s.arg(place);
                 node.label = index; // HL7 names are appended later.
             }
             tree.paths[size_t(child)] = tree.paths[at] + tree.paths[size_t(child)] + index;
@@ -140,12 +145,14 @@ void nameHl7(SampleTree &tree, const QString &xml)
             label = names.segment(node.name);
             valueType.clear();
         } else {
-            const Hl7Element element = names.element(name.segment, name.numbers[0], name.numbers[1], name.numbers[2], valueType);
+            const Hl7Element element = names.element(name.segment, name.numbers[0], name.numbers[1],
+                                                     name.numbers[2], valueType);
             label = element.name;
             node.description = element.description();
         }
         if (node.name == QLatin1String("OBX.2"))
-            valueType = node.children.empty() ? node.value : tree.nodes[size_t(node.children.front())].value;
+            valueType = node.children.empty() ? node.value
+                                              : tree.nodes[size_t(node.children.front())].value;
         node.label = node.label.isEmpty() ? label : node.label + QLatin1Char(' ') + label;
     }
     // From the leaves up, merge a lone part into its parent's row and join several as in ER7.
@@ -155,7 +162,8 @@ void nameHl7(SampleTree &tree, const QString &xml)
         if (depth == 0 || node.children.empty())
             continue;
         const ContentNode &first = tree.nodes[size_t(node.children.front())];
-        if (node.children.size() == 1 && first.children.empty() && first.name == node.name + QLatin1String(".1")) {
+        if (node.children.size() == 1 && first.children.empty()
+            && first.name == node.name + QLatin1String(".1")) {
             node.value = first.value;
             tree.paths[at] = tree.paths[size_t(node.children.front())];
             node.children.clear();
@@ -178,13 +186,18 @@ SampleTree jsonTree(const QByteArray &json)
     tree.paths.assign(tree.nodes.size(), {});
     for (size_t at = 0; at < tree.nodes.size(); ++at) {
         const ContentNode &node = tree.nodes[at];
-        const bool isArray = at == 0 ? json.trimmed().startsWith('[') : text.text.mid(node.start, 1) == QLatin1String("[");
+        const bool isArray = at == 0 ? json.trimmed().startsWith('[')
+                                     : text.text.mid(node.start, 1) == QLatin1String("[");
         for (const int child : node.children) {
             ContentNode &member = tree.nodes[size_t(child)];
             if (isArray)
-                member.name = QStringLiteral("[%1]").arg(member.row);
+                member.name = u"[%1]"_s.arg(member.row);
             // Keys stand as the JSON has them, with escapes that JavaScript knows too.
-            tree.paths[size_t(child)] = tree.paths[at] + (isArray ? member.name : QStringLiteral("['%1']").arg(QString(member.name).replace(QLatin1Char('\''), QLatin1String("\\'"))));
+            tree.paths[size_t(child)] = tree.paths[at]
+                + (isArray
+                       ? member.name
+                       : u"['%1']"_s.arg(QString(member.name)
+                                             .replace(QLatin1Char('\''), QLatin1String("\\'"))));
         }
     }
     return tree;
@@ -220,7 +233,8 @@ FieldDrag SampleTreeModel::field(const QModelIndex &index) const
     FieldDrag drag;
     const ContentNode *at = node(index);
     drag.side = m_side;
-    drag.path = (m_side == TemplateSide::Inbound ? QStringLiteral("msg") : QStringLiteral("tmp")) + (at ? m_paths[size_t(index.internalId())] : QString());
+    drag.path = (m_side == TemplateSide::Inbound ? u"msg"_s : u"tmp"_s)
+        + (at ? m_paths[size_t(index.internalId())] : QString());
     drag.isXml = m_isXml;
     drag.isText = at && at->children.empty();
     drag.label = at ? QString(at->label).remove(place) : QString();
@@ -243,7 +257,8 @@ QVariant SampleTreeModel::data(const QModelIndex &index, int role) const
 
 Qt::ItemFlags SampleTreeModel::flags(const QModelIndex &index) const
 {
-    return index.isValid() ? Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsDragEnabled : Qt::NoItemFlags;
+    return index.isValid() ? Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsDragEnabled
+                           : Qt::NoItemFlags;
 }
 
 QMimeData *SampleTreeModel::mimeData(const QModelIndexList &indexes) const
@@ -251,7 +266,8 @@ QMimeData *SampleTreeModel::mimeData(const QModelIndexList &indexes) const
     return indexes.isEmpty() ? nullptr : fieldMimeData(field(indexes.front())).release();
 }
 
-void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                           const QModelIndex &index) const
 {
     QStyleOptionViewItem row = option;
     initStyleOption(&row, index);
@@ -267,7 +283,8 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
         painter->setPen(tokens[ink]);
         const QString elided = QFontMetrics(font).elidedText(part, Qt::ElideRight, rect.width());
         painter->drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, elided);
-        rect.setLeft(rect.left() + QFontMetrics(font).horizontalAdvance(elided) + scaled(6, row.font));
+        rect.setLeft(rect.left() + QFontMetrics(font).horizontalAdvance(elided)
+                     + scaled(6, row.font));
     };
     painter->save();
     const QFont code = editorFont();
@@ -283,7 +300,9 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
 QSize SampleDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const QString name = index.data(SampleTreeModel::NameRole).toString();
-    const int width = QFontMetrics(editorFont()).horizontalAdvance(name) + QFontMetrics(option.font).horizontalAdvance(index.data(SampleTreeModel::LabelRole).toString());
+    const int width = QFontMetrics(editorFont()).horizontalAdvance(name)
+        + QFontMetrics(option.font)
+              .horizontalAdvance(index.data(SampleTreeModel::LabelRole).toString());
     return {width + scaled(20, option.font), scaled(24, option.font)};
 }
 

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_form.h"
 
+#include "engine/base/literals.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/steps/step_inputs.h"
 #include "ui/steps/step_text.h"
 #include "ui/theme/fonts.h"
-#include "ui/widgets/error_line.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
 
 #include <QEvent>
@@ -38,9 +39,9 @@ void followName(const PropertyTree &before, PropertyTree &step)
 
 bool isIn(const ProblemLocation &place, const StepList &list)
 {
-    const ProblemPart part = list.part == StepPart::Filter       ? ProblemPart::Filter
-                             : list.part == StepPart::Transformer ? ProblemPart::Transformer
-                                                                  : ProblemPart::ResponseTransformer;
+    const ProblemPart part = list.part == StepPart::Filter ? ProblemPart::Filter
+        : list.part == StepPart::Transformer               ? ProblemPart::Transformer
+                                                           : ProblemPart::ResponseTransformer;
     return place.connector == list.connector && place.part == part;
 }
 
@@ -49,23 +50,29 @@ QString entryText(const StepField &field, const PropertyTree &step, int entry)
 {
     const PropertyTree *value = step.find(field.path);
     if (value && entry > 0)
-        value = size_t(entry) <= value->children.size() ? &value->children[size_t(entry) - 1] : nullptr;
+        value = size_t(entry) <= value->children.size() ? &value->children[size_t(entry) - 1]
+                                                        : nullptr;
     const PropertyTree *const right = value ? value->child("right") : nullptr;
-    const QString text = !value ? QString() : QString::fromUtf8(right ? value->value("left") + " → " + right->text : value->text).simplified();
-    return text.size() > mostEntryText ? text.left(mostEntryText) + QStringLiteral("…") : text;
+    const QString text = !value
+        ? QString()
+        : QString::fromUtf8(right ? value->value("left") + " → " + right->text : value->text)
+              .simplified();
+    return text.size() > mostEntryText ? text.left(mostEntryText) + u"…"_s : text;
 }
 
 CodeContext contextOf(const StepList &list)
 {
     if (list.part == StepPart::ResponseTransformer)
         return CodeContext::ResponseTransformer;
-    return list.connector == sourceMetaDataId ? CodeContext::SourceFilterTransformer : CodeContext::DestinationFilterTransformer;
+    return list.connector == sourceMetaDataId ? CodeContext::SourceFilterTransformer
+                                              : CodeContext::DestinationFilterTransformer;
 }
 
 } // namespace
 
 StepForm::StepForm(ChannelDocument &document, QWidget *parent)
-    : QWidget(parent), m_document(document), m_stack(new QStackedLayout(this)), m_area(new QScrollArea(this)), m_script(new ScriptEditor(this)),
+    : QWidget(parent), m_document(document), m_stack(new QStackedLayout(this)),
+      m_area(new QScrollArea(this)), m_script(new ScriptEditor(this)),
       m_unknown(new QPlainTextEdit(this))
 {
     m_area->setWidgetResizable(true);
@@ -73,21 +80,23 @@ StepForm::StepForm(ChannelDocument &document, QWidget *parent)
     m_area->setFocusPolicy(Qt::NoFocus);
     m_area->setBackgroundRole(QPalette::Base);
     m_area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_script->setObjectName(QStringLiteral("stepScript"));
+    m_script->setObjectName(u"stepScript"_s);
     m_script->setLabel(tr("Script"));
-    m_unknown->setObjectName(QStringLiteral("stepUnknown"));
+    m_unknown->setObjectName(u"stepUnknown"_s);
     m_unknown->setAccessibleName(tr("XML of the step"));
     m_unknown->setReadOnly(true);
     m_unknown->setFont(editorFont());
     m_unknown->setFrameShape(QFrame::NoFrame);
     m_unknown->setLineWrapMode(QPlainTextEdit::NoWrap);
-    for (QWidget *page : {static_cast<QWidget *>(m_area), static_cast<QWidget *>(m_script), static_cast<QWidget *>(m_unknown)})
+    for (QWidget *page : {static_cast<QWidget *>(m_area), static_cast<QWidget *>(m_script),
+                          static_cast<QWidget *>(m_unknown)})
         m_stack->addWidget(page);
     m_scriptTimer.setSingleShot(true);
     m_scriptTimer.setInterval(scriptDelay);
     connect(&m_scriptTimer, &QTimer::timeout, this, &StepForm::flush);
     connect(m_script, &ScriptEditor::textEdited, this, &StepForm::scriptEdited);
-    connect(m_script, &ScriptEditor::cursorMoved, this, [this](int line) { Q_EMIT lineChanged(line); });
+    connect(m_script, &ScriptEditor::cursorMoved, this,
+            [this](int line) { Q_EMIT lineChanged(line); });
     m_script->setUndo(ScriptEditor::Undo::External);
     connect(m_script, &ScriptEditor::typingPaused, this, [this] {
         flush();
@@ -124,7 +133,8 @@ void StepForm::build(StepKind kind)
     auto *fields = new QWidget;
     fields->setBackgroundRole(QPalette::Base);
     m_grid = new QGridLayout(fields);
-    m_grid->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this), scaled(16, this));
+    m_grid->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
+                               scaled(16, this));
     m_grid->setHorizontalSpacing(scaled(16, this));
     m_grid->setVerticalSpacing(scaled(4, this));
     m_grid->setColumnMinimumWidth(0, scaled(labelWidth, this));
@@ -148,7 +158,8 @@ void StepForm::addRow(const StepField &field)
     Row row;
     row.input = makeStepInput(field, m_grid->parentWidget());
     const int at = m_grid->rowCount();
-    row.label = new ColorLabel(field.input == StepField::Input::Flag ? QString() : field.label, Token::Text2, m_grid->parentWidget());
+    row.label = new ColorLabel(field.input == StepField::Input::Flag ? QString() : field.label,
+                               Token::Text2, m_grid->parentWidget());
     row.label->setBuddy(row.input);
     row.label->setMinimumHeight(scaled(28, this));
     row.label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -159,9 +170,9 @@ void StepForm::addRow(const StepField &field)
     row.help->setFont(secondaryFont(font()));
     row.problem = new ErrorLine(row.below);
     row.problem->setWordWrap(true);
-    row.problem->setObjectName(row.input->focusProxy()->objectName() + QStringLiteral(".problem"));
+    row.problem->setObjectName(row.input->focusProxy()->objectName() + u".problem"_s);
     row.quotes = new LinkButton(tr("Put in quotes"), row.below);
-    row.quotes->setObjectName(row.input->focusProxy()->objectName() + QStringLiteral(".quotes"));
+    row.quotes->setObjectName(row.input->focusProxy()->objectName() + u".quotes"_s);
     row.quotes->hide();
     auto *link = new QHBoxLayout;
     link->setContentsMargins(scaled(22, this), 0, 0, 0); // Aligns with the error text.
@@ -179,7 +190,8 @@ void StepForm::addRow(const StepField &field)
     const size_t place = m_rows.size();
     m_rows.push_back(row);
     connect(row.input, &StepInput::edited, this, [this, place] { take(m_rows.at(place)); });
-    connect(row.quotes, &LinkButton::clicked, this, [this, place] { putInQuotes(m_rows.at(place)); });
+    connect(row.quotes, &LinkButton::clicked, this,
+            [this, place] { putInQuotes(m_rows.at(place)); });
     connect(row.input, &StepInput::entered, this, [this, input = row.input] { m_entered = input; });
     connect(row.input, &StepInput::left, this, [this, place] {
         m_document.endMerging();
@@ -199,7 +211,8 @@ void StepForm::refresh()
     if (stepKind(shown->name) != m_kind)
         build(stepKind(shown->name));
     // Compare only the fields; the sequence number and operator belong to the list.
-    const PropertyTree fresh = newStep(m_kind == StepKind::Unknown ? StepKind::JavaScript : m_kind, m_list.part);
+    const PropertyTree fresh = newStep(m_kind == StepKind::Unknown ? StepKind::JavaScript : m_kind,
+                                       m_list.part);
     m_isUntouched = std::all_of(m_rows.begin(), m_rows.end(), [&](const Row &row) {
         const PropertyTree *now = shown->find(row.input->field().path);
         const PropertyTree *once = fresh.find(row.input->field().path);
@@ -208,18 +221,22 @@ void StepForm::refresh()
     for (Row &row : m_rows) {
         row.input->read(*shown, m_document.channel());
         const bool isVisible = isShown(row.input->field(), *shown);
-        for (QWidget *part : {static_cast<QWidget *>(row.label), static_cast<QWidget *>(row.input), row.below})
+        for (QWidget *part :
+             {static_cast<QWidget *>(row.label), static_cast<QWidget *>(row.input), row.below})
             part->setVisible(isVisible);
         if (m_isTaking || m_isUntouched)
             showProblem(row, std::nullopt);
         else
             check(row, *shown);
     }
-    if (m_kind == StepKind::JavaScript && !m_isScriptWaiting && m_script->text() != shown->string("script"))
+    if (m_kind == StepKind::JavaScript && !m_isScriptWaiting
+        && m_script->text() != shown->string("script"))
         m_script->setText(shown->string("script"));
     if (m_kind == StepKind::Unknown) {
-        m_unknown->setPlainText(tr("This step type requires an unavailable plugin. The step is preserved, but the channel can't be deployed while it is enabled.") + QStringLiteral("\n\n")
-                                + QString::fromUtf8(writeProperties(*shown)));
+        m_unknown->setPlainText(
+            tr("This step type requires an unavailable plugin. The step is preserved, but the "
+               "channel can't be deployed while it is enabled.")
+            + u"\n\n"_s + QString::fromUtf8(writeProperties(*shown)));
     }
 }
 
@@ -244,7 +261,6 @@ void StepForm::showProblem(Row &row, const std::optional<StepProblem> &problem)
     row.input->setInvalid(problem.has_value());
 }
 
-
 void StepForm::setProblems(std::vector<ChannelProblem> problems)
 {
     m_problems = std::move(problems);
@@ -261,7 +277,8 @@ std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
 {
     std::set<int> entries;
     for (const ChannelProblem &problem : m_problems) {
-        if (problem.kind == ProblemKind::Word && problem.place.field == field.path && isIn(problem.place, m_list)
+        if (problem.kind == ProblemKind::Word && problem.place.field == field.path
+            && isIn(problem.place, m_list)
             && stepPathOf(m_document.tree(), m_list, problem.place.item) == m_path)
             entries.insert(problem.place.line);
     }
@@ -270,12 +287,15 @@ std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
 
 void StepForm::showWarning(Row &row, const PropertyTree &step)
 {
-    const std::set<int> entries = isShown(row.input->field(), step) ? entriesWithUndefinedNames(row.input->field()) : std::set<int>();
+    const std::set<int> entries = isShown(row.input->field(), step)
+        ? entriesWithUndefinedNames(row.input->field())
+        : std::set<int>();
     if (entries.empty())
         return;
     row.help->hide();
     row.problem->setKind(ErrorLine::Kind::Warning);
-    row.problem->setText(tr("%1 contains an undefined name. Literal text needs quotes.").arg(entryText(row.input->field(), step, *entries.begin())));
+    row.problem->setText(tr("%1 contains an undefined name. Literal text needs quotes.")
+                             .arg(entryText(row.input->field(), step, *entries.begin())));
     row.problem->show();
     offerQuotes(row, step, entries);
 }
@@ -292,7 +312,8 @@ void StepForm::putInQuotes(Row &row)
     const StepField field = row.input->field();
     const std::set<int> entries = row.unquoted;
     m_document.endMerging();
-    edit(tr("Put in quotes"), field.path, [&](PropertyTree &step) { ui::putInQuotes(field, step, entries); });
+    edit(tr("Put in quotes"), field.path,
+         [&](PropertyTree &step) { ui::putInQuotes(field, step, entries); });
     m_document.endMerging();
     forgetProblems(field);
     row.input->setFocus();
@@ -302,18 +323,25 @@ void StepForm::putInQuotes(Row &row)
 
 void StepForm::forgetProblems(const StepField &field)
 {
-    std::erase_if(m_problems, [&](const ChannelProblem &problem) { return problem.place.field == field.path; });
+    std::erase_if(m_problems,
+                  [&](const ChannelProblem &problem) { return problem.place.field == field.path; });
 }
 
-void StepForm::edit(const QString &text, const QByteArray &path, const std::function<void(PropertyTree &)> &change)
+void StepForm::edit(const QString &text, const QByteArray &path,
+                    const std::function<void(PropertyTree &)> &change)
 {
-    const QString key = QStringLiteral("steps/%1/%2/%3/%4").arg(m_list.connector).arg(int(m_list.part)).arg(stepPathText(m_path), QString::fromLatin1(path));
+    const QString key = u"steps/%1/%2/%3/%4"_s.arg(m_list.connector)
+                            .arg(int(m_list.part))
+                            .arg(stepPathText(m_path), QString::fromLatin1(path));
     m_isTaking = true;
     // Changing a step cannot make the channel unreadable.
-    [[maybe_unused]] const Result<void> done = m_document.edit(text, [&](PropertyTree &tree) {
-        if (PropertyTree *step = stepElement(tree, m_list, m_path))
-            change(*step);
-    }, key);
+    [[maybe_unused]] const Result<void> done = m_document.edit(
+        text,
+        [&](PropertyTree &tree) {
+            if (PropertyTree *step = stepElement(tree, m_list, m_path))
+                change(*step);
+        },
+        key);
     Q_ASSERT(done.ok());
     m_isTaking = false;
 }
@@ -344,7 +372,8 @@ void StepForm::flush()
     m_scriptTimer.stop();
     if (!std::exchange(m_isScriptWaiting, false) || m_kind != StepKind::JavaScript)
         return;
-    edit(tr("Edit script"), "script", [&](PropertyTree &step) { step.set("script", m_script->text().toUtf8()); });
+    edit(tr("Edit script"), "script",
+         [&](PropertyTree &step) { step.set("script", m_script->text().toUtf8()); });
 }
 
 void StepForm::hideEvent(QHideEvent *event)
@@ -371,10 +400,12 @@ void StepForm::updateScriptContext()
     if (texts == m_keyTexts)
         return;
     m_keyTexts = texts;
-    runInlineOrAsync(this, texts.bytes(), [texts] { return variablesOf(texts); }, [this, round = ++m_variablesRound](const QStringList &variables) {
-        if (round == m_variablesRound)
-            m_script->setVariables(variables);
-    });
+    runInlineOrAsync(
+        this, texts.bytes(), [texts] { return variablesOf(texts); },
+        [this, round = ++m_variablesRound](const QStringList &variables) {
+            if (round == m_variablesRound)
+                m_script->setVariables(variables);
+        });
 }
 
 void StepForm::focusFirst()

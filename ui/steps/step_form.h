@@ -86,7 +86,8 @@ private:
     /// Discards the problems found in the field's previous value.
     void forgetProblems(const StepField &field);
     void scriptEdited();
-    void edit(const QString &text, const QByteArray &path, const std::function<void(PropertyTree &step)> &change);
+    void edit(const QString &text, const QByteArray &path,
+              const std::function<void(PropertyTree &step)> &change);
     void updateScriptContext();
 
     ChannelDocument &m_document;

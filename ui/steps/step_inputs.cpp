@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_inputs.h"
 
-#include "ui/widgets/small_rows.h"
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/small_rows.h"
 #include "ui/widgets/undo_keys.h"
 
 #include <QAbstractItemDelegate>
@@ -48,7 +49,8 @@ StepInput::StepInput(StepField field, QWidget *parent) : QWidget(parent), m_fiel
 void StepInput::adopt(QWidget *editor)
 {
     m_editor = editor;
-    editor->setObjectName(QStringLiteral("step.") + QString::fromLatin1(m_field.path).section(QLatin1Char('/'), -1));
+    editor->setObjectName(u"step."_s
+                          + QString::fromLatin1(m_field.path).section(QLatin1Char('/'), -1));
     editor->setAccessibleName(m_field.label);
     editor->setAccessibleDescription(m_field.help);
     editor->installEventFilter(this);
@@ -59,7 +61,8 @@ bool StepInput::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::FocusIn)
         Q_EMIT entered();
-    if (event->type() == QEvent::FocusOut && static_cast<QFocusEvent *>(event)->reason() != Qt::PopupFocusReason)
+    if (event->type() == QEvent::FocusOut
+        && static_cast<QFocusEvent *>(event)->reason() != Qt::PopupFocusReason)
         Q_EMIT left();
     return forwardUndoShortcut(event) || QWidget::eventFilter(watched, event);
 }
@@ -94,16 +97,16 @@ StepInput *makeStepInput(const StepField &field, QWidget *parent)
     return new LineInput(field, parent);
 }
 
-
-LineInput::LineInput(StepField stepField, QWidget *parent) : StepInput(std::move(stepField), parent), m_line(new QLineEdit(this))
+LineInput::LineInput(StepField stepField, QWidget *parent)
+    : StepInput(std::move(stepField), parent), m_line(new QLineEdit(this))
 {
     adopt(m_line);
     QHBoxLayout *layout = rowOf(this);
     layout->addWidget(m_line);
     if (field().input == StepField::Input::File) {
         auto *choose = new QToolButton(this);
-        choose->setObjectName(m_line->objectName() + QStringLiteral(".choose"));
-        choose->setIcon(icon(QStringLiteral("folder")));
+        choose->setObjectName(m_line->objectName() + u".choose"_s);
+        choose->setIcon(icon(u"folder"_s));
         choose->setToolTip(tr("Choose a file"));
         choose->setAccessibleName(choose->toolTip());
         choose->setFocusPolicy(Qt::TabFocus);
@@ -141,7 +144,6 @@ void LineInput::chooseFile()
     dialog->open();
 }
 
-
 ExpressionEdit::ExpressionEdit(int minLines, int maxLines, QWidget *parent)
     : QPlainTextEdit(parent), m_minLines(minLines), m_maxLines(maxLines)
 {
@@ -160,8 +162,11 @@ void ExpressionEdit::fitHeight()
 {
     const int needed = int(std::ceil(document()->size().height()));
     const int lines = std::clamp(needed, m_minLines, m_maxLines);
-    setVerticalScrollBarPolicy(needed > m_maxLines ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
-    const int height = int(std::ceil(lines * QFontMetricsF(font()).lineSpacing() + 2 * document()->documentMargin())) + 6;
+    setVerticalScrollBarPolicy(needed > m_maxLines ? Qt::ScrollBarAsNeeded
+                                                   : Qt::ScrollBarAlwaysOff);
+    const int height = int(std::ceil(lines * QFontMetricsF(font()).lineSpacing()
+                                     + 2 * document()->documentMargin()))
+        + 6;
     if (height != minimumHeight())
         setFixedHeight(height);
 }
@@ -208,7 +213,9 @@ void ExpressionEdit::focusOutEvent(QFocusEvent *event)
 }
 
 ExpressionInput::ExpressionInput(StepField stepField, QWidget *parent)
-    : StepInput(std::move(stepField), parent), m_text(field().input == StepField::Input::LongExpression ? new ExpressionEdit(6, 24, this) : new ExpressionEdit(1, 8, this))
+    : StepInput(std::move(stepField), parent),
+      m_text(field().input == StepField::Input::LongExpression ? new ExpressionEdit(6, 24, this)
+                                                               : new ExpressionEdit(1, 8, this))
 {
     adopt(m_text);
     rowOf(this)->addWidget(m_text);
@@ -240,8 +247,8 @@ bool ExpressionInput::insertExpression(const QString &expression)
     return true;
 }
 
-
-ChoiceInput::ChoiceInput(StepField stepField, QWidget *parent) : StepInput(std::move(stepField), parent), m_box(new QComboBox(this))
+ChoiceInput::ChoiceInput(StepField stepField, QWidget *parent)
+    : StepInput(std::move(stepField), parent), m_box(new QComboBox(this))
 {
     adopt(m_box);
     for (const PropertyChoice &choice : field().choices)
@@ -268,7 +275,8 @@ void ChoiceInput::write(PropertyTree &step) const
     step.set(field().path, m_box->currentData().toByteArray());
 }
 
-FlagInput::FlagInput(StepField stepField, QWidget *parent) : StepInput(std::move(stepField), parent), m_box(new QCheckBox(field().label, this))
+FlagInput::FlagInput(StepField stepField, QWidget *parent)
+    : StepInput(std::move(stepField), parent), m_box(new QCheckBox(field().label, this))
 {
     adopt(m_box);
     rowOf(this)->addWidget(m_box);
@@ -285,7 +293,8 @@ void FlagInput::write(PropertyTree &step) const
     step.set(field().path, m_box->isChecked() ? "true" : "false");
 }
 
-DestinationsInput::DestinationsInput(StepField stepField, QWidget *parent) : StepInput(std::move(stepField), parent), m_list(new QListWidget(this))
+DestinationsInput::DestinationsInput(StepField stepField, QWidget *parent)
+    : StepInput(std::move(stepField), parent), m_list(new QListWidget(this))
 {
     adopt(m_list);
     m_list->setItemDelegate(new SmallRowDelegate(m_list));
@@ -308,7 +317,8 @@ void DestinationsInput::read(const PropertyTree &step, const ChannelConfig &chan
     }
     std::vector<std::pair<MetaDataId, QString>> rows;
     for (const ConnectorConfig &destination : channel.destinations)
-        rows.emplace_back(destination.metaDataId, QStringLiteral("D%1  %2").arg(destination.metaDataId).arg(destination.name));
+        rows.emplace_back(destination.metaDataId,
+                          u"D%1  %2"_s.arg(destination.metaDataId).arg(destination.name));
     for (const MetaDataId id : ticked) {
         if (!channel.connector(id))
             rows.emplace_back(id, tr("D%1  (there is no such destination)").arg(id));
@@ -318,11 +328,14 @@ void DestinationsInput::read(const PropertyTree &step, const ChannelConfig &chan
         delete m_list->takeItem(m_list->count() - 1);
     for (int row = 0; row < int(rows.size()); ++row) {
         const auto &[id, text] = rows[size_t(row)];
-        QListWidgetItem *item = row < m_list->count() ? m_list->item(row) : new QListWidgetItem(m_list);
+        QListWidgetItem *item = row < m_list->count() ? m_list->item(row)
+                                                      : new QListWidgetItem(m_list);
         item->setText(text);
         item->setData(Qt::UserRole, id);
         item->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsUserCheckable);
-        item->setCheckState(std::find(ticked.begin(), ticked.end(), id) != ticked.end() ? Qt::Checked : Qt::Unchecked);
+        item->setCheckState(std::find(ticked.begin(), ticked.end(), id) != ticked.end()
+                                ? Qt::Checked
+                                : Qt::Unchecked);
     }
     m_isReading = false;
     m_list->setFixedHeight(scaled(24, this) * std::clamp(m_list->count(), 1, 8) + scaled(4, this));
@@ -336,17 +349,20 @@ void DestinationsInput::write(PropertyTree &step) const
     for (int row = 0; row < m_list->count(); ++row) {
         const QListWidgetItem *item = m_list->item(row);
         if (item->checkState() == Qt::Checked)
-            list->children.push_back({"int", {}, QByteArray::number(item->data(Qt::UserRole).toInt()), {}});
+            list->children.push_back(
+                {"int", {}, QByteArray::number(item->data(Qt::UserRole).toInt()), {}});
     }
 }
 
-
-RowsInput::RowsInput(StepField stepField, QWidget *parent) : StepInput(std::move(stepField), parent), m_table(new QTableWidget(this))
+RowsInput::RowsInput(StepField stepField, QWidget *parent)
+    : StepInput(std::move(stepField), parent), m_table(new QTableWidget(this))
 {
     const bool arePairs = field().input == StepField::Input::Replacements;
     adopt(m_table);
     m_table->setColumnCount(arePairs ? 2 : 1);
-    m_table->setHorizontalHeaderLabels(arePairs ? QStringList{tr("Regular expression"), tr("Replace with")} : QStringList{field().label});
+    m_table->setHorizontalHeaderLabels(
+        arePairs ? QStringList{tr("Regular expression"), tr("Replace with")}
+                 : QStringList{field().label});
     m_table->horizontalHeader()->setVisible(arePairs);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
@@ -362,14 +378,17 @@ RowsInput::RowsInput(StepField stepField, QWidget *parent) : StepInput(std::move
     m_table->horizontalHeader()->setFont(headerFont);
     m_table->setShowGrid(false);
     m_table->setTabKeyNavigation(false);
-    m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::SelectedClicked | QAbstractItemView::EditKeyPressed | QAbstractItemView::AnyKeyPressed);
+    m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::SelectedClicked
+                             | QAbstractItemView::EditKeyPressed
+                             | QAbstractItemView::AnyKeyPressed);
     m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     rowOf(this)->addWidget(m_table);
     setRows({});
-    connect(m_table->itemDelegate(), &QAbstractItemDelegate::closeEditor, this, [this](QWidget *, QAbstractItemDelegate::EndEditHint hint) {
-        if (hint == QAbstractItemDelegate::SubmitModelCache) // Enter
-            editNextCell();
-    });
+    connect(m_table->itemDelegate(), &QAbstractItemDelegate::closeEditor, this,
+            [this](QWidget *, QAbstractItemDelegate::EndEditHint hint) {
+                if (hint == QAbstractItemDelegate::SubmitModelCache) // Enter
+                    editNextCell();
+            });
     connect(m_table, &QTableWidget::itemChanged, this, [this] {
         if (m_isReading)
             return;
@@ -385,8 +404,10 @@ RowsInput::Rows RowsInput::rows() const
     for (int row = 0; row < m_table->rowCount(); ++row) {
         std::vector<QByteArray> cells;
         for (int column = 0; column < m_table->columnCount(); ++column)
-            cells.push_back(m_table->item(row, column) ? m_table->item(row, column)->text().toUtf8() : QByteArray());
-        if (std::any_of(cells.begin(), cells.end(), [](const QByteArray &cell) { return !cell.trimmed().isEmpty(); }))
+            cells.push_back(m_table->item(row, column) ? m_table->item(row, column)->text().toUtf8()
+                                                       : QByteArray());
+        if (std::any_of(cells.begin(), cells.end(),
+                        [](const QByteArray &cell) { return !cell.trimmed().isEmpty(); }))
             result.push_back(std::move(cells));
     }
     return result;
@@ -398,7 +419,9 @@ void RowsInput::setRows(const Rows &rows)
     m_table->setRowCount(int(rows.size()) + 1);
     for (int row = 0; row < m_table->rowCount(); ++row) {
         for (int column = 0; column < m_table->columnCount(); ++column) {
-            const QString text = row < int(rows.size()) ? QString::fromUtf8(rows[size_t(row)][size_t(column)]) : QString();
+            const QString text = row < int(rows.size())
+                ? QString::fromUtf8(rows[size_t(row)][size_t(column)])
+                : QString();
             if (QTableWidgetItem *item = m_table->item(row, column))
                 item->setText(text);
             else
@@ -419,15 +442,20 @@ void RowsInput::editNextCell()
 {
     const bool isRowDone = m_table->currentColumn() + 1 >= m_table->columnCount();
     const int row = m_table->currentRow() + (isRowDone ? 1 : 0);
-    m_table->setCurrentCell(std::min(row, m_table->rowCount() - 1), isRowDone ? 0 : m_table->currentColumn() + 1);
+    m_table->setCurrentCell(std::min(row, m_table->rowCount() - 1),
+                            isRowDone ? 0 : m_table->currentColumn() + 1);
 }
 
 void RowsInput::fitHeight()
 {
     const int header = m_table->horizontalHeader()->isHidden() ? 0 : scaled(28, this);
     const int rows = m_table->rowCount();
-    m_table->setVerticalScrollBarPolicy(rows > maxVisibleRows ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
-    m_table->setFixedHeight(header + m_table->verticalHeader()->defaultSectionSize() * std::clamp(rows, 1, maxVisibleRows) + 2 * m_table->frameWidth() + 1);
+    m_table->setVerticalScrollBarPolicy(rows > maxVisibleRows ? Qt::ScrollBarAsNeeded
+                                                              : Qt::ScrollBarAlwaysOff);
+    m_table->setFixedHeight(header
+                            + m_table->verticalHeader()->defaultSectionSize()
+                                * std::clamp(rows, 1, maxVisibleRows)
+                            + 2 * m_table->frameWidth() + 1);
 }
 
 bool RowsInput::isTyping() const
@@ -466,7 +494,8 @@ void RowsInput::write(PropertyTree &step) const
 
 bool RowsInput::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == m_table && event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->matches(QKeySequence::Delete)) {
+    if (watched == m_table && event->type() == QEvent::KeyPress
+        && static_cast<QKeyEvent *>(event)->matches(QKeySequence::Delete)) {
         const int row = m_table->currentRow();
         if (row < 0 || row + 1 >= m_table->rowCount())
             return true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_list_model.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/script_elements.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/step_text.h"
@@ -17,13 +18,14 @@ QString numberText(const StepPath &path)
 {
     QString text;
     for (const int row : path)
-        text += (text.isEmpty() ? QString() : QStringLiteral(".")) + QString::number(row + 1);
+        text += (text.isEmpty() ? QString() : u"."_s) + QString::number(row + 1);
     return text;
 }
 
 } // namespace
 
-void StepListModel::addRows(std::vector<Row> &rows, int parent, const PropertyTree &list, const ChannelConfig &channel)
+void StepListModel::addRows(std::vector<Row> &rows, int parent, const PropertyTree &list,
+                            const ChannelConfig &channel)
 {
     int number = 0;
     for (const size_t at : scriptElementOrder(list)) {
@@ -39,7 +41,8 @@ void StepListModel::addRows(std::vector<Row> &rows, int parent, const PropertyTr
         row.isIterator = stepKind(step.name) == StepKind::Iterator;
         row.isEnabled = step.flag("enabled", true);
         if (isRule(step.name) && number > 0)
-            row.join = step.trimmed("operator") == QLatin1String("OR") ? RuleJoin::Or : RuleJoin::And;
+            row.join = step.trimmed("operator") == QLatin1String("OR") ? RuleJoin::Or
+                                                                       : RuleJoin::And;
         ++number;
         const int place = int(rows.size());
         rows[size_t(parent)].children.push_back(place);
@@ -49,7 +52,8 @@ void StepListModel::addRows(std::vector<Row> &rows, int parent, const PropertyTr
     }
 }
 
-std::vector<StepListModel::Row> StepListModel::rowsOf(const ChannelConfig &channel, const StepList &list)
+std::vector<StepListModel::Row> StepListModel::rowsOf(const ChannelConfig &channel,
+                                                      const StepList &list)
 {
     std::vector<Row> rows(1);
     const PropertyTree *holder = stepHolder(channel.document, list);
@@ -62,7 +66,8 @@ void StepListModel::show(const ChannelConfig &channel, const StepList &list)
 {
     std::vector<Row> rows = rowsOf(channel, list);
     const bool isSameShape = m_channel == &channel && m_list == list && rows.size() == m_rows.size()
-        && std::equal(rows.begin(), rows.end(), m_rows.begin(), [](const Row &a, const Row &b) { return a.path == b.path; });
+        && std::equal(rows.begin(), rows.end(), m_rows.begin(),
+                      [](const Row &a, const Row &b) { return a.path == b.path; });
     if (isSameShape) {
         for (size_t at = 1; at < rows.size(); ++at) {
             if (rows[at] == m_rows[at])
@@ -122,7 +127,8 @@ QModelIndex StepListModel::index(int row, int column, const QModelIndex &parent)
 QModelIndex StepListModel::parent(const QModelIndex &index) const
 {
     const int parent = index.isValid() ? rowAt(index).parent : 0;
-    return parent <= 0 ? QModelIndex() : createIndex(m_rows[size_t(parent)].path.back(), 0, quintptr(parent));
+    return parent <= 0 ? QModelIndex()
+                       : createIndex(m_rows[size_t(parent)].path.back(), 0, quintptr(parent));
 }
 
 int StepListModel::rowCount(const QModelIndex &parent) const
@@ -139,7 +145,7 @@ QString StepListModel::accessibleText(const Row &row) const
         parts << tr("disabled");
     if (const StepProblem *problem = problemOf(row))
         parts << problem->text;
-    return parts.join(QStringLiteral(", "));
+    return parts.join(u", "_s);
 }
 
 QVariant StepListModel::data(const QModelIndex &index, int role) const
@@ -180,13 +186,14 @@ Qt::ItemFlags StepListModel::flags(const QModelIndex &index) const
 {
     if (!index.isValid())
         return Qt::ItemIsDropEnabled;
-    const Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsEditable | Qt::ItemIsUserCheckable | Qt::ItemIsDragEnabled;
+    const Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsEditable
+        | Qt::ItemIsUserCheckable | Qt::ItemIsDragEnabled;
     return rowAt(index).isIterator ? flags | Qt::ItemIsDropEnabled : flags;
 }
 
 QStringList StepListModel::mimeTypes() const
 {
-    return {stepsMimeType(), fieldMimeType(), QStringLiteral("text/plain")};
+    return {stepsMimeType(), fieldMimeType(), u"text/plain"_s};
 }
 
 QMimeData *StepListModel::mimeData(const QModelIndexList &indexes) const
@@ -197,12 +204,15 @@ QMimeData *StepListModel::mimeData(const QModelIndexList &indexes) const
     return stepsMimeData(m_channel->id, m_channel->document, m_list, paths).release();
 }
 
-bool StepListModel::canDropMimeData(const QMimeData *data, Qt::DropAction, int, int, const QModelIndex &) const
+bool StepListModel::canDropMimeData(const QMimeData *data, Qt::DropAction, int, int,
+                                    const QModelIndex &) const
 {
-    return data->hasFormat(stepsMimeType()) || data->hasFormat(fieldMimeType()) || data->text().trimmed().startsWith(QLatin1Char('<'));
+    return data->hasFormat(stepsMimeType()) || data->hasFormat(fieldMimeType())
+        || data->text().trimmed().startsWith(QLatin1Char('<'));
 }
 
-bool StepListModel::dropMimeData(const QMimeData *data, Qt::DropAction action, int row, int column, const QModelIndex &parent)
+bool StepListModel::dropMimeData(const QMimeData *data, Qt::DropAction action, int row, int column,
+                                 const QModelIndex &parent)
 {
     if (!m_channel || !canDropMimeData(data, action, row, column, parent))
         return false;

@@ -49,18 +49,24 @@ public:
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
     Qt::ItemFlags flags(const QModelIndex &index) const override;
 
-    Qt::DropActions supportedDropActions() const override { return Qt::MoveAction | Qt::CopyAction; }
+    Qt::DropActions supportedDropActions() const override
+    {
+        return Qt::MoveAction | Qt::CopyAction;
+    }
     QStringList mimeTypes() const override;
     QMimeData *mimeData(const QModelIndexList &indexes) const override;
-    bool canDropMimeData(const QMimeData *data, Qt::DropAction action, int row, int column, const QModelIndex &parent) const override;
-    bool dropMimeData(const QMimeData *data, Qt::DropAction action, int row, int column, const QModelIndex &parent) override;
+    bool canDropMimeData(const QMimeData *data, Qt::DropAction action, int row, int column,
+                         const QModelIndex &parent) const override;
+    bool dropMimeData(const QMimeData *data, Qt::DropAction action, int row, int column,
+                      const QModelIndex &parent) override;
 
 Q_SIGNALS:
     void renamed(const millrace::ui::StepPath &path, const QString &name);
     void enabledChanged(const millrace::ui::StepPath &path, bool enabled);
     void joinChanged(const millrace::ui::StepPath &path, millrace::ui::RuleJoin join);
     /// Rows of this list were dropped before `to`.
-    void moveRequested(const std::vector<millrace::ui::StepPath> &paths, const millrace::ui::StepPath &to);
+    void moveRequested(const std::vector<millrace::ui::StepPath> &paths,
+                       const millrace::ui::StepPath &to);
     /// A template field or step XML was dropped before `to`. `data` is valid only during the
     /// signal.
     void dropped(const QMimeData *data, const millrace::ui::StepPath &to);
@@ -81,8 +87,12 @@ private:
         bool operator==(const Row &) const = default;
     };
     static std::vector<Row> rowsOf(const ChannelConfig &channel, const StepList &list);
-    static void addRows(std::vector<Row> &rows, int parent, const PropertyTree &list, const ChannelConfig &channel);
-    const Row &rowAt(const QModelIndex &index) const { return m_rows[index.isValid() ? size_t(index.internalId()) : 0]; }
+    static void addRows(std::vector<Row> &rows, int parent, const PropertyTree &list,
+                        const ChannelConfig &channel);
+    const Row &rowAt(const QModelIndex &index) const
+    {
+        return m_rows[index.isValid() ? size_t(index.internalId()) : 0];
+    }
     QString accessibleText(const Row &row) const;
     const StepProblem *problemOf(const Row &row) const;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_list_pane.h"
 
+#include "engine/base/literals.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -56,9 +57,11 @@ StepPath nearest(const PropertyTree &document, const StepList &list, StepPath pa
 } // namespace
 
 StepListPane::StepListPane(ChannelDocument &document, QWidget *parent)
-    : QWidget(parent), m_document(document), m_model(new StepListModel(this)), m_view(new StepView(this)), m_title(new QLabel(this)),
-      m_emptyText(new QLabel(m_view->viewport())), m_emptyLink(new LinkButton({}, m_view->viewport())),
-      m_notice(new MessageBar(this)), m_addMenu(new QMenu(this))
+    : QWidget(parent), m_document(document), m_model(new StepListModel(this)),
+      m_view(new StepView(this)), m_title(new QLabel(this)),
+      m_emptyText(new QLabel(m_view->viewport())),
+      m_emptyLink(new LinkButton({}, m_view->viewport())), m_notice(new MessageBar(this)),
+      m_addMenu(new QMenu(this))
 {
     makeView();
     makeCommands();
@@ -68,14 +71,14 @@ StepListPane::StepListPane(ChannelDocument &document, QWidget *parent)
     layout->addWidget(makeHeader());
     layout->addWidget(m_view, 1);
     layout->addWidget(m_notice);
-    m_notice->setObjectName(QStringLiteral("stepsNotice"));
+    m_notice->setObjectName(u"stepsNotice"_s);
     connect(&m_document, &ChannelDocument::changed, this, &StepListPane::refresh);
     setList(m_list);
 }
 
 void StepListPane::makeView()
 {
-    m_view->setObjectName(QStringLiteral("stepTree"));
+    m_view->setObjectName(u"stepTree"_s);
     m_view->setModel(m_model);
     m_view->setItemDelegate(new StepDelegate(m_view));
     m_view->setHeaderHidden(true);
@@ -91,12 +94,15 @@ void StepListPane::makeView()
     m_view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_view->setContextMenuPolicy(Qt::CustomContextMenu);
     m_view->viewport()->installEventFilter(this);
-    m_emptyText->setObjectName(QStringLiteral("stepsEmpty"));
+    m_emptyText->setObjectName(u"stepsEmpty"_s);
     m_emptyText->setWordWrap(true);
     m_emptyText->setForegroundRole(QPalette::PlaceholderText);
-    m_emptyLink->setObjectName(QStringLiteral("stepsEmptyAdd"));
-    connect(m_emptyLink, &LinkButton::clicked, this, [this] { m_addMenu->popup(m_emptyLink->mapToGlobal(QPoint(0, m_emptyLink->height()))); });
-    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &StepListPane::updateCommands);
+    m_emptyLink->setObjectName(u"stepsEmptyAdd"_s);
+    connect(m_emptyLink, &LinkButton::clicked, this, [this] {
+        m_addMenu->popup(m_emptyLink->mapToGlobal(QPoint(0, m_emptyLink->height())));
+    });
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &StepListPane::updateCommands);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this] {
         updateCommands();
         if (!m_isRefreshing)
@@ -104,26 +110,34 @@ void StepListPane::makeView()
     });
     connect(m_view, &QTreeView::activated, this, &StepListPane::editRequested);
     connect(m_view, &QWidget::customContextMenuRequested, this, &StepListPane::showMenu);
-    connect(m_model, &StepListModel::renamed, this, [this](const StepPath &path, const QString &name) {
-        edit(tr("Rename step"), [&](PropertyTree &tree) { renameStep(tree, m_list, path, name); });
-    });
-    connect(m_model, &StepListModel::enabledChanged, this, [this](const StepPath &path, bool enabled) {
-        edit(enabled ? tr("Enable step") : tr("Disable step"), [&](PropertyTree &tree) { setStepEnabled(tree, m_list, path, enabled); });
-    });
-    connect(m_model, &StepListModel::joinChanged, this, [this](const StepPath &path, RuleJoin join) {
-        edit(tr("Change operator"), [&](PropertyTree &tree) { setRuleJoin(tree, m_list, path, join); });
-    });
+    connect(m_model, &StepListModel::renamed, this,
+            [this](const StepPath &path, const QString &name) {
+                edit(tr("Rename step"),
+                     [&](PropertyTree &tree) { renameStep(tree, m_list, path, name); });
+            });
+    connect(m_model, &StepListModel::enabledChanged, this,
+            [this](const StepPath &path, bool enabled) {
+                edit(enabled ? tr("Enable step") : tr("Disable step"),
+                     [&](PropertyTree &tree) { setStepEnabled(tree, m_list, path, enabled); });
+            });
+    connect(m_model, &StepListModel::joinChanged, this,
+            [this](const StepPath &path, RuleJoin join) {
+                edit(tr("Change operator"),
+                     [&](PropertyTree &tree) { setRuleJoin(tree, m_list, path, join); });
+            });
     connect(m_model, &StepListModel::moveRequested, this, &StepListPane::move);
     connect(m_model, &StepListModel::dropped, this, &StepListPane::takeDrop);
 }
 
-QAction *StepListPane::addCommand(const QString &id, const QString &text, const QString &iconName, const QKeySequence &key, std::function<void()> run)
+QAction *StepListPane::addCommand(const QString &id, const QString &text, const QString &iconName,
+                                  const QKeySequence &key, std::function<void()> run)
 {
     auto *action = new QAction(text, this);
-    action->setObjectName(QStringLiteral("steps.") + id);
+    action->setObjectName(u"steps."_s + id);
     if (!iconName.isEmpty())
         action->setIcon(icon(iconName));
-    action->setToolTip(key.isEmpty() ? text : withKey(text, key.toString(QKeySequence::NativeText)));
+    action->setToolTip(key.isEmpty() ? text
+                                     : withKey(text, key.toString(QKeySequence::NativeText)));
     action->setShortcut(key);
     action->setShortcutContext(Qt::WidgetShortcut);
     m_view->addAction(action);
@@ -138,21 +152,27 @@ void StepListPane::makeCommands()
         m_ofSelection.push_back(action);
         return action;
     };
-    m_moveUp = addCommand(QStringLiteral("moveUp"), tr("Move up"), QStringLiteral("chevron-up"), Qt::ALT | Qt::Key_Up, [this] { moveByOne(-1); });
-    m_moveDown = addCommand(QStringLiteral("moveDown"), tr("Move down"), QStringLiteral("chevron-down"), Qt::ALT | Qt::Key_Down, [this] { moveByOne(1); });
-    needsOne(addCommand(QStringLiteral("rename"), tr("Rename"), {}, Qt::Key_F2, [this] { m_view->edit(m_view->currentIndex()); }));
-    needsOne(addCommand(QStringLiteral("toggle"), tr("Enable or disable"), {}, Qt::Key_Space, [this] { toggleEnabled(); }));
-    m_join = addCommand(QStringLiteral("join"), tr("Swap \"and\" and \"or\""), {}, {}, [this] { toggleJoin(); });
-    needsOne(addCommand(QStringLiteral("duplicate"), tr("Duplicate"), QStringLiteral("copy"), Qt::CTRL | Qt::Key_D, [this] { duplicate(); }));
-    needsOne(addCommand(QStringLiteral("copy"), tr("Copy"), {}, QKeySequence::Copy, [this] { copy(); }));
-    needsOne(addCommand(QStringLiteral("cut"), tr("Cut"), {}, QKeySequence::Cut, [this] {
+    m_moveUp = addCommand(u"moveUp"_s, tr("Move up"), u"chevron-up"_s, Qt::ALT | Qt::Key_Up,
+                          [this] { moveByOne(-1); });
+    m_moveDown = addCommand(u"moveDown"_s, tr("Move down"), u"chevron-down"_s,
+                            Qt::ALT | Qt::Key_Down, [this] { moveByOne(1); });
+    needsOne(addCommand(u"rename"_s, tr("Rename"), {}, Qt::Key_F2,
+                        [this] { m_view->edit(m_view->currentIndex()); }));
+    needsOne(addCommand(u"toggle"_s, tr("Enable or disable"), {}, Qt::Key_Space,
+                        [this] { toggleEnabled(); }));
+    m_join = addCommand(u"join"_s, tr("Swap \"and\" and \"or\""), {}, {}, [this] { toggleJoin(); });
+    needsOne(addCommand(u"duplicate"_s, tr("Duplicate"), u"copy"_s, Qt::CTRL | Qt::Key_D,
+                        [this] { duplicate(); }));
+    needsOne(addCommand(u"copy"_s, tr("Copy"), {}, QKeySequence::Copy, [this] { copy(); }));
+    needsOne(addCommand(u"cut"_s, tr("Cut"), {}, QKeySequence::Cut, [this] {
         copy();
         remove();
     }));
-    m_paste = addCommand(QStringLiteral("paste"), tr("Paste"), {}, QKeySequence::Paste, [this] { paste(); });
-    needsOne(addCommand(QStringLiteral("remove"), tr("Delete"), QStringLiteral("trash"), QKeySequence::Delete, [this] { remove(); }));
-    addCommand(QStringLiteral("import"), tr("Import…"), QStringLiteral("import"), {}, [this] { chooseImport(); });
-    addCommand(QStringLiteral("export"), tr("Export…"), QStringLiteral("export"), {}, [this] { chooseExport(); });
+    m_paste = addCommand(u"paste"_s, tr("Paste"), {}, QKeySequence::Paste, [this] { paste(); });
+    needsOne(addCommand(u"remove"_s, tr("Delete"), u"trash"_s, QKeySequence::Delete,
+                        [this] { remove(); }));
+    addCommand(u"import"_s, tr("Import…"), u"import"_s, {}, [this] { chooseImport(); });
+    addCommand(u"export"_s, tr("Export…"), u"export"_s, {}, [this] { chooseExport(); });
 }
 
 QWidget *StepListPane::makeHeader()
@@ -162,7 +182,7 @@ QWidget *StepListPane::makeHeader()
     auto *layout = new QHBoxLayout(header);
     layout->setContentsMargins(scaled(12, this), 0, scaled(6, this), 0);
     layout->setSpacing(scaled(2, this));
-    m_title->setObjectName(QStringLiteral("stepsTitle"));
+    m_title->setObjectName(u"stepsTitle"_s);
     layout->addWidget(m_title);
     layout->addStretch();
     const auto addButton = [&](const QString &name, const QString &iconName, const QString &text) {
@@ -175,15 +195,18 @@ QWidget *StepListPane::makeHeader()
         layout->addWidget(button);
         return button;
     };
-    auto *add = addButton(QStringLiteral("stepsAdd"), QStringLiteral("plus"), tr("Add"));
+    auto *add = addButton(u"stepsAdd"_s, u"plus"_s, tr("Add"));
     add->setMenu(m_addMenu);
     add->setPopupMode(QToolButton::InstantPopup);
     for (const char *id : {"duplicate", "moveUp", "moveDown"}) {
-        auto *action = *std::find_if(m_commands.begin(), m_commands.end(), [&](const QAction *command) { return command->objectName() == QLatin1String("steps.") + QLatin1String(id); });
-        auto *button = addButton(QStringLiteral("steps") + QLatin1String(id), {}, action->toolTip());
+        auto *action = *std::find_if(
+            m_commands.begin(), m_commands.end(), [&](const QAction *command) {
+                return command->objectName() == QLatin1String("steps.") + QLatin1String(id);
+            });
+        auto *button = addButton(u"steps"_s + QLatin1String(id), {}, action->toolTip());
         button->setDefaultAction(action);
     }
-    auto *more = addButton(QStringLiteral("stepsMore"), QStringLiteral("more"), tr("More"));
+    auto *more = addButton(u"stepsMore"_s, u"more"_s, tr("More"));
     auto *menu = new QMenu(more);
     menu->addActions(m_commands);
     more->setMenu(menu);
@@ -195,8 +218,9 @@ void StepListPane::fillAddMenu()
 {
     m_addMenu->clear();
     for (const StepKind kind : stepKinds(m_list.part, m_list.connector)) {
-        QAction *action = m_addMenu->addAction(icon(stepKindIcon(kind)), stepKindName(kind), this, [this, kind] { add(kind); });
-        action->setObjectName(QStringLiteral("steps.add.%1").arg(int(kind)));
+        QAction *action = m_addMenu->addAction(icon(stepKindIcon(kind)), stepKindName(kind), this,
+                                               [this, kind] { add(kind); });
+        action->setObjectName(u"steps.add.%1"_s.arg(int(kind)));
     }
 }
 
@@ -227,7 +251,8 @@ void StepListPane::setList(const StepList &list)
     m_list = list;
     const bool isFilter = list.part == StepPart::Filter;
     m_view->setAccessibleName(isFilter ? tr("Rules") : tr("Steps"));
-    m_emptyText->setText(isFilter ? tr("No rules: every message is accepted.") : tr("No steps: the message passes through unchanged."));
+    m_emptyText->setText(isFilter ? tr("No rules: every message is accepted.")
+                                  : tr("No steps: the message passes through unchanged."));
     m_emptyLink->setText(isFilter ? tr("Add a rule") : tr("Add a step"));
     m_emptyLink->setAccessibleName(m_emptyLink->text());
     m_join->setVisible(isFilter);
@@ -268,7 +293,8 @@ void StepListPane::refresh()
     }
     m_isRefreshing = false;
     const bool isEmpty = m_model->rowCount() == 0;
-    m_title->setText(QStringLiteral("<b>%1</b>&nbsp; %2").arg(m_list.part == StepPart::Filter ? tr("Rules") : tr("Steps"), grouped(m_model->rowCount())));
+    m_title->setText(u"<b>%1</b>&nbsp; %2"_s.arg(
+        m_list.part == StepPart::Filter ? tr("Rules") : tr("Steps"), grouped(m_model->rowCount())));
     m_emptyText->setVisible(isEmpty);
     m_emptyLink->setVisible(isEmpty);
     placeEmptyState();
@@ -317,7 +343,8 @@ void StepListPane::edit(const QString &text, const ChannelDocument::Change &chan
     m_nextCount = 1;
 }
 
-void StepListPane::insert(std::vector<PropertyTree> steps, const StepPath &to, const QString &undoText)
+void StepListPane::insert(std::vector<PropertyTree> steps, const StepPath &to,
+                          const QString &undoText)
 {
     m_next = to;
     m_nextCount = int(steps.size());
@@ -346,7 +373,10 @@ void StepListPane::move(const std::vector<StepPath> &paths, const StepPath &to)
 void StepListPane::moveByOne(int direction)
 {
     std::vector<StepPath> paths = selected();
-    const StepPath to = paths.empty() ? StepPath() : adjacentStepPath(m_document.tree(), m_list, direction < 0 ? paths.front() : paths.back(), direction);
+    const StepPath to = paths.empty()
+        ? StepPath()
+        : adjacentStepPath(m_document.tree(), m_list, direction < 0 ? paths.front() : paths.back(),
+                           direction);
     if (!to.empty())
         move(paths, to);
 }
@@ -364,7 +394,8 @@ void StepListPane::remove()
 {
     const std::vector<StepPath> paths = selected();
     m_next = paths.empty() ? StepPath() : paths.front();
-    edit(tr("Delete %n steps", nullptr, int(paths.size())), [&](PropertyTree &tree) { removeSteps(tree, m_list, paths); });
+    edit(tr("Delete %n steps", nullptr, int(paths.size())),
+         [&](PropertyTree &tree) { removeSteps(tree, m_list, paths); });
 }
 
 void StepListPane::toggleEnabled()
@@ -384,21 +415,27 @@ void StepListPane::toggleJoin()
 
 void StepListPane::copy()
 {
-    QApplication::clipboard()->setMimeData(stepsMimeData(m_document.id(), m_document.tree(), m_list, selected()).release());
+    QApplication::clipboard()->setMimeData(
+        stepsMimeData(m_document.id(), m_document.tree(), m_list, selected()).release());
 }
 
 void StepListPane::paste()
 {
     const QMimeData *data = QApplication::clipboard()->mimeData();
-    takeXml(data ? data->text().toUtf8() : QByteArray(), insertionPath(), tr("Paste"), tr("Not pasted."));
+    takeXml(data ? data->text().toUtf8() : QByteArray(), insertionPath(), tr("Paste"),
+            tr("Not pasted."));
 }
 
-void StepListPane::takeXml(const QByteArray &xml, const StepPath &to, const QString &undoText, const QString &failure)
+void StepListPane::takeXml(const QByteArray &xml, const StepPath &to, const QString &undoText,
+                           const QString &failure)
 {
     const Result<PropertyTree> element = Engine::readElement(xml);
-    Result<std::vector<PropertyTree>> steps = element ? stepsIn(*element, m_list.part) : Result<std::vector<PropertyTree>>(element.error());
+    Result<std::vector<PropertyTree>> steps = element
+        ? stepsIn(*element, m_list.part)
+        : Result<std::vector<PropertyTree>>(element.error());
     if (!steps) {
-        const QString reason = element ? steps.error().message : tr("Invalid step XML: %1.").arg(steps.error().message);
+        const QString reason = element ? steps.error().message
+                                       : tr("Invalid step XML: %1.").arg(steps.error().message);
         m_notice->show(MessageBar::Kind::Error, failure, reason);
         return;
     }
@@ -417,7 +454,8 @@ void StepListPane::takeDrop(const QMimeData *data, const StepPath &to)
 
 void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
 {
-    const PropertyTree step = stepForField(field, m_list.part, enclosingIterators(m_document.tree(), m_list, to));
+    const PropertyTree step = stepForField(field, m_list.part,
+                                           enclosingIterators(m_document.tree(), m_list, to));
     insert({step}, to, tr("Add %1").arg(stepKindName(stepKind(step.name))));
 }
 
@@ -439,22 +477,26 @@ void StepListPane::exportFile(const QString &fileName)
     // Also for response transformers.
     element.name = m_list.part == StepPart::Filter ? "filter" : "transformer";
     QSaveFile file(fileName);
-    if (!file.open(QIODevice::WriteOnly) || file.write(writeProperties(element)) < 0 || !file.commit())
+    if (!file.open(QIODevice::WriteOnly) || file.write(writeProperties(element)) < 0
+        || !file.commit())
         m_notice->show(MessageBar::Kind::Error, tr("Not exported."), file.errorString());
     else
-        m_notice->show(MessageBar::Kind::Good, tr("Exported to %1.").arg(QFileInfo(fileName).fileName()));
+        m_notice->show(MessageBar::Kind::Good,
+                       tr("Exported to %1.").arg(QFileInfo(fileName).fileName()));
 }
 
 void StepListPane::chooseImport()
 {
-    const QString fileName = QFileDialog::getOpenFileName(this, tr("Import steps"), {}, tr("XML files (*.xml);;All files (*)"));
+    const QString fileName = QFileDialog::getOpenFileName(this, tr("Import steps"), {},
+                                                          tr("XML files (*.xml);;All files (*)"));
     if (!fileName.isEmpty())
         importFile(fileName);
 }
 
 void StepListPane::chooseExport()
 {
-    const QString fileName = QFileDialog::getSaveFileName(this, tr("Export all"), {}, tr("XML files (*.xml)"));
+    const QString fileName = QFileDialog::getSaveFileName(this, tr("Export all"), {},
+                                                          tr("XML files (*.xml)"));
     if (!fileName.isEmpty())
         exportFile(fileName);
 }

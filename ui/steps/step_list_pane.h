@@ -35,7 +35,10 @@ public:
     StepPath current() const;
     /// Selects the step at `path`, or the nearest one that exists.
     void setCurrent(const StepPath &path);
-    void setProblems(std::map<StepPath, StepProblem> problems) { m_model->setProblems(std::move(problems)); }
+    void setProblems(std::map<StepPath, StepProblem> problems)
+    {
+        m_model->setProblems(std::move(problems));
+    }
     QTreeView *view() const { return m_view; }
     /// Returns the pane's actions. The objectName() of each is its command ID.
     const QList<QAction *> &commands() const { return m_commands; }
@@ -59,7 +62,8 @@ private:
     QWidget *makeHeader();
     void makeView();
     void makeCommands();
-    QAction *addCommand(const QString &id, const QString &text, const QString &iconName, const QKeySequence &key, std::function<void()> run);
+    QAction *addCommand(const QString &id, const QString &text, const QString &iconName,
+                        const QKeySequence &key, std::function<void()> run);
     void fillAddMenu();
     void refresh();
     void updateCommands();
@@ -77,7 +81,8 @@ private:
     void toggleJoin();
     void copy();
     void paste();
-    void takeXml(const QByteArray &xml, const StepPath &to, const QString &undoText, const QString &failure);
+    void takeXml(const QByteArray &xml, const StepPath &to, const QString &undoText,
+                 const QString &failure);
     void chooseImport();
     void chooseExport();
     void showMenu(const QPoint &position);

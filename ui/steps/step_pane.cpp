@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_pane.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/script_elements.h"
 #include "ui/code/script_editor.h"
@@ -9,10 +10,9 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
-#include "ui/widgets/undo_keys.h"
 #include "ui/widgets/segmented_switch.h"
+#include "ui/widgets/undo_keys.h"
 
-#include <QtConcurrentRun>
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -20,6 +20,7 @@
 #include <QPainter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
+#include <QtConcurrentRun>
 
 namespace millrace::ui {
 
@@ -35,29 +36,33 @@ ScriptElement scriptElement(const PropertyTree &step)
 } // namespace
 
 StepPane::StepPane(ChannelDocument &document, QWidget *parent)
-    : QWidget(parent), m_document(document), m_stack(new QStackedWidget(this)), m_form(new StepForm(document, this)), m_generated(new QWidget(this)),
-      m_generatedNote(new QLabel(m_generated)), m_generatedScript(new ScriptEditor(m_generated)), m_nothing(new QLabel(this))
+    : QWidget(parent), m_document(document), m_stack(new QStackedWidget(this)),
+      m_form(new StepForm(document, this)), m_generated(new QWidget(this)),
+      m_generatedNote(new QLabel(m_generated)), m_generatedScript(new ScriptEditor(m_generated)),
+      m_nothing(new QLabel(this))
 {
-    m_generatedScript->setObjectName(QStringLiteral("stepGenerated"));
+    m_generatedScript->setObjectName(u"stepGenerated"_s);
     m_generatedScript->setLabel(tr("Generated script"));
     m_generatedScript->setReadOnly(true);
-    m_generatedNote->setObjectName(QStringLiteral("stepGeneratedNote"));
+    m_generatedNote->setObjectName(u"stepGeneratedNote"_s);
     m_generatedNote->setWordWrap(true);
     m_generatedNote->setForegroundRole(QPalette::PlaceholderText);
-    m_generatedNote->setContentsMargins(scaled(12, this), scaled(6, this), scaled(12, this), scaled(6, this));
+    m_generatedNote->setContentsMargins(scaled(12, this), scaled(6, this), scaled(12, this),
+                                        scaled(6, this));
     auto *generatedLayout = new QVBoxLayout(m_generated);
     generatedLayout->setContentsMargins(0, 0, 0, 0);
     generatedLayout->setSpacing(0);
     generatedLayout->addWidget(m_generatedNote);
     generatedLayout->addWidget(m_generatedScript, 1);
-    m_nothing->setObjectName(QStringLiteral("stepNothing"));
+    m_nothing->setObjectName(u"stepNothing"_s);
     m_nothing->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_nothing->setMargin(scaled(16, this));
     m_nothing->setWordWrap(true);
     m_nothing->setForegroundRole(QPalette::PlaceholderText);
     m_nothing->setBackgroundRole(QPalette::Base);
     m_nothing->setAutoFillBackground(true);
-    for (QWidget *page : {static_cast<QWidget *>(m_form), m_generated, static_cast<QWidget *>(m_nothing)})
+    for (QWidget *page :
+         {static_cast<QWidget *>(m_form), m_generated, static_cast<QWidget *>(m_nothing)})
         m_stack->addWidget(page);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -80,16 +85,16 @@ QWidget *StepPane::makeHeader()
     m_number = new QLabel(m_header);
     m_number->setForegroundRole(QPalette::PlaceholderText);
     m_name = new QLineEdit(m_header);
-    m_name->setObjectName(QStringLiteral("stepName"));
+    m_name->setObjectName(u"stepName"_s);
     m_name->setAccessibleName(tr("Name"));
     m_name->setMinimumWidth(scaled(120, this));
     m_name->setMaximumWidth(scaled(360, this));
     m_kind = new QComboBox(m_header);
-    m_kind->setObjectName(QStringLiteral("stepKind"));
+    m_kind->setObjectName(u"stepKind"_s);
     m_kind->setAccessibleName(tr("Type"));
     m_kind->setMinimumWidth(scaled(120, this)); // Shrinks before the name does.
     m_view = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, m_header);
-    m_view->setObjectName(QStringLiteral("stepView"));
+    m_view->setObjectName(u"stepView"_s);
     m_view->addSegment(tr("Step"));
     m_view->addSegment(tr("Generated script"), {}, tr("The generated JavaScript"));
     auto *layout = new QHBoxLayout(m_header);
@@ -110,7 +115,8 @@ QWidget *StepPane::makeHeader()
 
 bool StepPane::eventFilter(QObject *watched, QEvent *event)
 {
-    return (watched == m_name && forwardUndoShortcut(event)) || QWidget::eventFilter(watched, event);
+    return (watched == m_name && forwardUndoShortcut(event))
+        || QWidget::eventFilter(watched, event);
 }
 
 void StepPane::paintEvent(QPaintEvent *)
@@ -132,8 +138,9 @@ void StepPane::show(const StepList &list, const StepPath &path)
     m_path = path;
     const bool isFilter = list.part == StepPart::Filter;
     m_view->setText(Form, isFilter ? tr("Rule") : tr("Step"));
-    m_nothing->setText(isFilter ? tr("Rules decide which messages are accepted. Select a rule to edit it.")
-                                : tr("Steps read and change the message in order. Select a step to edit it."));
+    m_nothing->setText(
+        isFilter ? tr("Rules decide which messages are accepted. Select a rule to edit it.")
+                 : tr("Steps read and change the message in order. Select a step to edit it."));
     fillKinds();
     m_form->show(list, path);
     refresh();
@@ -157,7 +164,7 @@ void StepPane::refresh()
     }
     QString number;
     for (const int row : m_path)
-        number += (number.isEmpty() ? QString() : QStringLiteral(".")) + QString::number(row + 1);
+        number += (number.isEmpty() ? QString() : u"."_s) + QString::number(row + 1);
     m_number->setText(number);
     if (m_name->text() != shown->string("name")) {
         m_name->setText(shown->string("name"));
@@ -174,8 +181,12 @@ void StepPane::refresh()
 
 void StepPane::changeName()
 {
-    const QString key = QStringLiteral("steps/%1/%2/%3/name").arg(m_list.connector).arg(int(m_list.part)).arg(stepPathText(m_path));
-    [[maybe_unused]] const auto done = m_document.edit(tr("Rename step"), [this](PropertyTree &tree) { renameStep(tree, m_list, m_path, m_name->text()); }, key);
+    const QString key = u"steps/%1/%2/%3/name"_s.arg(m_list.connector)
+                            .arg(int(m_list.part))
+                            .arg(stepPathText(m_path));
+    [[maybe_unused]] const auto done = m_document.edit(
+        tr("Rename step"),
+        [this](PropertyTree &tree) { renameStep(tree, m_list, m_path, m_name->text()); }, key);
 }
 
 void StepPane::changeKind()
@@ -189,11 +200,12 @@ void StepPane::changeKind()
     if (kind == StepKind::JavaScript && stepKind(step()->name) != StepKind::ExternalScript)
         script = Engine::generatedScript(scriptElement(*step()));
     m_document.endMerging();
-    [[maybe_unused]] const auto done = m_document.edit(tr("Change to %1").arg(stepKindName(kind)), [&](PropertyTree &tree) {
-        setStepKind(tree, m_list, m_path, kind);
-        if (kind == StepKind::JavaScript && script.ok())
-            stepElement(tree, m_list, m_path)->set("script", *script);
-    });
+    [[maybe_unused]] const auto done = m_document.edit(
+        tr("Change to %1").arg(stepKindName(kind)), [&](PropertyTree &tree) {
+            setStepKind(tree, m_list, m_path, kind);
+            if (kind == StepKind::JavaScript && script.ok())
+                stepElement(tree, m_list, m_path)->set("script", *script);
+        });
 }
 
 void StepPane::showView()
@@ -209,19 +221,26 @@ void StepPane::showView()
 // An Iterator and its children are generated as one script.
 void StepPane::generate()
 {
-    const PropertyTree *whole = m_path.empty() ? nullptr : stepElement(m_document.tree(), m_list, {m_path.front()});
+    const PropertyTree *whole = m_path.empty()
+        ? nullptr
+        : stepElement(m_document.tree(), m_list, {m_path.front()});
     if (!whole)
         return;
     const bool isPart = m_path.size() > 1;
     const int generation = ++m_generation;
-    whenReady(this, QtConcurrent::run(&m_pool, [element = scriptElement(*whole)] { return Engine::generatedScript(element); }),
+    whenReady(this,
+              QtConcurrent::run(
+                  &m_pool,
+                  [element = scriptElement(*whole)] { return Engine::generatedScript(element); }),
               [this, generation, isPart](const Result<QByteArray> &script) {
                   if (generation != m_generation)
                       return;
                   if (!script)
-                      m_generatedNote->setText(tr("The script can't be generated: %1.").arg(script.error().message));
+                      m_generatedNote->setText(
+                          tr("The script can't be generated: %1.").arg(script.error().message));
                   else
-                      m_generatedNote->setText(isPart ? tr("Showing the script of the enclosing Iterator.") : QString());
+                      m_generatedNote->setText(
+                          isPart ? tr("Showing the script of the enclosing Iterator.") : QString());
                   m_generatedNote->setVisible(!m_generatedNote->text().isEmpty());
                   m_generatedScript->setText(script ? QString::fromUtf8(*script) : QString());
               });

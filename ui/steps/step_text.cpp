@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/step_text.h"
 
+#include "engine/base/literals.h"
 #include "ui/steps/step_fields.h"
 
 #include <QCoreApplication>
@@ -28,13 +29,13 @@ QString valuesText(const PropertyTree &step)
         for (const PropertyTree &value : list->children)
             values << QString::fromUtf8(value.text).simplified();
     }
-    return values.isEmpty() ? QStringLiteral("''") : values.join(StepTextTr::tr(" or "));
+    return values.isEmpty() ? u"''"_s : values.join(StepTextTr::tr(" or "));
 }
 
 QString conditionText(const PropertyTree &step)
 {
     const QString field = expressionAt(step, "field");
-    const QString condition = step.trimmed("condition", QStringLiteral("EXISTS"));
+    const QString condition = step.trimmed("condition", u"EXISTS"_s);
     if (field.isEmpty())
         return StepTextTr::tr("no field yet");
     if (condition == QLatin1String("EXISTS"))
@@ -66,18 +67,20 @@ QString destinationsText(const PropertyTree &step, const ChannelConfig &channel)
 
 QString destinationSetText(const PropertyTree &step, const ChannelConfig &channel)
 {
-    const QString behavior = step.trimmed("behavior", QStringLiteral("REMOVE"));
+    const QString behavior = step.trimmed("behavior", u"REMOVE"_s);
     if (behavior == QLatin1String("REMOVE_ALL"))
         return StepTextTr::tr("removes all if %1").arg(conditionText(step));
     const QString names = destinationsText(step, channel);
-    return behavior == QLatin1String("REMOVE") ? StepTextTr::tr("removes %1 if %2").arg(names, conditionText(step))
-                                               : StepTextTr::tr("keeps only %1 if %2").arg(names, conditionText(step));
+    return behavior == QLatin1String("REMOVE")
+        ? StepTextTr::tr("removes %1 if %2").arg(names, conditionText(step))
+        : StepTextTr::tr("keeps only %1 if %2").arg(names, conditionText(step));
 }
 
 QString mapperText(const PropertyTree &step)
 {
     const QString mapping = expressionAt(step, "mapping");
-    const QString from = mapping.isEmpty() ? StepTextTr::tr("no mapping yet") : StepTextTr::tr("from %1").arg(mapping);
+    const QString from = mapping.isEmpty() ? StepTextTr::tr("no mapping yet")
+                                           : StepTextTr::tr("from %1").arg(mapping);
     const QByteArray scope = step.value("scope", "CHANNEL").trimmed();
     if (scope == "CONNECTOR")
         return StepTextTr::tr("%1, connector map").arg(from);
@@ -94,22 +97,28 @@ QString builderText(const PropertyTree &step)
     const QString mapping = expressionAt(step, "mapping");
     if (target.isEmpty())
         return StepTextTr::tr("no message segment yet");
-    return mapping.isEmpty() ? StepTextTr::tr("clears %1").arg(target) : StepTextTr::tr("%1 from %2").arg(target, mapping);
+    return mapping.isEmpty() ? StepTextTr::tr("clears %1").arg(target)
+                             : StepTextTr::tr("%1 from %2").arg(target, mapping);
 }
 
 QString scriptText(const QString &script)
 {
     const QString text = script.trimmed();
-    return text.isEmpty() ? StepTextTr::tr("JavaScript, empty") : StepTextTr::tr("JavaScript, %n lines", nullptr, int(text.count(QLatin1Char('\n'))) + 1);
+    return text.isEmpty()
+        ? StepTextTr::tr("JavaScript, empty")
+        : StepTextTr::tr("JavaScript, %n lines", nullptr, int(text.count(QLatin1Char('\n'))) + 1);
 }
 
 } // namespace
 
 QString expressionText(const QString &expression)
 {
-    static const QRegularExpression field(QStringLiteral(R"re(^(?:msg|tmp)((?:\[(?:'[^'\]]+'|"[^"\]]+"|[\w$]+)\]|\.[A-Za-z_$][\w$]*(?!\())+?)(?:\.toString\(\))?;?$)re"));
-    static const QRegularExpression key(QStringLiteral(R"re(\['([^']+)'\]|\["([^"]+)"\]|\[([\w$]+)\]|\.([A-Za-z_$][\w$]*))re"));
-    static const QRegularExpression hl7(QStringLiteral(R"re(^([A-Z][A-Z0-9]{2})\.(\d+)(?:\.(\d+(?:\.\d+)?))?$)re"));
+    static const QRegularExpression field(QStringLiteral(
+        R"re(^(?:msg|tmp)((?:\[(?:'[^'\]]+'|"[^"\]]+"|[\w$]+)\]|\.[A-Za-z_$][\w$]*(?!\())+?)(?:\.toString\(\))?;?$)re"));
+    static const QRegularExpression key(
+        QStringLiteral(R"re(\['([^']+)'\]|\["([^"]+)"\]|\[([\w$]+)\]|\.([A-Za-z_$][\w$]*))re"));
+    static const QRegularExpression hl7(
+        QStringLiteral(R"re(^([A-Z][A-Z0-9]{2})\.(\d+)(?:\.(\d+(?:\.\d+)?))?$)re"));
     const QString text = expression.trimmed();
     const auto match = field.match(text);
     if (!match.hasMatch())
@@ -123,8 +132,8 @@ QString expressionText(const QString &expression)
         if (!part.captured(3).isEmpty()) {
             if (names.isEmpty())
                 return text;
-            names.last() += QStringLiteral("[%1]").arg(part.captured(3));
-            (names.size() == 1 ? segmentIndex : fieldIndex) = QStringLiteral("[%1]").arg(part.captured(3));
+            names.last() += u"[%1]"_s.arg(part.captured(3));
+            (names.size() == 1 ? segmentIndex : fieldIndex) = u"[%1]"_s.arg(part.captured(3));
             continue;
         }
         last = part.captured(1) + part.captured(2) + part.captured(4);
@@ -135,7 +144,7 @@ QString expressionText(const QString &expression)
         return names.join(QLatin1Char('.'));
     const QString component = hl7Name.captured(3);
     return hl7Name.captured(1) + segmentIndex + QLatin1Char('-') + hl7Name.captured(2) + fieldIndex
-           + (component.isEmpty() ? QString() : QLatin1Char('.') + component);
+        + (component.isEmpty() ? QString() : QLatin1Char('.') + component);
 }
 
 QString stepTitle(const PropertyTree &step)
@@ -166,7 +175,8 @@ QString stepSummary(const PropertyTree &step, const ChannelConfig &channel)
     case StepKind::DestinationSetFilter: return destinationSetText(step, channel);
     case StepKind::Iterator: {
         const QString target = expressionAt(step, "properties/target");
-        return target.isEmpty() ? StepTextTr::tr("Iterator") : StepTextTr::tr("Iterator over %1").arg(target);
+        return target.isEmpty() ? StepTextTr::tr("Iterator")
+                                : StepTextTr::tr("Iterator over %1").arg(target);
     }
     case StepKind::Unknown: break;
     }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/steps_page.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/core/message_text.h"
-#include "ui/problems/problem_list.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/message_text.h"
+#include "ui/problems/problem_list.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_pane.h"
@@ -17,7 +18,6 @@
 #include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 
-#include <QtConcurrentRun>
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -28,6 +28,7 @@
 #include <QSplitter>
 #include <QTreeView>
 #include <QVBoxLayout>
+#include <QtConcurrentRun>
 
 namespace millrace::ui {
 
@@ -36,14 +37,14 @@ namespace {
 constexpr int checkDelay = 300; // Milliseconds after the last change.
 constexpr double maxNameWidth = 200;
 constexpr double minWidthForDataTypes = 1080; // A narrower page shows only the link.
-const QString columnsKey = QStringLiteral("steps/columns1");
+const QString columnsKey = u"steps/columns1"_s;
 
 QString partText(StepPart part)
 {
     switch (part) {
-    case StepPart::Filter: return QStringLiteral("filter");
-    case StepPart::Transformer: return QStringLiteral("transformer");
-    case StepPart::ResponseTransformer: return QStringLiteral("response");
+    case StepPart::Filter: return u"filter"_s;
+    case StepPart::Transformer: return u"transformer"_s;
+    case StepPart::ResponseTransformer: return u"response"_s;
     }
     return {};
 }
@@ -52,7 +53,8 @@ StepPart partOf(const QString &text)
 {
     if (text == QLatin1String("filter"))
         return StepPart::Filter;
-    return text == QLatin1String("response") ? StepPart::ResponseTransformer : StepPart::Transformer;
+    return text == QLatin1String("response") ? StepPart::ResponseTransformer
+                                             : StepPart::Transformer;
 }
 
 int countIn(const PropertyTree &document, const StepList &list)
@@ -63,7 +65,8 @@ int countIn(const PropertyTree &document, const StepList &list)
 }
 
 // Returns all enabled steps, including those inside Iterators.
-std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &document, const StepList &list, StepPath around = {})
+std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &document,
+                                                       const StepList &list, StepPath around = {})
 {
     std::vector<std::pair<StepPath, PropertyTree>> steps;
     around.push_back(0);
@@ -81,9 +84,11 @@ std::vector<std::pair<StepPath, PropertyTree>> stepsOf(const PropertyTree &docum
 
 } // namespace
 
-NavigationTarget StepsPage::placeOf(const ChannelId &channel, const StepList &list, const QString &sequenceNumber, int line)
+NavigationTarget StepsPage::placeOf(const ChannelId &channel, const StepList &list,
+                                    const QString &sequenceNumber, int line)
 {
-    NavigationTarget place{QStringLiteral("steps"), channel, {QString::number(list.connector), partText(list.part)}};
+    NavigationTarget place{
+        u"steps"_s, channel, {QString::number(list.connector), partText(list.part)}};
     if (!sequenceNumber.isEmpty())
         place.subpath << sequenceNumber;
     if (!sequenceNumber.isEmpty() && line > 0)
@@ -91,14 +96,17 @@ NavigationTarget StepsPage::placeOf(const ChannelId &channel, const StepList &li
     return place;
 }
 
-StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine, const ChannelList &channels, ChannelCommands &commands,
-                     ProblemList &problems, QWidget *parent)
-    : Page(parent), m_document(std::move(document)), m_commands(commands), m_problems(problems), m_notice(new MessageBar(this)), m_columns(new QSplitter(this)),
-      m_steps(new StepListPane(*m_document, this)), m_step(new StepPane(*m_document, this)), m_sample(new SamplePane(engine, *m_document, this))
+StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine,
+                     const ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
+                     QWidget *parent)
+    : Page(parent), m_document(std::move(document)), m_commands(commands), m_problems(problems),
+      m_notice(new MessageBar(this)), m_columns(new QSplitter(this)),
+      m_steps(new StepListPane(*m_document, this)), m_step(new StepPane(*m_document, this)),
+      m_sample(new SamplePane(engine, *m_document, this))
 {
-    setObjectName(QStringLiteral("stepsPage"));
-    m_notice->setObjectName(QStringLiteral("stepsPageNotice"));
-    m_columns->setObjectName(QStringLiteral("stepsColumns"));
+    setObjectName(u"stepsPage"_s);
+    m_notice->setObjectName(u"stepsPageNotice"_s);
+    m_columns->setObjectName(u"stepsColumns"_s);
     m_columns->setChildrenCollapsible(false);
     m_columns->addWidget(m_steps);
     m_columns->addWidget(m_step);
@@ -129,7 +137,10 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine, 
             showProblems();
     });
     showProblems();
-    const auto offerCodeTemplates = [this, &engine] { m_step->form()->setCodeTemplates(codeTemplatesOf(m_document->id(), engine.codeTemplateLibraries())); };
+    const auto offerCodeTemplates = [this, &engine] {
+        m_step->form()->setCodeTemplates(
+            codeTemplatesOf(m_document->id(), engine.codeTemplateLibraries()));
+    };
     connect(&engine, &Engine::workspaceChanged, this, offerCodeTemplates);
     offerCodeTemplates();
     setList(m_list);
@@ -151,30 +162,34 @@ QWidget *StepsPage::makeHeader()
     auto *header = new QWidget(this);
     header->setFixedHeight(scaled(45, this));
     m_channelName = new LinkButton({}, header);
-    m_channelName->setObjectName(QStringLiteral("stepsChannel"));
+    m_channelName->setObjectName(u"stepsChannel"_s);
     m_connector = new QComboBox(header);
-    m_connector->setObjectName(QStringLiteral("stepsConnector"));
+    m_connector->setObjectName(u"stepsConnector"_s);
     m_connector->setAccessibleName(tr("Connector"));
     m_connector->setMaximumWidth(scaled(240, this));
     m_connector->setMinimumWidth(scaled(110, this)); // Shrinks before its neighbors do.
     m_part = new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, header);
-    m_part->setObjectName(QStringLiteral("stepsPart"));
-    m_part->addSegment(tr("Filter"), QStringLiteral("filter"), tr("Rules that decide which messages are accepted"));
-    m_part->addSegment(tr("Transformer"), QStringLiteral("transform"), tr("Steps that change the message"));
-    m_part->addSegment(tr("Response"), QStringLiteral("transform"), tr("Steps that change the destination's response"));
+    m_part->setObjectName(u"stepsPart"_s);
+    m_part->addSegment(tr("Filter"), u"filter"_s,
+                       tr("Rules that decide which messages are accepted"));
+    m_part->addSegment(tr("Transformer"), u"transform"_s, tr("Steps that change the message"));
+    m_part->addSegment(tr("Response"), u"transform"_s,
+                       tr("Steps that change the destination's response"));
     m_dataTypes = new QLabel(header);
     m_dataTypes->setForegroundRole(QPalette::PlaceholderText);
-    m_dataTypes->setObjectName(QStringLiteral("stepsDataTypes"));
+    m_dataTypes->setObjectName(u"stepsDataTypes"_s);
     m_dataTypesLink = new LinkButton(tr("Data types"), header);
-    m_dataTypesLink->setObjectName(QStringLiteral("stepsDataTypesLink"));
+    m_dataTypesLink->setObjectName(u"stepsDataTypesLink"_s);
     m_save = new QPushButton(tr("Save"), header);
-    m_save->setObjectName(QStringLiteral("stepsSave"));
-    m_save->setToolTip(withKey(tr("Save the channel"), QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
-    m_deploy = new QPushButton(icon(QStringLiteral("deploy"), Token::OnAccent), tr("Save and deploy"), header);
-    m_deploy->setObjectName(QStringLiteral("stepsDeploy"));
+    m_save->setObjectName(u"stepsSave"_s);
+    m_save->setToolTip(
+        withKey(tr("Save the channel"),
+                QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
+    m_deploy = new QPushButton(icon(u"deploy"_s, Token::OnAccent), tr("Save and deploy"), header);
+    m_deploy->setObjectName(u"stepsDeploy"_s);
     m_deploy->setProperty("primary", true);
     const auto chevron = [&] {
-        auto *label = new QLabel(QStringLiteral("›"), header);
+        auto *label = new QLabel(u"›"_s, header);
         label->setForegroundRole(QPalette::PlaceholderText);
         return label;
     };
@@ -192,12 +207,16 @@ QWidget *StepsPage::makeHeader()
     layout->addStretch(1);
     layout->addWidget(m_save);
     layout->addWidget(m_deploy);
-    connect(m_channelName, &LinkButton::clicked, this, [this] { Q_EMIT navigationRequested({QStringLiteral("channel"), m_document->id(), {}}); });
+    connect(m_channelName, &LinkButton::clicked, this,
+            [this] { Q_EMIT navigationRequested({u"channel"_s, m_document->id(), {}}); });
     connect(m_dataTypesLink, &LinkButton::clicked, this, [this] {
-        Q_EMIT navigationRequested({QStringLiteral("channel"), m_document->id(), {QStringLiteral("summary"), QStringLiteral("dataTypes")}});
+        Q_EMIT navigationRequested(
+            {u"channel"_s, m_document->id(), {u"summary"_s, u"dataTypes"_s}});
     });
-    connect(m_connector, &QComboBox::activated, this, [this] { setList({m_connector->currentData().toInt(), m_list.part}); });
-    connect(m_part, &SegmentedSwitch::currentChanged, this, [this](int part) { setList({m_list.connector, StepPart(part)}); });
+    connect(m_connector, &QComboBox::activated, this,
+            [this] { setList({m_connector->currentData().toInt(), m_list.part}); });
+    connect(m_part, &SegmentedSwitch::currentChanged, this,
+            [this](int part) { setList({m_list.connector, StepPart(part)}); });
     connect(m_save, &QPushButton::clicked, this, &StepsPage::save);
     connect(m_deploy, &QPushButton::clicked, this, &StepsPage::saveAndDeploy);
     return header;
@@ -215,11 +234,11 @@ void StepsPage::connectPanes()
     });
     connect(m_document.get(), &ChannelDocument::saved, m_notice, &MessageBar::dismiss);
     connect(m_document.get(), &ChannelDocument::changedElsewhere, this, [this] {
-        m_notice->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."), tr("Saving overwrites those changes."),
-                       {{tr("Reload"), [this] {
-                             m_notice->dismiss();
-                             m_document->reload();
-                         }}});
+        m_notice->show(MessageBar::Kind::Warning, tr("The channel was changed elsewhere."),
+                       tr("Saving overwrites those changes."), {{tr("Reload"), [this] {
+                                                                     m_notice->dismiss();
+                                                                     m_document->reload();
+                                                                 }}});
     });
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
         m_notice->show(MessageBar::Kind::Error, tr("Not saved."), error.message);
@@ -231,10 +250,13 @@ void StepsPage::connectPanes()
     });
     connect(m_steps, &StepListPane::editRequested, m_step, &StepPane::focusForm);
     connect(m_sample, &SamplePane::insertRequested, this, &StepsPage::insertField);
-    connect(m_sample, &SamplePane::stepRequested, this, [this](const FieldDrag &field) { m_steps->addForField(field); });
-    connect(m_sample, &SamplePane::fieldChanged, this, [this] { setStatusText(m_sample->fieldText()); });
+    connect(m_sample, &SamplePane::stepRequested, this,
+            [this](const FieldDrag &field) { m_steps->addForField(field); });
+    connect(m_sample, &SamplePane::fieldChanged, this,
+            [this] { setStatusText(m_sample->fieldText()); });
     connect(&m_checkTimer, &QTimer::timeout, this, &StepsPage::check);
-    connect(m_columns, &QSplitter::splitterMoved, this, [this] { QSettings().setValue(columnsKey, m_columns->saveState()); });
+    connect(m_columns, &QSplitter::splitterMoved, this,
+            [this] { QSettings().setValue(columnsKey, m_columns->saveState()); });
 }
 
 // Problems found in an older revision are not shown, because they may be fixed.
@@ -278,7 +300,8 @@ void StepsPage::fillConnectors()
     const ChannelConfig &channel = m_document->channel();
     std::vector<std::pair<QString, MetaDataId>> rows{{tr("Source"), sourceMetaDataId}};
     for (const ConnectorConfig &destination : channel.destinations)
-        rows.emplace_back(connectorLabel(destination.metaDataId, destination.name), destination.metaDataId);
+        rows.emplace_back(connectorLabel(destination.metaDataId, destination.name),
+                          destination.metaDataId);
     m_connector->clear();
     for (const auto &[text, id] : rows)
         m_connector->addItem(text, id);
@@ -288,7 +311,8 @@ void StepsPage::fillConnectors()
 void StepsPage::refreshHeader()
 {
     const ChannelConfig &channel = m_document->channel();
-    m_channelName->setText(fontMetrics().elidedText(channel.name, Qt::ElideRight, scaled(maxNameWidth, this)));
+    m_channelName->setText(
+        fontMetrics().elidedText(channel.name, Qt::ElideRight, scaled(maxNameWidth, this)));
     m_channelName->setToolTip(channel.name);
     m_channelName->setAccessibleName(channel.name);
     m_channelName->updateGeometry();
@@ -296,19 +320,24 @@ void StepsPage::refreshHeader()
     const QSignalBlocker quiet(m_part);
     const auto labelled = [&](StepPart part, const QString &name) {
         const int count = countIn(channel.document, {m_list.connector, part});
-        m_part->setText(int(part), count == 0 ? name : QStringLiteral("%1  %2").arg(name, grouped(count)));
+        m_part->setText(int(part), count == 0 ? name : u"%1  %2"_s.arg(name, grouped(count)));
     };
     labelled(StepPart::Filter, tr("Filter"));
     labelled(StepPart::Transformer, tr("Transformer"));
     labelled(StepPart::ResponseTransformer, tr("Response"));
-    m_part->segment(int(StepPart::ResponseTransformer))->setVisible(m_list.connector != sourceMetaDataId);
+    m_part->segment(int(StepPart::ResponseTransformer))
+        ->setVisible(m_list.connector != sourceMetaDataId);
     m_part->setCurrent(int(m_list.part));
     const ConnectorConfig *connector = channel.connector(m_list.connector);
-    const bool isResponse = m_list.part == StepPart::ResponseTransformer && connector && connector->responseTransformer;
+    const bool isResponse = m_list.part == StepPart::ResponseTransformer && connector
+        && connector->responseTransformer;
     if (connector) {
-        const TransformerConfig &transformer = isResponse ? *connector->responseTransformer : connector->transformer;
+        const TransformerConfig &transformer = isResponse ? *connector->responseTransformer
+                                                          : connector->transformer;
         const QString in = dataTypeLabel(transformer.inbound.name);
-        m_dataTypes->setText(m_list.part == StepPart::Filter ? in : QStringLiteral("%1 → %2").arg(in, dataTypeLabel(transformer.outbound.name)));
+        m_dataTypes->setText(m_list.part == StepPart::Filter
+                                 ? in
+                                 : u"%1 → %2"_s.arg(in, dataTypeLabel(transformer.outbound.name)));
         m_dataTypes->setToolTip(m_dataTypes->text());
     }
     m_save->setEnabled(m_document->isModified());
@@ -333,7 +362,8 @@ NavigationTarget StepsPage::place() const
 void StepsPage::goTo(const NavigationTarget &place)
 {
     const QString connector = place.subpath.value(0);
-    const StepList list{connector.isEmpty() ? sourceMetaDataId : connector.toInt(), place.subpath.size() > 1 ? partOf(place.subpath[1]) : m_list.part};
+    const StepList list{connector.isEmpty() ? sourceMetaDataId : connector.toInt(),
+                        place.subpath.size() > 1 ? partOf(place.subpath[1]) : m_list.part};
     if (list != m_list)
         setList(list);
     if (place.subpath.size() < 3)
@@ -350,13 +380,15 @@ void StepsPage::goTo(const NavigationTarget &place)
 
 QString StepsPage::title() const
 {
-    const QString part = m_list.part == StepPart::Filter ? tr("Filter") : m_list.part == StepPart::Transformer ? tr("Transformer") : tr("Response");
-    return QStringLiteral("%1 · %2").arg(m_document->channel().name, part);
+    const QString part = m_list.part == StepPart::Filter ? tr("Filter")
+        : m_list.part == StepPart::Transformer           ? tr("Transformer")
+                                                         : tr("Response");
+    return u"%1 · %2"_s.arg(m_document->channel().name, part);
 }
 
 QString StepsPage::iconName() const
 {
-    return m_list.part == StepPart::Filter ? QStringLiteral("filter") : QStringLiteral("transform");
+    return m_list.part == StepPart::Filter ? u"filter"_s : u"transform"_s;
 }
 
 void StepsPage::flush()
@@ -378,7 +410,9 @@ void StepsPage::saveAndDeploy()
 void StepsPage::insertField(const FieldDrag &field)
 {
     const StepPath path = m_steps->current();
-    if (path.empty() || !m_step->form()->insertExpression(expressionIn(field, enclosingIterators(m_document->tree(), m_list, path))))
+    if (path.empty()
+        || !m_step->form()->insertExpression(
+            expressionIn(field, enclosingIterators(m_document->tree(), m_list, path))))
         m_steps->addForField(field);
 }
 
@@ -386,7 +420,7 @@ void StepsPage::showWhetherDeployable()
 {
     const QString why = m_problems.blockedBecause(m_document->id());
     m_deploy->setEnabled(why.isEmpty());
-    m_deploy->setIcon(icon(QStringLiteral("deploy"), why.isEmpty() ? Token::OnAccent : Token::Disabled));
+    m_deploy->setIcon(icon(u"deploy"_s, why.isEmpty() ? Token::OnAccent : Token::Disabled));
     m_deploy->setToolTip(why.isEmpty() ? tr("Save and deploy the channel") : why);
     m_deploy->setAccessibleDescription(m_deploy->toolTip());
 }
@@ -403,10 +437,11 @@ void StepsPage::check()
         }
         return problems;
     };
-    whenReady(this, QtConcurrent::run(&m_pool, std::move(work)), [this, round](const Problems &problems) {
-        if (round == m_checkRound)
-            m_steps->setProblems(problems);
-    });
+    whenReady(this, QtConcurrent::run(&m_pool, std::move(work)),
+              [this, round](const Problems &problems) {
+                  if (round == m_checkRound)
+                      m_steps->setProblems(problems);
+              });
 }
 
 void StepsPage::resizeEvent(QResizeEvent *event)
@@ -424,7 +459,8 @@ void StepsPage::hideEvent(QHideEvent *event)
 void StepsPage::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.fillRect(QRect(0, scaled(45, this) - 1, width(), 1), Tokens::of(palette())[Token::Line]);
+    painter.fillRect(QRect(0, scaled(45, this) - 1, width(), 1),
+                     Tokens::of(palette())[Token::Line]);
 }
 
 } // namespace millrace::ui

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/document/channel_document.h"
 #include "ui/core/page.h"
+#include "ui/document/channel_document.h"
 #include "ui/steps/step_list_pane.h"
 
 #include <QThreadPool>
@@ -37,14 +37,16 @@ class StepsPage : public Page
     Q_OBJECT
 
 public:
-    StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine, const ChannelList &channels, ChannelCommands &commands,
-              ProblemList &problems, QWidget *parent = nullptr);
+    StepsPage(std::shared_ptr<ChannelDocument> document, Engine &engine,
+              const ChannelList &channels, ChannelCommands &commands, ProblemList &problems,
+              QWidget *parent = nullptr);
     ~StepsPage() override;
 
     /// Returns the target that opens `list`, optionally at a step and script line. Its path is
     /// {metadata ID, "filter" | "transformer" | "response", sequence number, line}; only the first
     /// item is required.
-    static NavigationTarget placeOf(const ChannelId &channel, const StepList &list, const QString &sequenceNumber = {}, int line = 0);
+    static NavigationTarget placeOf(const ChannelId &channel, const StepList &list,
+                                    const QString &sequenceNumber = {}, int line = 0);
 
     NavigationTarget place() const override;
     void goTo(const NavigationTarget &place) override;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/fonts.h"
 
+#include "engine/base/literals.h"
+
 #include <QFontDatabase>
 #include <QFontInfo>
 #include <QGuiApplication>
@@ -36,9 +38,8 @@ QString firstInstalled(std::initializer_list<QString> families)
 // Without desktop settings, Qt reports a generic family rather than a chosen font.
 bool isGeneric(const QString &family)
 {
-    static const QStringList generic{QStringLiteral("Sans Serif"), QStringLiteral("Sans"),
-                                     QStringLiteral("sans-serif"), QStringLiteral("Monospace"),
-                                     QStringLiteral("DejaVu Sans")};
+    static const QStringList generic{u"Sans Serif"_s, u"Sans"_s, u"sans-serif"_s, u"Monospace"_s,
+                                     u"DejaVu Sans"_s};
     return family.isEmpty() || generic.contains(family, Qt::CaseInsensitive);
 }
 
@@ -48,7 +49,7 @@ QFont uiFont()
 {
     QFont font = QFontDatabase::systemFont(QFontDatabase::GeneralFont);
     if (isGeneric(font.family())) {
-        const QString family = firstInstalled({QStringLiteral("Inter"), QStringLiteral("DejaVu Sans")});
+        const QString family = firstInstalled({u"Inter"_s, u"DejaVu Sans"_s});
         if (!family.isEmpty())
             font.setFamily(family);
         font.setPointSizeF(basePointSize);
@@ -61,7 +62,7 @@ QFont editorFont()
     // Cached because querying the font database takes milliseconds and this runs on each key press.
     static const QFont installed = [] {
         QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
-        const QString family = firstInstalled({QStringLiteral("JetBrains Mono NL"), QStringLiteral("JetBrains Mono")});
+        const QString family = firstInstalled({u"JetBrains Mono NL"_s, u"JetBrains Mono"_s});
         if (!family.isEmpty())
             font.setFamily(family);
         return font;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/icons.h"
 
+#include "engine/base/literals.h"
+
 #include <QGuiApplication>
 #include <QIconEngine>
 #include <QPainter>
@@ -25,8 +27,7 @@ namespace {
 
 QPixmap tinted(const QString &name, const QSize &pixels, const QColor &color)
 {
-    const QString key = QStringLiteral("millrace/%1/%2x%3/%4")
-                            .arg(name)
+    const QString key = u"millrace/%1/%2x%3/%4"_s.arg(name)
                             .arg(pixels.width())
                             .arg(pixels.height())
                             .arg(color.rgba());
@@ -36,7 +37,7 @@ QPixmap tinted(const QString &name, const QSize &pixels, const QColor &color)
     useResources();
     pixmap = QPixmap(pixels);
     pixmap.fill(Qt::transparent);
-    QSvgRenderer renderer(QStringLiteral(":/icons/%1.svg").arg(name));
+    QSvgRenderer renderer(u":/icons/%1.svg"_s.arg(name));
     Q_ASSERT_X(renderer.isValid(), "icon", qPrintable(name));
     QPainter painter(&pixmap);
     renderer.render(&painter);
@@ -68,13 +69,14 @@ public:
     }
     QSize actualSize(const QSize &size, QIcon::Mode, QIcon::State) override { return size; }
     QIconEngine *clone() const override { return new TintedIconEngine(*this); }
-    QString key() const override { return QStringLiteral("millrace"); }
+    QString key() const override { return u"millrace"_s; }
     QString iconName() override { return m_name; }
 
 private:
     QColor color(QIcon::Mode mode) const
     {
-        return Tokens::of(QGuiApplication::palette())[mode == QIcon::Disabled ? Token::Disabled : m_ink];
+        return Tokens::of(
+            QGuiApplication::palette())[mode == QIcon::Disabled ? Token::Disabled : m_ink];
     }
 
     QString m_name;

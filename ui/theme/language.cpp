@@ -17,27 +17,31 @@ namespace millrace::ui {
 
 namespace {
 
-const QString languageKey = QStringLiteral("language");
-const QString folder = QStringLiteral(":/translations");
-const QString english = QStringLiteral("en");
-const QString filePrefix = QStringLiteral("millrace_");
+const QString languageKey = u"language"_s;
+const QString folder = u":/translations"_s;
+const QString english = u"en"_s;
+const QString filePrefix = u"millrace_"_s;
 
 } // namespace
 
 Language::Language(QCoreApplication &application, QObject *parent)
-    : QObject(parent), m_application(application), m_choice(QSettings().value(languageKey).toString())
+    : QObject(parent), m_application(application),
+      m_choice(QSettings().value(languageKey).toString())
 {
     // Keep the desktop's region, which determines date and number formats.
     const QLocale chosen(m_choice);
-    const QLocale locale = m_choice.isEmpty() || chosen.language() == QLocale::system().language() ? QLocale::system() : chosen;
+    const QLocale locale = m_choice.isEmpty() || chosen.language() == QLocale::system().language()
+        ? QLocale::system()
+        : chosen;
     QLocale::setDefault(locale); // numbers and names of days
     const QString wanted = QLocale::languageToCode(locale.language());
     const QString code = available().contains(wanted) ? wanted : english;
     // English needs a translation too, for plural forms.
-    if (m_texts.load(QStringLiteral("%1/%2%3").arg(folder, filePrefix, code)))
+    if (m_texts.load(u"%1/%2%3"_s.arg(folder, filePrefix, code)))
         m_application.installTranslator(&m_texts);
     // Qt's translations cover standard dialogs, context menus and key names.
-    if (code != english && m_qtTexts.load(QStringLiteral("qtbase_") + code, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
+    if (code != english
+        && m_qtTexts.load(u"qtbase_"_s + code, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
         m_application.installTranslator(&m_qtTexts);
 }
 
@@ -51,7 +55,8 @@ QStringList Language::available()
 {
     initTranslations();
     QStringList codes;
-    for (const QString &file : QDir(folder).entryList({filePrefix + QStringLiteral("*.qm")}, QDir::Files, QDir::Name))
+    for (const QString &file :
+         QDir(folder).entryList({filePrefix + u"*.qm"_s}, QDir::Files, QDir::Name))
         codes << file.mid(filePrefix.size()).chopped(3);
     codes.removeAll(english);
     return QStringList{english} + codes;
@@ -65,4 +70,5 @@ void Language::setChoice(const QString &code)
 
 } // namespace millrace::ui
 
+#include "engine/base/literals.h"
 #include "moc_language.cpp"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/status_chip.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 
 #include <QCoreApplication>
@@ -42,19 +43,21 @@ QPainterPath chipShape(MessageStatus status)
     switch (status) {
     case MessageStatus::Received:
         return polygon({{1.5, 1.5}, {13.5, 1.5}, {18.5, 8}, {13.5, 14.5}, {1.5, 14.5}});
-    case MessageStatus::Filtered:
-        return polygon({{0.5, 1}, {19.5, 1}, {14.5, 15}, {5.5, 15}});
+    case MessageStatus::Filtered: return polygon({{0.5, 1}, {19.5, 1}, {14.5, 15}, {5.5, 15}});
     case MessageStatus::Transformed:
         return polygon({{5.5, 1}, {14.5, 1}, {18.5, 8}, {14.5, 15}, {5.5, 15}, {1.5, 8}});
     case MessageStatus::Error:
-        return polygon({{6, 0.5}, {14, 0.5}, {18.5, 5}, {18.5, 11}, {14, 15.5}, {6, 15.5}, {1.5, 11}, {1.5, 5}});
-    case MessageStatus::Queued:
-        path.addRect(QRectF(1.5, 1.5, 17, 13));
-        return path;
+        return polygon({{6, 0.5},
+                        {14, 0.5},
+                        {18.5, 5},
+                        {18.5, 11},
+                        {14, 15.5},
+                        {6, 15.5},
+                        {1.5, 11},
+                        {1.5, 5}});
+    case MessageStatus::Queued: path.addRect(QRectF(1.5, 1.5, 17, 13)); return path;
     case MessageStatus::Sent:
-    case MessageStatus::Pending:
-        path.addRoundedRect(QRectF(1, 1, 18, 14), 7, 7);
-        return path;
+    case MessageStatus::Pending: path.addRoundedRect(QRectF(1, 1, 18, 14), 7, 7); return path;
     }
     return path;
 }
@@ -123,13 +126,12 @@ QSize statusChipSize(const QFont &font)
     return {scaled(chipWidth, font), scaled(chipHeight, font)};
 }
 
-void paintStatusChip(QPainter *painter, const QPoint &topLeft, MessageStatus status, const QFont &font,
-                     const Tokens &tokens)
+void paintStatusChip(QPainter *painter, const QPoint &topLeft, MessageStatus status,
+                     const QFont &font, const Tokens &tokens)
 {
     const QSize size = statusChipSize(font);
     const qreal scale = painter->device()->devicePixelRatioF();
-    const QString key = QStringLiteral("millrace/chip/%1/%2/%3/%4")
-                            .arg(QLatin1Char(char(status)))
+    const QString key = u"millrace/chip/%1/%2/%3/%4"_s.arg(QLatin1Char(char(status)))
                             .arg(int(tokens.kind()))
                             .arg(size.width())
                             .arg(scale);
@@ -158,8 +160,8 @@ int chainChipsWidth(const ChainChips &chains, const QFont &font)
     return scaled(width, font);
 }
 
-void paintChainChips(QPainter *painter, const QRect &rect, const ChainChips &chains, const QFont &font,
-                     const Tokens &tokens)
+void paintChainChips(QPainter *painter, const QRect &rect, const ChainChips &chains,
+                     const QFont &font, const Tokens &tokens)
 {
     painter->save();
     const int chipTop = rect.center().y() - scaled(chipHeight, font) / 2 + 1;
@@ -180,7 +182,8 @@ void paintChainChips(QPainter *painter, const QRect &rect, const ChainChips &cha
         }
         double chipX = x + bracketInset;
         for (MessageStatus status : chain) {
-            paintStatusChip(painter, {rect.left() + scaled(chipX, font), chipTop}, status, font, tokens);
+            paintStatusChip(painter, {rect.left() + scaled(chipX, font), chipTop}, status, font,
+                            tokens);
             chipX += chipWidth + chipGap;
         }
         x += chainWidth(chain.size()) + chainGap;
@@ -250,8 +253,8 @@ Token channelStateToken(ChannelState state)
     }
 }
 
-void paintChannelStateGlyph(QPainter *painter, const QRect &rect, ChannelState state, const QFont &font,
-                            const Tokens &tokens)
+void paintChannelStateGlyph(QPainter *painter, const QRect &rect, ChannelState state,
+                            const QFont &font, const Tokens &tokens)
 {
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
@@ -262,16 +265,12 @@ void paintChannelStateGlyph(QPainter *painter, const QRect &rect, ChannelState s
     painter->setPen(Qt::NoPen);
     painter->setBrush(color);
     switch (state) {
-    case ChannelState::Started:
-        painter->drawPath(polygon({{-3.5, -4}, {4, 0}, {-3.5, 4}}));
-        break;
+    case ChannelState::Started: painter->drawPath(polygon({{-3.5, -4}, {4, 0}, {-3.5, 4}})); break;
     case ChannelState::Paused:
         painter->drawRect(QRectF(-4, -4, 2.6, 8));
         painter->drawRect(QRectF(1, -4, 2.6, 8));
         break;
-    case ChannelState::Stopped:
-        painter->drawRect(QRectF(-3.5, -3.5, 7, 7));
-        break;
+    case ChannelState::Stopped: painter->drawRect(QRectF(-3.5, -3.5, 7, 7)); break;
     case ChannelState::Undeployed:
         painter->setBrush(Qt::NoBrush);
         painter->setPen(QPen(color, 1.3));

@@ -24,16 +24,16 @@ namespace millrace::ui {
 QString messageStatusLabel(MessageStatus status);
 
 QSize statusChipSize(const QFont &font); ///< 20 by 16 pixels at the base font.
-void paintStatusChip(QPainter *painter, const QPoint &topLeft, MessageStatus status, const QFont &font,
-                     const Tokens &tokens);
+void paintStatusChip(QPainter *painter, const QPoint &topLeft, MessageStatus status,
+                     const QFont &font, const Tokens &tokens);
 
 /// The statuses of one message, grouped by destination chain: [S E] [S] [F].
 using ChainChips = std::vector<std::vector<MessageStatus>>;
 int chainChipsWidth(const ChainChips &chains, const QFont &font);
 /// Paints the chips with a bracket around each chain, left-aligned and vertically centered in
 /// `rect`.
-void paintChainChips(QPainter *painter, const QRect &rect, const ChainChips &chains, const QFont &font,
-                     const Tokens &tokens);
+void paintChainChips(QPainter *painter, const QRect &rect, const ChainChips &chains,
+                     const QFont &font, const Tokens &tokens);
 /// Returns the chain and the index within it of the chip at `position`, or (-1, -1).
 std::pair<int, int> chainChipAt(const QPoint &position, const QRect &rect, const ChainChips &chains,
                                 const QFont &font);
@@ -44,8 +44,8 @@ Token channelStateToken(ChannelState state);
 /// Returns the translated name of `state`, such as "Idle".
 QString connectionStateLabel(ConnectionState state);
 /// Paints the symbol for `state`, such as play or pause, centered in `rect`.
-void paintChannelStateGlyph(QPainter *painter, const QRect &rect, ChannelState state, const QFont &font,
-                            const Tokens &tokens);
+void paintChannelStateGlyph(QPainter *painter, const QRect &rect, ChannelState state,
+                            const QFont &font, const Tokens &tokens);
 
 /// Returns the size of a tag: a short text outlined in the accent color.
 QSize tagSize(const QString &text, const QFont &font);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/style.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style_painting.h"
@@ -33,8 +34,8 @@ constexpr double toolButtonGap = 6; // from icon to text
 int menuColumnShortfall(const QStyleOptionMenuItem &item, int rowHeight, const QWidget *widget)
 {
     constexpr int measuredColumn = 12; // QFusionStyle::sizeFromContents, where no icon is wider
-    constexpr int drawnColumn = 21;    // QFusionStyle::drawControl
-    constexpr double margins = 25;     // both
+    constexpr int drawnColumn = 21; // QFusionStyle::drawControl
+    constexpr double margins = 25; // both
     const int measured = std::max(item.maxIconWidth, measuredColumn);
     const int drawn = std::max({int(std::ceil(rowHeight * 0.79)), item.maxIconWidth, drawnColumn});
     return drawn - measured + scaled(margins, widget) - int(margins);
@@ -52,7 +53,7 @@ void paintFocusRing(QPainter *painter, const QRect &rect, const QColor &color, d
     painter->restore();
 }
 
-Style::Style() : QProxyStyle(QStyleFactory::create(QStringLiteral("Fusion"))) {}
+Style::Style() : QProxyStyle(QStyleFactory::create(u"Fusion"_s)) {}
 
 void Style::polish(QWidget *widget)
 {
@@ -61,8 +62,10 @@ void Style::polish(QWidget *widget)
         widget->setAttribute(Qt::WA_Hover);
     // A cell editor takes its accessible name from its view.
     const QWidget *viewport = widget->parentWidget();
-    const auto *view = qobject_cast<const QAbstractItemView *>(viewport ? viewport->parentWidget() : nullptr);
-    if (view && view->viewport() == viewport && qobject_cast<QLineEdit *>(widget) && widget->accessibleName().isEmpty())
+    const auto *view = qobject_cast<const QAbstractItemView *>(viewport ? viewport->parentWidget()
+                                                                        : nullptr);
+    if (view && view->viewport() == viewport && qobject_cast<QLineEdit *>(widget)
+        && widget->accessibleName().isEmpty())
         widget->setAccessibleName(view->accessibleName());
 }
 
@@ -122,10 +125,11 @@ int Style::pixelMetric(PixelMetric metric, const QStyleOption *option, const QWi
     }
 }
 
-QIcon Style::standardIcon(StandardPixmap standard, const QStyleOption *option, const QWidget *widget) const
+QIcon Style::standardIcon(StandardPixmap standard, const QStyleOption *option,
+                          const QWidget *widget) const
 {
     if (standard == SP_ToolBarHorizontalExtensionButton) // Fusion's icon is always black.
-        return icon(QStringLiteral("more"), Token::Text2);
+        return icon(u"more"_s, Token::Text2);
     return QProxyStyle::standardIcon(standard, option, widget);
 }
 
@@ -139,9 +143,13 @@ int Style::styleHint(StyleHint hint, const QStyleOption *option, const QWidget *
     case SH_TabBar_Alignment: return Qt::AlignLeft;
     case SH_UnderlineShortcut:
         // Underline mnemonics only in an open menu or while Alt is held.
-        return qobject_cast<const QMenu *>(widget) || QGuiApplication::queryKeyboardModifiers().testFlag(Qt::AltModifier);
+        return qobject_cast<const QMenu *>(widget)
+            || QGuiApplication::queryKeyboardModifiers().testFlag(Qt::AltModifier);
     case SH_ToolTip_WakeUpDelay: return 500;
-    case SH_Widget_Animation_Duration: return qApp->property("reduceMotion").toBool() ? 0 : QProxyStyle::styleHint(hint, option, widget, returnData);
+    case SH_Widget_Animation_Duration:
+        return qApp->property("reduceMotion").toBool()
+            ? 0
+            : QProxyStyle::styleHint(hint, option, widget, returnData);
     case SH_ScrollBar_LeftClickAbsolutePosition: return 0;
     case SH_ItemView_ShowDecorationSelected: return 1;
     case SH_ItemView_ActivateItemOnSingleClick: return 0;
@@ -157,20 +165,21 @@ QSize Style::sizeFromContents(ContentsType type, const QStyleOption *option, con
     QSize result = QProxyStyle::sizeFromContents(type, option, size, widget);
     const int controlHeight = scaled(28, widget);
     switch (type) {
-    case CT_PushButton:
-        result = QSize(size.width() + scaled(24, widget), controlHeight);
-        break;
+    case CT_PushButton: result = QSize(size.width() + scaled(24, widget), controlHeight); break;
     case CT_LineEdit:
     case CT_ComboBox:
-    case CT_SpinBox: result.setHeight(std::max(controlHeight, option ? option->fontMetrics.height() + 8 : 0)); break;
+    case CT_SpinBox:
+        result.setHeight(std::max(controlHeight, option ? option->fontMetrics.height() + 8 : 0));
+        break;
     case CT_ToolButton: {
         const auto *button = qstyleoption_cast<const QStyleOptionToolButton *>(option);
         int width = size.width() + scaled(12, widget);
         if (button && button->toolButtonStyle == Qt::ToolButtonIconOnly) {
             width = controlHeight;
-        } else if (button && button->toolButtonStyle == Qt::ToolButtonTextBesideIcon && !button->icon.isNull()) {
-            width = button->fontMetrics.size(Qt::TextShowMnemonic, button->text).width() + 2 * scaled(toolButtonPadding, widget)
-                + scaled(16 + toolButtonGap, widget);
+        } else if (button && button->toolButtonStyle == Qt::ToolButtonTextBesideIcon
+                   && !button->icon.isNull()) {
+            width = button->fontMetrics.size(Qt::TextShowMnemonic, button->text).width()
+                + 2 * scaled(toolButtonPadding, widget) + scaled(16 + toolButtonGap, widget);
             if (button->features.testFlag(QStyleOptionToolButton::HasMenu))
                 width += scaled(20, widget);
         }
@@ -181,7 +190,8 @@ QSize Style::sizeFromContents(ContentsType type, const QStyleOption *option, con
     case CT_MenuItem: {
         const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option);
         const bool isSeparator = item && item->menuItemType == QStyleOptionMenuItem::Separator;
-        result.setHeight(isSeparator ? scaled(9, widget) : std::max(result.height(), scaled(26, widget)));
+        result.setHeight(isSeparator ? scaled(9, widget)
+                                     : std::max(result.height(), scaled(26, widget)));
         if (item && !isSeparator)
             result.rwidth() += menuColumnShortfall(*item, result.height(), widget);
         break;
@@ -193,7 +203,8 @@ QSize Style::sizeFromContents(ContentsType type, const QStyleOption *option, con
     return result;
 }
 
-QRect Style::subElementRect(SubElement element, const QStyleOption *option, const QWidget *widget) const
+QRect Style::subElementRect(SubElement element, const QStyleOption *option,
+                            const QWidget *widget) const
 {
     if (element == SE_LineEditContents) {
         QRect rect = QProxyStyle::subElementRect(element, option, widget);
@@ -233,9 +244,18 @@ QRect Style::subControlRect(ComplexControl control, const QStyleOptionComplex *o
                                                   length - slider, bar->upsideDown);
         QRect rect;
         switch (subControl) {
-        case SC_ScrollBarGroove: rect = vertical ? QRect(0, 0, bar->rect.width(), length) : QRect(0, 0, length, bar->rect.height()); break;
-        case SC_ScrollBarSlider: rect = vertical ? QRect(0, start, bar->rect.width(), slider) : QRect(start, 0, slider, bar->rect.height()); break;
-        case SC_ScrollBarSubPage: rect = vertical ? QRect(0, 0, bar->rect.width(), start) : QRect(0, 0, start, bar->rect.height()); break;
+        case SC_ScrollBarGroove:
+            rect = vertical ? QRect(0, 0, bar->rect.width(), length)
+                            : QRect(0, 0, length, bar->rect.height());
+            break;
+        case SC_ScrollBarSlider:
+            rect = vertical ? QRect(0, start, bar->rect.width(), slider)
+                            : QRect(start, 0, slider, bar->rect.height());
+            break;
+        case SC_ScrollBarSubPage:
+            rect = vertical ? QRect(0, 0, bar->rect.width(), start)
+                            : QRect(0, 0, start, bar->rect.height());
+            break;
         case SC_ScrollBarAddPage:
             rect = vertical ? QRect(0, start + slider, bar->rect.width(), length - start - slider)
                             : QRect(start + slider, 0, length - start - slider, bar->rect.height());
@@ -246,8 +266,9 @@ QRect Style::subControlRect(ComplexControl control, const QStyleOptionComplex *o
     }
     if (control == CC_ComboBox && subControl == SC_ComboBoxArrow) {
         const int width = scaled(24, widget);
-        return visualRect(option->direction, option->rect,
-                          QRect(option->rect.right() - width, option->rect.top(), width, option->rect.height()));
+        return visualRect(
+            option->direction, option->rect,
+            QRect(option->rect.right() - width, option->rect.top(), width, option->rect.height()));
     }
     return QProxyStyle::subControlRect(control, option, subControl, widget);
 }
@@ -259,7 +280,9 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     switch (element) {
     case PE_PanelButtonCommand: paintPushButton(painter, option, widget); return;
     case PE_FrameTabBarBase:
-        painter->fillRect(QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1), tokens[Token::Line]);
+        painter->fillRect(
+            QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1),
+            tokens[Token::Line]);
         return;
     case PE_FrameDefaultButton:
     case PE_PanelToolBar:
@@ -267,7 +290,10 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     case PE_FrameStatusBarItem:
         // A thin line before each but the first.
         if (option->rect.left() > scaled(16, widget))
-            painter->fillRect(QRect(option->rect.left(), option->rect.center().y() - scaled(7, widget), 1, scaled(15, widget)), tokens[Token::Line]);
+            painter->fillRect(QRect(option->rect.left(),
+                                    option->rect.center().y() - scaled(7, widget), 1,
+                                    scaled(15, widget)),
+                              tokens[Token::Line]);
         return;
     case PE_PanelButtonTool: paintToolButton(painter, option); return;
     case PE_PanelLineEdit: {
@@ -292,20 +318,25 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
             const int side = scaled(16, widget);
             QRect box(0, 0, side, side);
             box.moveCenter(option->rect.center());
-            paintIcon(painter, box, hasState(option, State_Open) ? QStringLiteral("chevron-down") : QStringLiteral("chevron-right"),
+            paintIcon(painter, box,
+                      hasState(option, State_Open) ? u"chevron-down"_s : u"chevron-right"_s,
                       tokens[Token::Text2]);
         }
         return;
     case PE_IndicatorArrowDown:
     case PE_IndicatorArrowLeft:
     case PE_IndicatorArrowRight:
-        paintIcon(painter, option->rect, element == PE_IndicatorArrowDown ? QStringLiteral("chevron-down") : element == PE_IndicatorArrowLeft ? QStringLiteral("chevron-left") : QStringLiteral("chevron-right"),
+        paintIcon(painter, option->rect,
+                  element == PE_IndicatorArrowDown       ? u"chevron-down"_s
+                      : element == PE_IndicatorArrowLeft ? u"chevron-left"_s
+                                                         : u"chevron-right"_s,
                   tokens[hasState(option, State_Enabled) ? Token::Text2 : Token::Disabled]);
         return;
     case PE_IndicatorHeaderArrow: {
         const auto *header = qstyleoption_cast<const QStyleOptionHeader *>(option);
         const bool up = header && header->sortIndicator == QStyleOptionHeader::SortUp;
-        paintIcon(painter, option->rect, up ? QStringLiteral("chevron-down") : QStringLiteral("chevron-up"), tokens[Token::Text2]);
+        paintIcon(painter, option->rect, up ? u"chevron-down"_s : u"chevron-up"_s,
+                  tokens[Token::Text2]);
         return;
     }
     case PE_IndicatorTabClose: {
@@ -314,20 +345,22 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
         const int side = scaled(14, widget);
         QRect box(0, 0, side, side);
         box.moveCenter(option->rect.center());
-        paintIcon(painter, box, QStringLiteral("close"), tokens[Token::Text2]);
+        paintIcon(painter, box, u"close"_s, tokens[Token::Text2]);
         return;
     }
     case PE_IndicatorToolBarSeparator: {
         const int x = option->rect.center().x();
         const int inset = scaled(6, widget);
-        painter->fillRect(QRect(x, option->rect.top() + inset, 1, option->rect.height() - 2 * inset),
-                          tokens[Token::Line]);
+        painter->fillRect(
+            QRect(x, option->rect.top() + inset, 1, option->rect.height() - 2 * inset),
+            tokens[Token::Line]);
         return;
     }
     case PE_Frame: {
         painter->save();
         // Editable text gets the border of a control.
-        const bool isEditor = qobject_cast<const QPlainTextEdit *>(widget) && !isSet(widget, "readOnly");
+        const bool isEditor = qobject_cast<const QPlainTextEdit *>(widget)
+            && !isSet(widget, "readOnly");
         painter->setPen(tokens[isEditor ? Token::Control : Token::Line]);
         painter->drawRect(option->rect.adjusted(0, 0, -1, -1));
         painter->restore();
@@ -335,7 +368,9 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     }
     case PE_FrameMenu: return;
     case PE_PanelMenu: // Fusion's border is invisible in the dark theme.
-    case PE_PanelTipLabel: paintBox(painter, option->rect, tokens[Token::Base], tokens[Token::Control], 0); return;
+    case PE_PanelTipLabel:
+        paintBox(painter, option->rect, tokens[Token::Base], tokens[Token::Control], 0);
+        return;
     default: QProxyStyle::drawPrimitive(element, option, painter, widget);
     }
 }
@@ -379,7 +414,8 @@ void Style::drawControl(ControlElement element, const QStyleOption *option, QPai
         if (const auto *header = qstyleoption_cast<const QStyleOptionHeader *>(option)) {
             painter->save();
             painter->setPen(tokens[Token::Text2]);
-            const QString text = header->fontMetrics.elidedText(header->text, Qt::ElideRight, header->rect.width());
+            const QString text = header->fontMetrics.elidedText(header->text, Qt::ElideRight,
+                                                                header->rect.width());
             int alignment = int(header->textAlignment);
             if (!(alignment & Qt::AlignVertical_Mask))
                 alignment |= Qt::AlignVCenter;
@@ -404,7 +440,9 @@ void Style::drawControl(ControlElement element, const QStyleOption *option, QPai
     case CE_MenuItem: {
         const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option);
         if (item && item->menuItemType == QStyleOptionMenuItem::Separator && item->text.isEmpty())
-            painter->fillRect(QRect(option->rect.left() + scaled(8, widget), option->rect.center().y(), option->rect.width() - 2 * scaled(8, widget), 1),
+            painter->fillRect(QRect(option->rect.left() + scaled(8, widget),
+                                    option->rect.center().y(),
+                                    option->rect.width() - 2 * scaled(8, widget), 1),
                               tokens[Token::Line]);
         else
             QProxyStyle::drawControl(element, option, painter, widget);
@@ -414,41 +452,51 @@ void Style::drawControl(ControlElement element, const QStyleOption *option, QPai
         if (const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option)) {
             painter->fillRect(item->rect, tokens[Token::Window]);
             if (hasState(option, State_Selected) || hasState(option, State_Sunken))
-                paintBox(painter, item->rect.adjusted(1, 2, -1, -2), tokens[Token::QuietSelection], {});
-            int flags = Qt::AlignCenter | Qt::TextShowMnemonic | Qt::TextDontClip | Qt::TextSingleLine;
+                paintBox(painter, item->rect.adjusted(1, 2, -1, -2), tokens[Token::QuietSelection],
+                         {});
+            int flags = Qt::AlignCenter | Qt::TextShowMnemonic | Qt::TextDontClip
+                | Qt::TextSingleLine;
             if (!proxy()->styleHint(SH_UnderlineShortcut, option, widget))
                 flags |= Qt::TextHideMnemonic;
-            drawItemText(painter, item->rect, flags, item->palette, hasState(option, State_Enabled), item->text,
-                         QPalette::WindowText);
+            drawItemText(painter, item->rect, flags, item->palette, hasState(option, State_Enabled),
+                         item->text, QPalette::WindowText);
         }
         return;
     case CE_MenuBarEmptyArea: painter->fillRect(option->rect, tokens[Token::Window]); return;
     case CE_ToolBar:
         painter->fillRect(option->rect, tokens[Token::Window]);
-        painter->fillRect(QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1), tokens[Token::Line]);
+        painter->fillRect(
+            QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1),
+            tokens[Token::Line]);
         return;
     case CE_ShapedFrame:
         if (const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option)) {
             QStyleOptionFrame copy = *frame;
-            if (frame->frameShape == QFrame::Box || frame->frameShape == QFrame::HLine || frame->frameShape == QFrame::VLine)
+            if (frame->frameShape == QFrame::Box || frame->frameShape == QFrame::HLine
+                || frame->frameShape == QFrame::VLine)
                 copy.palette.setColor(QPalette::WindowText, tokens[Token::Line]);
             QProxyStyle::drawControl(element, &copy, painter, widget);
         }
         return;
     case CE_Splitter: painter->fillRect(option->rect, tokens[Token::Line]); return;
-    case CE_ProgressBarGroove: paintBox(painter, option->rect, tokens[Token::QuietSelection], {}, markRadius); return;
+    case CE_ProgressBarGroove:
+        paintBox(painter, option->rect, tokens[Token::QuietSelection], {}, markRadius);
+        return;
     default: QProxyStyle::drawControl(element, option, painter, widget);
     }
 }
 
 // Indicates a button's menu with a plain chevron.
-void Style::drawToolButton(const QStyleOptionToolButton *button, QPainter *painter, const QWidget *widget) const
+void Style::drawToolButton(const QStyleOptionToolButton *button, QPainter *painter,
+                           const QWidget *widget) const
 {
     const Tokens &tokens = Tokens::of(button->palette);
     const bool enabled = hasState(button, State_Enabled);
-    if (hasState(button, State_On) || hasState(button, State_Sunken) || hasState(button, State_MouseOver) || hasState(button, State_HasFocus))
+    if (hasState(button, State_On) || hasState(button, State_Sunken)
+        || hasState(button, State_MouseOver) || hasState(button, State_HasFocus))
         proxy()->drawPrimitive(PE_PanelButtonTool, button, painter, widget);
-    const bool textBeside = button->toolButtonStyle == Qt::ToolButtonTextBesideIcon && !button->icon.isNull();
+    const bool textBeside = button->toolButtonStyle == Qt::ToolButtonTextBesideIcon
+        && !button->icon.isNull();
     if (!textBeside) {
         QStyleOptionToolButton copy = *button;
         copy.state &= ~(State_HasFocus | State_Sunken);
@@ -457,18 +505,22 @@ void Style::drawToolButton(const QStyleOptionToolButton *button, QPainter *paint
         return;
     }
     const int side = scaled(16, widget);
-    QRect rect = button->rect.adjusted(scaled(toolButtonPadding, widget), 0, -scaled(toolButtonPadding, widget), 0);
+    QRect rect = button->rect.adjusted(scaled(toolButtonPadding, widget), 0,
+                                       -scaled(toolButtonPadding, widget), 0);
     const QRect iconBox(rect.left(), rect.center().y() - side / 2, side, side);
-    button->icon.paint(painter, iconBox, Qt::AlignCenter, enabled ? QIcon::Normal : QIcon::Disabled);
+    button->icon.paint(painter, iconBox, Qt::AlignCenter,
+                       enabled ? QIcon::Normal : QIcon::Disabled);
     rect.setLeft(iconBox.right() + 1 + scaled(toolButtonGap, widget));
     if (button->features.testFlag(QStyleOptionToolButton::HasMenu)) {
         const QRect chevron(rect.right() + 1 - side, rect.center().y() - side / 2, side, side);
-        paintIcon(painter, chevron, QStringLiteral("chevron-down"), tokens[enabled ? Token::Text2 : Token::Disabled]);
+        paintIcon(painter, chevron, u"chevron-down"_s,
+                  tokens[enabled ? Token::Text2 : Token::Disabled]);
     }
     int flags = Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine | Qt::TextShowMnemonic;
     if (!proxy()->styleHint(SH_UnderlineShortcut, button, widget))
         flags |= Qt::TextHideMnemonic;
-    drawItemText(painter, rect, flags, button->palette, enabled, button->text, QPalette::ButtonText);
+    drawItemText(painter, rect, flags, button->palette, enabled, button->text,
+                 QPalette::ButtonText);
 }
 
 void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex *option,
@@ -476,7 +528,8 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
 {
     if (control == CC_ScrollBar) {
         if (const auto *bar = qstyleoption_cast<const QStyleOptionSlider *>(option))
-            paintScrollBar(painter, bar, proxy()->subControlRect(CC_ScrollBar, bar, SC_ScrollBarSlider, widget));
+            paintScrollBar(painter, bar,
+                           proxy()->subControlRect(CC_ScrollBar, bar, SC_ScrollBarSlider, widget));
         return;
     }
     if (control == CC_ComboBox) {
@@ -485,13 +538,17 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
         const int side = scaled(16, widget);
         QRect box(0, 0, side, side);
         box.moveCenter(arrow.center());
-        paintIcon(painter, box, QStringLiteral("chevron-down"),
-                  Tokens::of(option->palette)[hasState(option, State_Enabled) ? Token::Text2 : Token::Disabled]);
+        paintIcon(
+            painter, box, u"chevron-down"_s,
+            Tokens::of(
+                option->palette)[hasState(option, State_Enabled) ? Token::Text2 : Token::Disabled]);
         return;
     }
     if (control == CC_SpinBox) {
         if (const auto *box = qstyleoption_cast<const QStyleOptionSpinBox *>(option))
-            paintSpinBox(painter, box, proxy()->subControlRect(CC_SpinBox, box, SC_SpinBoxUp, widget), proxy()->subControlRect(CC_SpinBox, box, SC_SpinBoxDown, widget), widget);
+            paintSpinBox(painter, box,
+                         proxy()->subControlRect(CC_SpinBox, box, SC_SpinBoxUp, widget),
+                         proxy()->subControlRect(CC_SpinBox, box, SC_SpinBoxDown, widget), widget);
         return;
     }
     if (control == CC_ToolButton) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/style_painting.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
@@ -38,7 +39,8 @@ void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidge
 {
     const Tokens &tokens = Tokens::of(option->palette);
     const bool enabled = hasState(option, QStyle::State_Enabled);
-    const bool pressed = hasState(option, QStyle::State_Sunken) || hasState(option, QStyle::State_On);
+    const bool pressed = hasState(option, QStyle::State_Sunken)
+        || hasState(option, QStyle::State_On);
     const bool hovered = hasState(option, QStyle::State_MouseOver);
     if (isSet(widget, "primary") && enabled) {
         QColor fill = tokens[Token::Accent];
@@ -48,7 +50,8 @@ void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidge
             fill = fill.darker(107);
         paintBox(painter, option->rect, fill, fill);
         if (hasState(option, QStyle::State_HasFocus))
-            paintFocusRing(painter, option->rect.adjusted(2, 2, -2, -2), tokens[Token::OnAccent], markRadius);
+            paintFocusRing(painter, option->rect.adjusted(2, 2, -2, -2), tokens[Token::OnAccent],
+                           markRadius);
         return;
     }
     const Token fill = !enabled ? Token::Window
@@ -84,16 +87,20 @@ void paintField(QPainter *painter, const QStyleOption *option, const QWidget *wi
         paintFocusRing(painter, option->rect, tokens[Token::Accent], controlRadius);
 }
 
-void paintSpinBox(QPainter *painter, const QStyleOptionSpinBox *box, const QRect &up, const QRect &down, const QWidget *widget)
+void paintSpinBox(QPainter *painter, const QStyleOptionSpinBox *box, const QRect &up,
+                  const QRect &down, const QWidget *widget)
 {
     const Tokens &tokens = Tokens::of(box->palette);
     paintField(painter, box, widget);
     const int side = scaled(10, widget);
-    const auto paintArrow = [&](const QRect &place, const char *name, QAbstractSpinBox::StepEnabledFlag step) {
-        const bool enabled = hasState(box, QStyle::State_Enabled) && box->stepEnabled.testFlag(step);
+    const auto paintArrow = [&](const QRect &place, const char *name,
+                                QAbstractSpinBox::StepEnabledFlag step) {
+        const bool enabled = hasState(box, QStyle::State_Enabled)
+            && box->stepEnabled.testFlag(step);
         QRect arrow(0, 0, side, side);
         arrow.moveCenter(place.center());
-        paintIcon(painter, arrow, QString::fromLatin1(name), tokens[enabled ? Token::Text2 : Token::Disabled]);
+        paintIcon(painter, arrow, QString::fromLatin1(name),
+                  tokens[enabled ? Token::Text2 : Token::Disabled]);
     };
     if (box->buttonSymbols == QAbstractSpinBox::NoButtons)
         return;
@@ -113,7 +120,7 @@ void paintCheckBox(QPainter *painter, const QStyleOption *option)
         return;
     const QColor ink = tokens[enabled ? Token::OnAccent : Token::Disabled];
     paintIcon(painter, option->rect,
-              hasState(option, QStyle::State_NoChange) ? QStringLiteral("minus") : QStringLiteral("check"), ink);
+              hasState(option, QStyle::State_NoChange) ? u"minus"_s : u"check"_s, ink);
 }
 
 void paintRadioButton(QPainter *painter, const QStyleOption *option)
@@ -152,11 +159,14 @@ void paintTab(QPainter *painter, const QStyleOptionTab *tab, const QWidget *widg
     if (current) {
         painter->fillRect(rect, tokens[Token::Base]);
         const int y = bottomEdge ? rect.bottom() - 1 : rect.top();
-        painter->fillRect(QRect(rect.left(), y, rect.width(), 2), tokens[isSet(widget, "quiet") ? Token::Control : Token::Accent]);
+        painter->fillRect(QRect(rect.left(), y, rect.width(), 2),
+                          tokens[isSet(widget, "quiet") ? Token::Control : Token::Accent]);
     } else {
-        painter->fillRect(rect, tokens[hasState(tab, QStyle::State_MouseOver) ? Token::Faint : Token::Window]);
+        painter->fillRect(
+            rect, tokens[hasState(tab, QStyle::State_MouseOver) ? Token::Faint : Token::Window]);
         if (!bottomEdge)
-            painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1), tokens[Token::Line]);
+            painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1),
+                              tokens[Token::Line]);
     }
     painter->fillRect(QRect(rect.right(), rect.top(), 1, rect.height()), tokens[Token::Line]);
     if (hasState(tab, QStyle::State_HasFocus))
@@ -170,10 +180,12 @@ void paintScrollBar(QPainter *painter, const QStyleOptionSlider *bar, const QRec
     if (bar->minimum == bar->maximum)
         return;
     const bool active = hasState(bar, QStyle::State_Sunken)
-        || (hasState(bar, QStyle::State_MouseOver) && bar->activeSubControls == QStyle::SC_ScrollBarSlider);
+        || (hasState(bar, QStyle::State_MouseOver)
+            && bar->activeSubControls == QStyle::SC_ScrollBarSlider);
     QColor color = tokens[Token::Control];
     color.setAlphaF(active ? 0.9f : 0.5f);
-    const int inset = bar->orientation == Qt::Vertical ? bar->rect.width() / 4 : bar->rect.height() / 4;
+    const int inset = bar->orientation == Qt::Vertical ? bar->rect.width() / 4
+                                                       : bar->rect.height() / 4;
     QRectF grip = handle;
     grip = bar->orientation == Qt::Vertical ? grip.adjusted(inset, 2, -inset, -2)
                                             : grip.adjusted(2, inset, -2, -inset);

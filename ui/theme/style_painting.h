@@ -26,13 +26,15 @@ bool hasState(const QStyleOption *option, QStyle::StateFlag state);
 bool isSet(const QWidget *widget, const char *property);
 
 /// Paints a rounded box with a crisp 1 px border.
-void paintBox(QPainter *painter, const QRect &rect, const QColor &fill, const QColor &border, double radius = controlRadius);
+void paintBox(QPainter *painter, const QRect &rect, const QColor &fill, const QColor &border,
+              double radius = controlRadius);
 void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidget *widget);
 void paintToolButton(QPainter *painter, const QStyleOption *option);
 /// Paints the frame of a line edit or combo box.
 void paintField(QPainter *painter, const QStyleOption *option, const QWidget *widget);
 /// Paints a field with arrows in the rectangles `up` and `down`.
-void paintSpinBox(QPainter *painter, const QStyleOptionSpinBox *box, const QRect &up, const QRect &down, const QWidget *widget);
+void paintSpinBox(QPainter *painter, const QStyleOptionSpinBox *box, const QRect &up,
+                  const QRect &down, const QWidget *widget);
 void paintCheckBox(QPainter *painter, const QStyleOption *option);
 void paintRadioButton(QPainter *painter, const QStyleOption *option);
 void paintHeaderSection(QPainter *painter, const QStyleOption *option);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/theme.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/style.h"
 
@@ -11,17 +12,17 @@ namespace millrace::ui {
 
 namespace {
 
-const QString scaleKey = QStringLiteral("scale");
-const QString motionKey = QStringLiteral("reduceMotion");
-const QString themeKey = QStringLiteral("theme");
+const QString scaleKey = u"scale"_s;
+const QString motionKey = u"reduceMotion"_s;
+const QString themeKey = u"theme"_s;
 const char systemKindProperty[] = "millraceSystemIsDark";
 
 QString nameOf(ThemeChoice choice)
 {
     switch (choice) {
-    case ThemeChoice::System: return QStringLiteral("system");
-    case ThemeChoice::Light: return QStringLiteral("light");
-    case ThemeChoice::Dark: return QStringLiteral("dark");
+    case ThemeChoice::System: return u"system"_s;
+    case ThemeChoice::Light: return u"light"_s;
+    case ThemeChoice::Dark: return u"dark"_s;
     }
     return {};
 }
@@ -50,12 +51,11 @@ Tokens::Kind systemKind(QApplication &application)
 } // namespace
 
 Theme::Theme(QApplication &application, QObject *parent)
-    : QObject(parent)
-    , m_application(application)
-    , m_systemKind(systemKind(application))
-    , m_choice(choiceOf(QSettings().value(themeKey).toString()))
-    , m_scale(std::clamp(QSettings().value(scaleKey, 100).toInt(), scales().first(), scales().last()))
-    , m_reducesMotion(QSettings().value(motionKey).toBool())
+    : QObject(parent), m_application(application), m_systemKind(systemKind(application)),
+      m_choice(choiceOf(QSettings().value(themeKey).toString())),
+      m_scale(
+          std::clamp(QSettings().value(scaleKey, 100).toInt(), scales().first(), scales().last())),
+      m_reducesMotion(QSettings().value(motionKey).toBool())
 {
     m_application.setStyle(new Style);
     QFont font = uiFont();
@@ -88,7 +88,9 @@ void Theme::setReducesMotion(bool reduces)
 
 void Theme::applyMotion()
 {
-    for (const Qt::UIEffect effect : {Qt::UI_AnimateMenu, Qt::UI_FadeMenu, Qt::UI_AnimateCombo, Qt::UI_AnimateTooltip, Qt::UI_FadeTooltip, Qt::UI_AnimateToolBox})
+    for (const Qt::UIEffect effect :
+         {Qt::UI_AnimateMenu, Qt::UI_FadeMenu, Qt::UI_AnimateCombo, Qt::UI_AnimateTooltip,
+          Qt::UI_FadeTooltip, Qt::UI_AnimateToolBox})
         QApplication::setEffectEnabled(effect, !m_reducesMotion);
     // Style reads this property to disable its own animations.
     m_application.setProperty("reduceMotion", m_reducesMotion);

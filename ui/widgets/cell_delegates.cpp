@@ -23,7 +23,8 @@ void paintBackground(QPainter *painter, const QStyleOptionViewItem &option)
     copy.icon = {};
     copy.features &= ~(QStyleOptionViewItem::HasDisplay | QStyleOptionViewItem::HasDecoration);
     const QWidget *widget = option.widget;
-    (widget ? widget->style() : QApplication::style())->drawControl(QStyle::CE_ItemViewItem, &copy, painter, widget);
+    (widget ? widget->style() : QApplication::style())
+        ->drawControl(QStyle::CE_ItemViewItem, &copy, painter, widget);
 }
 
 QRect contentRect(const QStyleOptionViewItem &option)
@@ -63,7 +64,8 @@ void drawFigures(QPainter *painter, const QRect &rect, const QString &text)
 
 } // namespace
 
-void TextDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+void TextDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                         const QModelIndex &index) const
 {
     QStyleOptionViewItem itemOption = option;
     initStyleOption(&itemOption, index);
@@ -77,8 +79,10 @@ void TextDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
         const int side = scaled(16, itemOption.font);
         rect.setLeft(rect.left() - scaled(cellPadding - 4, itemOption.font));
         const QVariant iconInk = index.data(IconColorTokenRole);
-        paintIcon(painter, QRect(rect.left(), rect.center().y() - side / 2, side, side), iconName,
-                  Tokens::of(itemOption.palette)[iconInk.isValid() ? Token(iconInk.toInt()) : Token::Text2]);
+        paintIcon(
+            painter, QRect(rect.left(), rect.center().y() - side / 2, side, side), iconName,
+            Tokens::of(
+                itemOption.palette)[iconInk.isValid() ? Token(iconInk.toInt()) : Token::Text2]);
         rect.setLeft(rect.left() + side + scaled(6, itemOption.font));
     }
     const QString tag = index.data(TagRole).toString();
@@ -87,8 +91,8 @@ void TextDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
     painter->setFont(index.data(BoldRole).toBool() ? semibold(itemOption.font) : itemOption.font);
     painter->setPen(inkOf(index, itemOption));
     const QFontMetrics metrics = painter->fontMetrics();
-    const QString text
-        = metrics.elidedText(itemOption.text, itemOption.textElideMode, rect.width() - tagBox.width() - tagGap);
+    const QString text = metrics.elidedText(itemOption.text, itemOption.textElideMode,
+                                            rect.width() - tagBox.width() - tagGap);
     painter->drawText(rect, int(itemOption.displayAlignment) | Qt::TextSingleLine, text);
     if (!tag.isEmpty()) {
         QRect box({0, 0}, tagBox);
@@ -103,7 +107,8 @@ QSize TextDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInd
 {
     QStyleOptionViewItem itemOption = option;
     initStyleOption(&itemOption, index);
-    int width = itemOption.fontMetrics.horizontalAdvance(itemOption.text) + 2 * scaled(cellPadding, itemOption.font);
+    int width = itemOption.fontMetrics.horizontalAdvance(itemOption.text)
+        + 2 * scaled(cellPadding, itemOption.font);
     if (!index.data(IconRole).toString().isEmpty())
         width += scaled(22, itemOption.font);
     const QString tag = index.data(TagRole).toString();
@@ -112,7 +117,8 @@ QSize TextDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInd
     return {width, scaled(28, itemOption.font)};
 }
 
-void CountDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+void CountDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const
 {
     QStyleOptionViewItem itemOption = option;
     initStyleOption(&itemOption, index);
@@ -120,22 +126,25 @@ void CountDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->save();
     QFont font = index.data(BoldRole).toBool() ? semibold(itemOption.font) : itemOption.font;
     // State_MouseOver is set on the whole row; the link is the cell under the pointer.
-    const bool hovered = itemOption.state.testFlag(QStyle::State_MouseOver) && index.data(LinkRole).toBool()
-        && itemOption.widget && itemOption.rect.contains(itemOption.widget->mapFromGlobal(QCursor::pos()));
+    const bool hovered = itemOption.state.testFlag(QStyle::State_MouseOver)
+        && index.data(LinkRole).toBool() && itemOption.widget
+        && itemOption.rect.contains(itemOption.widget->mapFromGlobal(QCursor::pos()));
     font.setUnderline(hovered);
     painter->setFont(font);
-    painter->setPen(hovered && !index.data(BoldRole).toBool() ? Tokens::of(itemOption.palette)[Token::Accent]
-                                                             : inkOf(index, itemOption));
+    painter->setPen(hovered && !index.data(BoldRole).toBool()
+                        ? Tokens::of(itemOption.palette)[Token::Accent]
+                        : inkOf(index, itemOption));
     drawFigures(painter, contentRect(itemOption), itemOption.text);
     painter->restore();
 }
 
-bool CountDelegate::editorEvent(QEvent *event, QAbstractItemModel *model, const QStyleOptionViewItem &option,
-                                const QModelIndex &index)
+bool CountDelegate::editorEvent(QEvent *event, QAbstractItemModel *model,
+                                const QStyleOptionViewItem &option, const QModelIndex &index)
 {
     if (event->type() == QEvent::MouseButtonRelease && index.data(LinkRole).toBool()) {
         const auto *mouse = static_cast<QMouseEvent *>(event);
-        if (mouse->button() == Qt::LeftButton && option.rect.contains(mouse->position().toPoint())) {
+        if (mouse->button() == Qt::LeftButton
+            && option.rect.contains(mouse->position().toPoint())) {
             Q_EMIT activated(index);
             return true;
         }
@@ -143,7 +152,8 @@ bool CountDelegate::editorEvent(QEvent *event, QAbstractItemModel *model, const 
     return TextDelegate::editorEvent(event, model, option, index);
 }
 
-void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const
 {
     QStyleOptionViewItem itemOption = option;
     initStyleOption(&itemOption, index);
@@ -156,14 +166,19 @@ void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const QVariant channelState = index.data(ChannelStateRole);
     const QVariant connection = index.data(ConnectionStateRole);
     if (channelState.isValid()) {
-        paintChannelStateGlyph(painter, glyph, ChannelState(channelState.toInt()), itemOption.font, tokens);
+        paintChannelStateGlyph(painter, glyph, ChannelState(channelState.toInt()), itemOption.font,
+                               tokens);
     } else if (connection.isValid()) {
         const auto state = ConnectionState(connection.toInt());
         const bool failed = state == ConnectionState::Failure;
-        const bool waiting = state == ConnectionState::WaitingForResponse || state == ConnectionState::Connecting;
+        const bool waiting = state == ConnectionState::WaitingForResponse
+            || state == ConnectionState::Connecting;
         const bool busy = state == ConnectionState::Connected || state == ConnectionState::Receiving
             || state == ConnectionState::Sending;
-        const QColor ink = tokens[failed ? Token::Error : waiting ? Token::Warning : busy ? Token::Good : Token::Text2];
+        const QColor ink = tokens[failed        ? Token::Error
+                                      : waiting ? Token::Warning
+                                      : busy    ? Token::Good
+                                                : Token::Text2];
         painter->setRenderHint(QPainter::Antialiasing);
         painter->setPen(QPen(ink, 1.4));
         painter->setBrush(busy || failed ? QBrush(ink) : QBrush(Qt::NoBrush));
@@ -173,19 +188,22 @@ void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     rect.setLeft(glyph.right() + scaled(6, itemOption.font));
     painter->setFont(itemOption.font);
     painter->setPen(inkOf(index, itemOption));
-    painter->drawText(rect, Qt::AlignVCenter | Qt::TextSingleLine,
-                      painter->fontMetrics().elidedText(itemOption.text, Qt::ElideRight, rect.width()));
+    painter->drawText(
+        rect, Qt::AlignVCenter | Qt::TextSingleLine,
+        painter->fontMetrics().elidedText(itemOption.text, Qt::ElideRight, rect.width()));
     painter->restore();
 }
 
-void SparklineDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+void SparklineDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                              const QModelIndex &index) const
 {
     QStyleOptionViewItem itemOption = option;
     initStyleOption(&itemOption, index);
     paintBackground(painter, itemOption);
     const auto series = index.data(SeriesRole).value<QList<int>>();
     const Tokens &tokens = Tokens::of(itemOption.palette);
-    const QRect rect = contentRect(itemOption).adjusted(0, scaled(6, itemOption.font), 0, -scaled(6, itemOption.font));
+    const QRect rect = contentRect(itemOption)
+                           .adjusted(0, scaled(6, itemOption.font), 0, -scaled(6, itemOption.font));
     const int highest = series.isEmpty() ? 0 : *std::max_element(series.begin(), series.end());
     painter->save();
     if (highest == 0) {
@@ -197,7 +215,9 @@ void SparklineDelegate::paint(QPainter *painter, const QStyleOptionViewItem &opt
         painter->setRenderHint(QPainter::Antialiasing);
         QPolygonF line;
         for (qsizetype at = 0; at < series.size(); ++at) {
-            line << QPointF(rect.left() + double(rect.width() - 1) * double(at) / double(std::max<qsizetype>(1, series.size() - 1)),
+            line << QPointF(rect.left()
+                                + double(rect.width() - 1) * double(at)
+                                    / double(std::max<qsizetype>(1, series.size() - 1)),
                             rect.bottom() - double(rect.height() - 1) * series[at] / highest);
         }
         QPolygonF area = line;

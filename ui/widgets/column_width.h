@@ -15,7 +15,8 @@ namespace millrace::ui {
 inline int titledColumnWidth(double designPixels, const QHeaderView *header, int section)
 {
     const QString title = header->model()->headerData(section, Qt::Horizontal).toString();
-    return std::max(scaled(designPixels, header), header->fontMetrics().horizontalAdvance(title) + scaled(22, header));
+    return std::max(scaled(designPixels, header),
+                    header->fontMetrics().horizontalAdvance(title) + scaled(22, header));
 }
 
 } // namespace millrace::ui

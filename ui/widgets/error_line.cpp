@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/error_line.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/color_label.h"
@@ -47,8 +48,10 @@ void ErrorLine::paintEvent(QPaintEvent *)
     QPainter painter(this);
     const int side = scaled(16, this);
     const int lineHeight = m_text->fontMetrics().height();
-    const int top = m_text->wordWrap() ? m_text->y() + (lineHeight - side) / 2 : (height() - side) / 2;
-    paintIcon(&painter, QRect(0, std::max(0, top), side, side), m_kind == Kind::Error ? QStringLiteral("error") : QStringLiteral("warning"),
+    const int top = m_text->wordWrap() ? m_text->y() + (lineHeight - side) / 2
+                                       : (height() - side) / 2;
+    paintIcon(&painter, QRect(0, std::max(0, top), side, side),
+              m_kind == Kind::Error ? u"error"_s : u"warning"_s,
               Tokens::of(palette())[m_kind == Kind::Error ? Token::Error : Token::Warning]);
 }
 

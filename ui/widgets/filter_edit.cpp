@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/filter_edit.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/icons.h"
 
 #include <QAction>
@@ -14,11 +15,12 @@ FilterEdit::FilterEdit(const QString &iconName, const QString &placeholder, QWid
     addAction(icon(iconName, Token::Text2), LeadingPosition);
     setPlaceholderText(placeholder);
     setAccessibleName(placeholder);
-    QAction *clear = addAction(icon(QStringLiteral("close"), Token::Text2), TrailingPosition);
+    QAction *clear = addAction(icon(u"close"_s, Token::Text2), TrailingPosition);
     clear->setToolTip(tr("Clear (Esc)"));
     clear->setVisible(false);
     connect(clear, &QAction::triggered, this, &QLineEdit::clear);
-    connect(this, &QLineEdit::textChanged, clear, [clear](const QString &text) { clear->setVisible(!text.isEmpty()); });
+    connect(this, &QLineEdit::textChanged, clear,
+            [clear](const QString &text) { clear->setVisible(!text.isEmpty()); });
 }
 
 void FilterEdit::keyPressEvent(QKeyEvent *event)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/header_state.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 
 #include <QHeaderView>
@@ -15,12 +16,12 @@ constexpr const char *scaleProperty = "scaleOfWidths";
 
 QString scaleKey(const QString &key)
 {
-    return key + QStringLiteral("Scale");
+    return key + u"Scale"_s;
 }
 
 QString countKey(const QString &key)
 {
-    return key + QStringLiteral("Count");
+    return key + u"Count"_s;
 }
 
 } // namespace
@@ -40,7 +41,8 @@ void restoreHeader(QHeaderView *header, const QString &key)
     const QSettings settings;
     // restoreState() overwrites this with the old scale's.
     const int least = header->minimumSectionSize();
-    if (settings.value(countKey(key), header->count()).toInt() != header->count() || !header->restoreState(settings.value(key).toByteArray()))
+    if (settings.value(countKey(key), header->count()).toInt() != header->count()
+        || !header->restoreState(settings.value(key).toByteArray()))
         return;
     const int before = settings.value(scaleKey(key)).toInt();
     if (before <= 0 || before == now)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -24,8 +25,9 @@ protected:
         QPushButton::paintEvent(event);
         QPainter painter(this);
         const int side = scaled(16, this);
-        paintIcon(&painter, QRect(width() - side - scaled(8, this), (height() - side) / 2, side, side),
-                  QStringLiteral("chevron-down"), Tokens::of(palette())[Token::Text2]);
+        paintIcon(&painter,
+                  QRect(width() - side - scaled(8, this), (height() - side) / 2, side, side),
+                  u"chevron-down"_s, Tokens::of(palette())[Token::Text2]);
     }
 };
 

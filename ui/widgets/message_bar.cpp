@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/message_bar.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -42,10 +43,10 @@ Token fillOf(MessageBar::Kind kind)
 QString iconOf(MessageBar::Kind kind)
 {
     switch (kind) {
-    case MessageBar::Kind::Info: return QStringLiteral("info");
-    case MessageBar::Kind::Good: return QStringLiteral("check");
-    case MessageBar::Kind::Warning: return QStringLiteral("warning");
-    case MessageBar::Kind::Error: return QStringLiteral("error");
+    case MessageBar::Kind::Info: return u"info"_s;
+    case MessageBar::Kind::Good: return u"check"_s;
+    case MessageBar::Kind::Warning: return u"warning"_s;
+    case MessageBar::Kind::Error: return u"error"_s;
     }
     return {};
 }
@@ -55,16 +56,17 @@ constexpr double iconColumn = 36; // where the text starts
 } // namespace
 
 MessageBar::MessageBar(QWidget *parent)
-    : QFrame(parent), m_text(new QLabel(this)), m_links(new QHBoxLayout), m_close(new QToolButton(this))
+    : QFrame(parent), m_text(new QLabel(this)), m_links(new QHBoxLayout),
+      m_close(new QToolButton(this))
 {
     setAccessibleName(tr("Notice"));
-    m_text->setObjectName(QStringLiteral("messageBarText"));
+    m_text->setObjectName(u"messageBarText"_s);
     m_text->setTextFormat(Qt::RichText);
     m_text->setWordWrap(true);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_close->setObjectName(QStringLiteral("messageBarClose"));
-    m_close->setIcon(icon(QStringLiteral("close"), Token::Text2));
+    m_close->setObjectName(u"messageBarClose"_s);
+    m_close->setIcon(icon(u"close"_s, Token::Text2));
     m_close->setToolTip(tr("Close"));
     m_close->setAccessibleName(tr("Close this notice"));
     m_close->setAutoRaise(true);
@@ -74,7 +76,8 @@ MessageBar::MessageBar(QWidget *parent)
     });
 
     auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(scaled(iconColumn, this), scaled(6, this), scaled(8, this), scaled(6, this));
+    layout->setContentsMargins(scaled(iconColumn, this), scaled(6, this), scaled(8, this),
+                               scaled(6, this));
     layout->setSpacing(scaled(8, this));
     layout->addWidget(m_text, 1);
     m_links->setSpacing(scaled(8, this));
@@ -136,10 +139,11 @@ void MessageBar::paintEvent(QPaintEvent *)
     painter.fillRect(QRect(0, height() - 1, width(), 1), tokens[Token::Line]);
     const int side = scaled(16, this);
     // In line with the first line of the text.
-    const int lineCentre = m_text->y() + (m_text->height() - m_text->heightForWidth(m_text->width())) / 2
+    const int lineCentre = m_text->y()
+        + (m_text->height() - m_text->heightForWidth(m_text->width())) / 2
         + fontMetrics().height() / 2;
-    paintIcon(&painter, QRect(scaled(12, this), lineCentre - side / 2 + 1, side, side), iconOf(m_kind),
-              tokens[inkOf(m_kind)]);
+    paintIcon(&painter, QRect(scaled(12, this), lineCentre - side / 2 + 1, side, side),
+              iconOf(m_kind), tokens[inkOf(m_kind)]);
 }
 
 void MessageBar::changeEvent(QEvent *event)
@@ -154,10 +158,12 @@ void MessageBar::restyle()
 {
     const Tokens &tokens = Tokens::of(palette());
     const QColor ink = tokens[m_kind == Kind::Info ? Token::Text : inkOf(m_kind)];
-    QString html = QStringLiteral("<span style=\"font-weight:600; color:%1\">%2</span>").arg(ink.name(), m_lead.toHtmlEscaped());
+    QString html = u"<span style=\"font-weight:600; color:%1\">%2</span>"_s.arg(
+        ink.name(), m_lead.toHtmlEscaped());
     if (!m_rest.isEmpty()) {
-        html += QStringLiteral(" <span style=\"color:%1\">%2</span>")
-                    .arg(tokens[Token::Text].name(), m_rest.toHtmlEscaped().replace(QLatin1Char('\n'), QStringLiteral("<br>")));
+        html += u" <span style=\"color:%1\">%2</span>"_s.arg(
+            tokens[Token::Text].name(),
+            m_rest.toHtmlEscaped().replace(QLatin1Char('\n'), u"<br>"_s));
     }
     m_text->setText(html);
 }

@@ -32,7 +32,8 @@ public:
 
     /// Shows a message, replacing the previous one. `lead` is a bold headline before `text`. Both
     /// are plain text, and `text` may have several lines.
-    void show(Kind kind, const QString &lead, const QString &text = {}, std::vector<Link> links = {});
+    void show(Kind kind, const QString &lead, const QString &text = {},
+              std::vector<Link> links = {});
     /// Updates only the headline, as for progress, without notifying screen readers.
     void setLead(const QString &lead);
     /// Hides the bar without emitting dismissed().

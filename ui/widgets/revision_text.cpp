@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/revision_text.h"
 
+#include "engine/base/literals.h"
+
 #include <QCoreApplication>
 
 namespace millrace::ui {
@@ -16,9 +18,12 @@ struct ChangeWordsTr
 
 QString codeSentence(const QStringList &changed)
 {
-    const QString names = changed.first(std::min(changed.size(), mostNames)).join(QStringLiteral(", "));
-    return changed.size() > mostNames ? ChangeWordsTr::tr("Code changed since deployment: %1 and %2 more.").arg(names).arg(changed.size() - mostNames)
-                                      : ChangeWordsTr::tr("Code changed since deployment: %1.").arg(names);
+    const QString names = changed.first(std::min(changed.size(), mostNames)).join(u", "_s);
+    return changed.size() > mostNames
+        ? ChangeWordsTr::tr("Code changed since deployment: %1 and %2 more.")
+              .arg(names)
+              .arg(changed.size() - mostNames)
+        : ChangeWordsTr::tr("Code changed since deployment: %1.").arg(names);
 }
 
 } // namespace
@@ -27,8 +32,9 @@ QString changeTag(const ChannelSnapshot &channel)
 {
     if (!channel.isChangedSinceDeployed())
         return {};
-    return channel.revision == channel.deployedRevision ? ChangeWordsTr::tr("≠ code", "code templates and scripts are others since it was deployed")
-                                                        : QStringLiteral("r%1 ≠ r%2").arg(channel.revision).arg(channel.deployedRevision);
+    return channel.revision == channel.deployedRevision
+        ? ChangeWordsTr::tr("≠ code", "code templates and scripts are others since it was deployed")
+        : u"r%1 ≠ r%2"_s.arg(channel.revision).arg(channel.deployedRevision);
 }
 
 QString changeText(const ChannelSnapshot &channel)
@@ -37,7 +43,9 @@ QString changeText(const ChannelSnapshot &channel)
         return {};
     QStringList sentences;
     if (channel.revision != channel.deployedRevision)
-        sentences << ChangeWordsTr::tr("Saved revision %1 is not the deployed revision %2.").arg(channel.revision).arg(channel.deployedRevision);
+        sentences << ChangeWordsTr::tr("Saved revision %1 is not the deployed revision %2.")
+                         .arg(channel.revision)
+                         .arg(channel.deployedRevision);
     if (!channel.changedCode.isEmpty())
         sentences << codeSentence(channel.changedCode);
     sentences << ChangeWordsTr::tr("Deploy (F9) to use it.");

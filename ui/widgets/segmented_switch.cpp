@@ -18,7 +18,8 @@ namespace {
 class Segment : public QAbstractButton
 {
 public:
-    Segment(const QString &iconName, QWidget *parent) : QAbstractButton(parent), m_iconName(iconName)
+    Segment(const QString &iconName, QWidget *parent)
+        : QAbstractButton(parent), m_iconName(iconName)
     {
         setCheckable(true);
         setAttribute(Qt::WA_Hover);
@@ -46,14 +47,16 @@ protected:
         QPainter painter(this);
         const Tokens &tokens = Tokens::of(palette());
         if (isChecked())
-            painter.fillRect(rect(), tokens[isEnabled() ? Token::Selection : Token::QuietSelection]);
+            painter.fillRect(rect(),
+                             tokens[isEnabled() ? Token::Selection : Token::QuietSelection]);
         else if (underMouse() && isEnabled())
             painter.fillRect(rect(), tokens[Token::Faint]);
         const QColor ink = tokens[isEnabled() ? Token::Text : Token::Disabled];
         QRect area = rect().adjusted(scaled(10, this), 0, -scaled(10, this), 0);
         if (!m_iconName.isEmpty()) {
             const int side = scaled(16, this);
-            const QRect box(text().isEmpty() ? area.center().x() - side / 2 : area.left(), area.center().y() - side / 2, side, side);
+            const QRect box(text().isEmpty() ? area.center().x() - side / 2 : area.left(),
+                            area.center().y() - side / 2, side, side);
             paintIcon(&painter, box, m_iconName, isEnabled() ? tokens[m_iconInk] : ink);
             area.setLeft(box.right() + scaled(6, this));
         }
@@ -72,7 +75,8 @@ private:
 } // namespace
 
 SegmentedSwitch::SegmentedSwitch(Mode mode, QWidget *parent)
-    : QWidget(parent), m_mode(mode), m_layout(new QHBoxLayout(this)), m_group(new QButtonGroup(this))
+    : QWidget(parent), m_mode(mode), m_layout(new QHBoxLayout(this)),
+      m_group(new QButtonGroup(this))
 {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_layout->setContentsMargins(1, 1, 1, 1);
@@ -86,7 +90,8 @@ SegmentedSwitch::SegmentedSwitch(Mode mode, QWidget *parent)
     });
 }
 
-int SegmentedSwitch::addSegment(const QString &text, const QString &iconName, const QString &toolTip)
+int SegmentedSwitch::addSegment(const QString &text, const QString &iconName,
+                                const QString &toolTip)
 {
     const int index = int(m_group->buttons().size());
     auto *button = new Segment(iconName, this);

@@ -21,7 +21,8 @@ public:
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override
     {
-        const bool isChange = event->type() == QEvent::PaletteChange || event->type() == QEvent::ApplicationPaletteChange;
+        const bool isChange = event->type() == QEvent::PaletteChange
+            || event->type() == QEvent::ApplicationPaletteChange;
         if (watched == m_view && isChange && !m_isApplying)
             apply();
         return false;
@@ -31,8 +32,9 @@ private:
     void apply()
     {
         m_isApplying = true; // setPalette() triggers another change event.
-        QPalette own;        // only this brush is set: all others follow the application
-        own.setBrush(QPalette::Inactive, QPalette::Highlight, QApplication::palette(m_view).brush(QPalette::Active, QPalette::Highlight));
+        QPalette own; // only this brush is set: all others follow the application
+        own.setBrush(QPalette::Inactive, QPalette::Highlight,
+                     QApplication::palette(m_view).brush(QPalette::Active, QPalette::Highlight));
         m_view->setPalette(own);
         m_isApplying = false;
     }

@@ -22,7 +22,9 @@ enum class ChipForm { Whole, Dot }; // Dot is used when the names do not fit.
 
 QSize chipSize(const ChannelTag &tag, ChipForm form, const QFont &font)
 {
-    const int text = form == ChipForm::Dot ? -scaled(2, font) : QFontMetrics(counterFont(font)).horizontalAdvance(tag.name);
+    const int text = form == ChipForm::Dot
+        ? -scaled(2, font)
+        : QFontMetrics(counterFont(font)).horizontalAdvance(tag.name);
     return {text + scaled(20, font), scaled(18, font)};
 }
 
@@ -33,7 +35,8 @@ ChipForm formFor(const QRect &rect, const std::vector<ChannelTag> &tags, const Q
 
 // Calls `visit` with each chip that fits and its rectangle, until it returns true.
 template<typename Visit>
-void forEachChip(const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font, Visit visit)
+void forEachChip(const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font,
+                 Visit visit)
 {
     const ChipForm form = formFor(rect, tags, font);
     int left = rect.left();
@@ -53,8 +56,11 @@ void forEachChip(const QRect &rect, const std::vector<ChannelTag> &tags, const Q
 
 std::vector<NamedTagColor> tagColors()
 {
-    return {{TagColoursTr::tr("Blue"), {46, 125, 180}},   {TagColoursTr::tr("Orange"), {196, 98, 16}}, {TagColoursTr::tr("Green"), {52, 142, 86}}, {TagColoursTr::tr("Pink"), {176, 62, 110}},
-            {TagColoursTr::tr("Violet"), {122, 92, 190}}, {TagColoursTr::tr("Olive"), {150, 125, 20}}, {TagColoursTr::tr("Teal"), {20, 140, 140}}, {TagColoursTr::tr("Red"), {190, 60, 50}}};
+    return {
+        {TagColoursTr::tr("Blue"), {46, 125, 180}},   {TagColoursTr::tr("Orange"), {196, 98, 16}},
+        {TagColoursTr::tr("Green"), {52, 142, 86}},   {TagColoursTr::tr("Pink"), {176, 62, 110}},
+        {TagColoursTr::tr("Violet"), {122, 92, 190}}, {TagColoursTr::tr("Olive"), {150, 125, 20}},
+        {TagColoursTr::tr("Teal"), {20, 140, 140}},   {TagColoursTr::tr("Red"), {190, 60, 50}}};
 }
 
 TagColor nextTagColor(size_t tagCount)
@@ -64,7 +70,8 @@ TagColor nextTagColor(size_t tagCount)
 }
 
 // The outline keeps the dot visible on any background.
-void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &colour, const Tokens &tokens)
+void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &colour,
+                 const Tokens &tokens)
 {
     painter->setPen(QPen(tokens[Token::Control], 1));
     painter->setBrush(QColor(colour.red, colour.green, colour.blue, colour.alpha));
@@ -76,7 +83,8 @@ QColor tagColor(const ChannelTag &tag)
     return {tag.colour.red, tag.colour.green, tag.colour.blue, tag.colour.alpha};
 }
 
-void paintTagChips(QPainter *painter, const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font, const Tokens &tokens)
+void paintTagChips(QPainter *painter, const QRect &rect, const std::vector<ChannelTag> &tags,
+                   const QFont &font, const Tokens &tokens)
 {
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
@@ -88,11 +96,15 @@ void paintTagChips(QPainter *painter, const QRect &rect, const std::vector<Chann
         const double radius = scaled(3, font);
         painter->drawRoundedRect(QRectF(chip).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
         const double dot = scaled(8, font);
-        paintTagDot(painter, QRectF(chip.left() + scaled(5, font), chip.center().y() - dot / 2 + 0.5, dot, dot), tag.colour, tokens);
+        paintTagDot(
+            painter,
+            QRectF(chip.left() + scaled(5, font), chip.center().y() - dot / 2 + 0.5, dot, dot),
+            tag.colour, tokens);
         if (form == ChipForm::Dot)
             return false;
         painter->setPen(tokens[Token::Text2]);
-        painter->drawText(chip.adjusted(scaled(16, font), 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, tag.name);
+        painter->drawText(chip.adjusted(scaled(16, font), 0, 0, 0),
+                          Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, tag.name);
         return false;
     });
     painter->restore();
@@ -106,7 +118,8 @@ int tagChipsWidth(const std::vector<ChannelTag> &tags, const QFont &font)
     return width;
 }
 
-const ChannelTag *tagChipAt(const QPoint &position, const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font)
+const ChannelTag *tagChipAt(const QPoint &position, const QRect &rect,
+                            const std::vector<ChannelTag> &tags, const QFont &font)
 {
     const ChannelTag *found = nullptr;
     forEachChip(rect, tags, font, [&](const ChannelTag &tag, const QRect &chip) {

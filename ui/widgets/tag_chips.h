@@ -28,13 +28,16 @@ std::vector<NamedTagColor> tagColors();
 TagColor nextTagColor(size_t tagCount);
 
 QColor tagColor(const ChannelTag &tag);
-void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &colour, const Tokens &tokens);
+void paintTagDot(QPainter *painter, const QRectF &rect, const TagColor &colour,
+                 const Tokens &tokens);
 /// Paints the chips from the left, as dots only if the names do not fit. Chips that still do not
 /// fit are omitted.
-void paintTagChips(QPainter *painter, const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font, const Tokens &tokens);
+void paintTagChips(QPainter *painter, const QRect &rect, const std::vector<ChannelTag> &tags,
+                   const QFont &font, const Tokens &tokens);
 /// Returns the width in pixels that the chips need with their names.
 int tagChipsWidth(const std::vector<ChannelTag> &tags, const QFont &font);
 /// Returns the element of `tags` painted at `position`, or null.
-const ChannelTag *tagChipAt(const QPoint &position, const QRect &rect, const std::vector<ChannelTag> &tags, const QFont &font);
+const ChannelTag *tagChipAt(const QPoint &position, const QRect &rect,
+                            const std::vector<ChannelTag> &tags, const QFont &font);
 
 } // namespace millrace::ui

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/text.h"
 
+#include "engine/base/literals.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
@@ -34,13 +36,13 @@ QString byteSize(qint64 bytes)
     size_t unit = 0;
     for (size /= 1024; size >= 1024 && unit + 1 < std::size(units); ++unit)
         size /= 1024;
-    return QStringLiteral("%1 %2").arg(QLocale().toString(size, 'f', 1), QLatin1String(units[unit]));
+    return u"%1 %2"_s.arg(QLocale().toString(size, 'f', 1), QLatin1String(units[unit]));
 }
 
 QString age(Timestamp time, Timestamp now)
 {
     if (time == 0)
-        return QStringLiteral("–");
+        return u"–"_s;
     const qint64 seconds = std::max<qint64>(0, (now - time) / 1000);
     if (seconds < 60)
         return TextTr::tr("%1 s").arg(seconds);
@@ -53,20 +55,19 @@ QString age(Timestamp time, Timestamp now)
 
 QString clockTime(Timestamp time)
 {
-    return QDateTime::fromMSecsSinceEpoch(time).toString(QStringLiteral("HH:mm:ss.zzz"));
+    return QDateTime::fromMSecsSinceEpoch(time).toString(u"HH:mm:ss.zzz"_s);
 }
 
 QString dateAndTime(Timestamp time)
 {
     const QDateTime moment = QDateTime::fromMSecsSinceEpoch(time);
     return TextTr::tr("%1 (%2 UTC)")
-        .arg(moment.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")),
-             moment.toUTC().toString(QStringLiteral("HH:mm:ss")));
+        .arg(moment.toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s), moment.toUTC().toString(u"HH:mm:ss"_s));
 }
 
 QString withKey(const QString &text, const QString &key)
 {
-    return key.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, key);
+    return key.isEmpty() ? text : u"%1 (%2)"_s.arg(text, key);
 }
 
 } // namespace millrace::ui

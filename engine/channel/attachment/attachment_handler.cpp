@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/attachment/attachment_handler.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
@@ -23,10 +24,12 @@ QByteArray textOf(const RawMessage &raw)
 
 TemplateText typeTemplate(const QString &configured)
 {
-    return TemplateText(configured.trimmed().isEmpty() ? QByteArray("text/plain") : configured.toUtf8());
+    return TemplateText(configured.trimmed().isEmpty() ? QByteArray("text/plain")
+                                                       : configured.toUtf8());
 }
 
-QString renderedType(const TemplateText &type, const ConnectorMessage &source, const ScriptContext &context)
+QString renderedType(const TemplateText &type, const ConnectorMessage &source,
+                     const ScriptContext &context)
 {
     return QString::fromUtf8(type.render({&source, context.maps}));
 }
@@ -34,7 +37,8 @@ QString renderedType(const TemplateText &type, const ConnectorMessage &source, c
 class NoHandler final : public AttachmentHandler
 {
 public:
-    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &, ScriptContext &) const override
+    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &,
+                              ScriptContext &) const override
     {
         return Extracted{textOf(raw), {}};
     }
@@ -44,9 +48,11 @@ class EntireMessageHandler final : public AttachmentHandler
 {
 public:
     explicit EntireMessageHandler(const AttachmentHandlerConfig &config)
-        : m_type(typeTemplate(config.properties.value(QStringLiteral("identity.mimetype")))) {}
+        : m_type(typeTemplate(config.properties.value(u"identity.mimetype"_s)))
+    {}
 
-    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &source, ScriptContext &context) const override
+    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &source,
+                              ScriptContext &context) const override
     {
         if (raw.content.isEmpty())
             return Extracted{};
@@ -97,7 +103,9 @@ QString unescapedJava(const QString &text)
         } else if (c >= u'0' && c <= u'7') {
             const int most = c <= u'3' ? 3 : 2; // up to \377
             int code = 0, digits = 0;
-            for (; digits < most && i + digits < text.size() && text[i + digits] >= QLatin1Char('0') && text[i + digits] <= QLatin1Char('7'); ++digits)
+            for (; digits < most && i + digits < text.size() && text[i + digits] >= QLatin1Char('0')
+                 && text[i + digits] <= QLatin1Char('7');
+                 ++digits)
                 code = code * 8 + text[i + digits].digitValue();
             result += QChar(code);
             i += digits - 1;
@@ -114,7 +122,7 @@ QStringList numberedSuffixes(const QMap<QString, QString> &properties, const QSt
     QStringList suffixes;
     for (auto it = properties.begin(); it != properties.end(); ++it) {
         bool isNumber = false;
-        const QString suffix = it.key().startsWith(name) ? it.key().mid(name.size()) : QStringLiteral("-");
+        const QString suffix = it.key().startsWith(name) ? it.key().mid(name.size()) : u"-"_s;
         suffix.toUInt(&isNumber);
         if (suffix.isEmpty() || isNumber)
             suffixes << suffix;
@@ -128,12 +136,13 @@ QStringList numberedSuffixes(const QMap<QString, QString> &properties, const QSt
 
 Replacements replacementsFrom(const QMap<QString, QString> &properties, const QString &prefix)
 {
-    const QString key = prefix + QStringLiteral("replaceKey"), value = prefix + QStringLiteral("replaceValue");
+    const QString key = prefix + u"replaceKey"_s, value = prefix + u"replaceValue"_s;
     Replacements replacements;
     for (const QString &suffix : numberedSuffixes(properties, key)) {
         const QByteArray before = unescapedJava(properties.value(key + suffix)).toUtf8();
         if (!before.isEmpty())
-            replacements.emplace_back(before, unescapedJava(properties.value(value + suffix)).toUtf8());
+            replacements.emplace_back(before,
+                                      unescapedJava(properties.value(value + suffix)).toUtf8());
     }
     return replacements;
 }
@@ -144,7 +153,9 @@ class MatchedText
 {
 public:
     explicit MatchedText(const QByteArray &content)
-        : m_isUtf8(content.isValidUtf8()), m_text(m_isUtf8 ? QString::fromUtf8(content) : QString::fromLatin1(content)) {}
+        : m_isUtf8(content.isValidUtf8()),
+          m_text(m_isUtf8 ? QString::fromUtf8(content) : QString::fromLatin1(content))
+    {}
 
     QString &text() { return m_text; }
     QByteArray bytes(QStringView part) const { return m_isUtf8 ? part.toUtf8() : part.toLatin1(); }
@@ -160,38 +171,48 @@ public:
     static Result<std::unique_ptr<AttachmentHandler>> create(const AttachmentHandlerConfig &config)
     {
         auto handler = std::make_unique<RegexHandler>();
-        const QString pattern = QStringLiteral("regex.pattern"), type = QStringLiteral("regex.mimetype");
+        const QString pattern = u"regex.pattern"_s, type = u"regex.mimetype"_s;
         for (const QString &suffix : numberedSuffixes(config.properties, pattern)) {
             const QString text = config.properties.value(pattern + suffix);
             if (text.isEmpty())
                 continue;
             const Result<QRegularExpression> expression = javaPattern(text);
             if (!expression)
-                return Error{ErrorCode::Invalid, QStringLiteral("%1: %2").arg(pattern + suffix, expression.error().message)};
-            handler->m_rules.push_back({pattern + suffix, *expression, typeTemplate(config.properties.value(type + suffix))});
+                return Error{ErrorCode::Invalid,
+                             u"%1: %2"_s.arg(pattern + suffix, expression.error().message)};
+            handler->m_rules.push_back({pattern + suffix, *expression,
+                                        typeTemplate(config.properties.value(type + suffix))});
         }
         if (handler->m_rules.empty())
-            return Error{ErrorCode::Invalid, QStringLiteral("it has no regular expression")};
-        handler->m_inbound = replacementsFrom(config.properties, QStringLiteral("regex."));
-        handler->m_outbound = replacementsFrom(config.properties, QStringLiteral("outbound.regex."));
+            return Error{ErrorCode::Invalid, u"it has no regular expression"_s};
+        handler->m_inbound = replacementsFrom(config.properties, u"regex."_s);
+        handler->m_outbound = replacementsFrom(config.properties, u"outbound.regex."_s);
         return std::unique_ptr<AttachmentHandler>(std::move(handler));
     }
 
-    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &source, ScriptContext &context) const override
+    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &source,
+                              ScriptContext &context) const override
     {
         if (raw.form == ContentForm::Binary)
-            return Error{ErrorCode::Invalid, QStringLiteral("Attachment handler Regex: a binary message cannot be searched")};
+            return Error{ErrorCode::Invalid,
+                         u"Attachment handler Regex: a binary message cannot be searched"_s};
         MatchedText content(raw.content);
         Extracted extracted;
         for (const Rule &rule : m_rules) {
-            if (auto applied = apply(rule, renderedType(rule.type, source, context), content, extracted.attachments); !applied)
+            if (auto applied = apply(rule, renderedType(rule.type, source, context), content,
+                                     extracted.attachments);
+                !applied)
                 return applied.error();
         }
-        extracted.content = extracted.attachments.empty() ? raw.content : content.bytes(content.text());
+        extracted.content = extracted.attachments.empty() ? raw.content
+                                                          : content.bytes(content.text());
         return extracted;
     }
 
-    QByteArray outbound(QByteArray content) const override { return replaced(std::move(content), m_outbound); }
+    QByteArray outbound(QByteArray content) const override
+    {
+        return replaced(std::move(content), m_outbound);
+    }
 
 private:
     struct Rule
@@ -202,7 +223,8 @@ private:
     };
 
     // Extracts the last group of each match, or the whole match if the pattern has no group.
-    Result<void> apply(const Rule &rule, const QString &type, MatchedText &content, std::vector<Attachment> &attachments) const
+    Result<void> apply(const Rule &rule, const QString &type, MatchedText &content,
+                       std::vector<Attachment> &attachments) const
     {
         const QString &text = content.text();
         const int group = rule.pattern.captureCount();
@@ -214,14 +236,18 @@ private:
             const QStringView found = match.capturedView(group);
             if (found.trimmed().isEmpty() || match.capturedStart(group) < done)
                 continue;
-            attachments.push_back({Attachment::newId(), type, replaced(content.bytes(found), m_inbound)});
+            attachments.push_back(
+                {Attachment::newId(), type, replaced(content.bytes(found), m_inbound)});
             rest += QStringView(text).mid(done, match.capturedStart(group) - done);
             rest += QString::fromLatin1(localAttachmentToken(attachments.back().id));
             done = match.capturedEnd(group);
         }
         // Otherwise the unscanned attachments would be stored as part of the message.
         if (!matches.isValid())
-            return Error{ErrorCode::Invalid, QStringLiteral("Attachment handler Regex: matching %1 takes too long on this message").arg(rule.name)};
+            return Error{
+                ErrorCode::Invalid,
+                u"Attachment handler Regex: matching %1 takes too long on this message"_s.arg(
+                    rule.name)};
         if (done > 0) {
             rest += QStringView(text).mid(done);
             content.text() = std::move(rest);
@@ -237,15 +263,17 @@ private:
 class JavaScriptHandler final : public AttachmentHandler
 {
 public:
-    JavaScriptHandler(ScriptId script, ScriptPool &scripts) : m_script(script), m_scripts(scripts) {}
+    JavaScriptHandler(ScriptId script, ScriptPool &scripts) : m_script(script), m_scripts(scripts)
+    {}
 
-    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &, ScriptContext &context) const override
+    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &,
+                              ScriptContext &context) const override
     {
         Extracted extracted;
         context.extracted = &extracted.attachments;
         auto outcome = m_scripts.runAttachmentHandler(m_script, context, textOf(raw), raw.form);
         if (outcome.failure)
-            return Error{ErrorCode::Script, outcome.failure->text(QStringLiteral("Attachment handler"))};
+            return Error{ErrorCode::Script, outcome.failure->text(u"Attachment handler"_s)};
         extracted.content = std::move(*outcome.value);
         return extracted;
     }
@@ -259,9 +287,11 @@ private:
 class DicomHandler final : public AttachmentHandler
 {
 public:
-    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &, ScriptContext &) const override
+    Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &,
+                              ScriptContext &) const override
     {
-        const auto file = raw.form == ContentForm::Binary ? Result<QByteArray>(raw.content) : dicomFromBase64(raw.content);
+        const auto file = raw.form == ContentForm::Binary ? Result<QByteArray>(raw.content)
+                                                          : dicomFromBase64(raw.content);
         if (!file)
             return failed(file.error());
         auto parts = takePixelData(*file);
@@ -273,16 +303,21 @@ public:
         // Pad the numbers so that the IDs sort in order.
         for (size_t i = 0; i < parts->pieces.size(); ++i) {
             const QString number = QString::number(i).rightJustified(width, QLatin1Char('0'));
-            extracted.attachments.push_back({parts->isFragmented ? QStringLiteral("F%1-%2").arg(number, id) : id, QStringLiteral("DICOM"), std::move(parts->pieces[i])});
+            extracted.attachments.push_back({parts->isFragmented ? u"F%1-%2"_s.arg(number, id) : id,
+                                             u"DICOM"_s, std::move(parts->pieces[i])});
         }
         return extracted;
     }
 
 private:
-    static Error failed(const Error &error) { return Error{error.code, QStringLiteral("Attachment handler DICOM: ") + error.message}; }
+    static Error failed(const Error &error)
+    {
+        return Error{error.code, u"Attachment handler DICOM: "_s + error.message};
+    }
 };
 
-Result<std::unique_ptr<AttachmentHandler>> makeHandler(const AttachmentHandlerConfig &config, ScriptPool &scripts)
+Result<std::unique_ptr<AttachmentHandler>> makeHandler(const AttachmentHandlerConfig &config,
+                                                       ScriptPool &scripts)
 {
     using Made = std::unique_ptr<AttachmentHandler>;
     if (config.type == QLatin1String("None"))
@@ -292,24 +327,29 @@ Result<std::unique_ptr<AttachmentHandler>> makeHandler(const AttachmentHandlerCo
     if (config.type == QLatin1String("Regex"))
         return RegexHandler::create(config);
     if (config.type == QLatin1String("JavaScript")) {
-        const auto script = scripts.compileScript(QStringLiteral("script"), config.properties.value(QStringLiteral("javascript.script")),
-                                                  CodeContext::Attachment);
+        const auto script = scripts.compileScript(
+            u"script"_s, config.properties.value(u"javascript.script"_s), CodeContext::Attachment);
         if (!script)
             return script.error();
-        return script->valid() ? Made(std::make_unique<JavaScriptHandler>(*script, scripts)) : Made(std::make_unique<NoHandler>());
+        return script->valid() ? Made(std::make_unique<JavaScriptHandler>(*script, scripts))
+                               : Made(std::make_unique<NoHandler>());
     }
     if (config.type == QLatin1String("DICOM"))
         return Made(std::make_unique<DicomHandler>());
-    return Error{ErrorCode::Invalid, QStringLiteral("its class %1 is not supported").arg(config.className.isEmpty() ? QStringLiteral("(none)") : config.className)};
+    return Error{ErrorCode::Invalid,
+                 u"its class %1 is not supported"_s.arg(
+                     config.className.isEmpty() ? u"(none)"_s : config.className)};
 }
 
 } // namespace
 
-Result<std::unique_ptr<AttachmentHandler>> AttachmentHandler::create(const AttachmentHandlerConfig &config, ScriptPool &scripts)
+Result<std::unique_ptr<AttachmentHandler>> AttachmentHandler::create(
+    const AttachmentHandlerConfig &config, ScriptPool &scripts)
 {
     auto made = makeHandler(config, scripts);
     if (!made)
-        return Error{made.error().code, QStringLiteral("Attachment handler \"%1\": %2").arg(config.type, made.error().message)};
+        return Error{made.error().code,
+                     u"Attachment handler \"%1\": %2"_s.arg(config.type, made.error().message)};
     return made;
 }
 

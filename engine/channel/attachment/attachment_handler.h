@@ -20,7 +20,8 @@ class AttachmentHandler
 public:
     /// Creates the handler that `config` selects, compiling its script, if any, into `scripts`.
     /// Fails with Invalid, naming the bad setting or the unsupported handler.
-    static Result<std::unique_ptr<AttachmentHandler>> create(const AttachmentHandlerConfig &config, ScriptPool &scripts);
+    static Result<std::unique_ptr<AttachmentHandler>> create(const AttachmentHandlerConfig &config,
+                                                             ScriptPool &scripts);
     virtual ~AttachmentHandler() = default;
 
     /// A message and the attachments taken out of it.
@@ -32,7 +33,8 @@ public:
     /// Splits `raw` into content and attachments. `source` supplies the source map and `context`
     /// the scope of a handler script. Fails with Script or Invalid, in which case the message must
     /// not be stored.
-    virtual Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &source, ScriptContext &context) const = 0;
+    virtual Result<Extracted> extract(const RawMessage &raw, const ConnectorMessage &source,
+                                      ScriptContext &context) const = 0;
 
     /// Converts stored attachment content to the form inserted into an outgoing message.
     virtual QByteArray outbound(QByteArray content) const { return content; }

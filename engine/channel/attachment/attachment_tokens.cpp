@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/attachment/attachment_tokens.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_handler.h"
 #include "engine/channel/compiled_channel.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
@@ -42,16 +43,21 @@ QByteArray localAttachmentToken(const QString &id)
     return tokenStart.toByteArray() + id.toUtf8() + '}';
 }
 
-QByteArray absoluteAttachmentToken(const ChannelId &channelId, MessageId messageId, const QString &id)
+QByteArray absoluteAttachmentToken(const ChannelId &channelId, MessageId messageId,
+                                   const QString &id)
 {
-    return tokenStart.toByteArray() + channelId.toUtf8() + ':' + QByteArray::number(messageId) + ':' + id.toUtf8() + '}';
+    return tokenStart.toByteArray() + channelId.toUtf8() + ':' + QByteArray::number(messageId) + ':'
+        + id.toUtf8() + '}';
 }
 
 std::optional<AttachmentToken> findAttachmentToken(const QByteArray &text, qsizetype from)
 {
-    for (qsizetype start = text.indexOf(tokenStart, from); start >= 0; start = text.indexOf(tokenStart, start + 1)) {
+    for (qsizetype start = text.indexOf(tokenStart, from); start >= 0;
+         start = text.indexOf(tokenStart, start + 1)) {
         const qsizetype inside = start + tokenStart.size();
-        const qsizetype size = QByteArrayView(text).sliced(inside, std::min(longestToken, text.size() - inside)).indexOf('}');
+        const qsizetype size = QByteArrayView(text)
+                                   .sliced(inside, std::min(longestToken, text.size() - inside))
+                                   .indexOf('}');
         AttachmentToken token{start, tokenStart.size() + size + 1, {}, 0, {}};
         if (size > 0 && readToken(text.mid(inside, size), token))
             return token;
@@ -79,9 +85,13 @@ Result<QByteArray> Reattacher::replaceTokens(const QByteArray &text, Reattach wh
 // Merges the extracted pixel data into the encoded header, or the raw one if there is none.
 Result<QByteArray> Reattacher::wholeDicom()
 {
-    const QString dicom = QStringLiteral("DICOM");
-    const auto isDicom = [&dicom](const std::optional<Content> &content) { return content && content->dataType == dicom; };
-    const Content *header = isDicom(m_message->encoded) ? &*m_message->encoded : isDicom(m_message->raw) ? &*m_message->raw : nullptr;
+    const QString dicom = u"DICOM"_s;
+    const auto isDicom = [&dicom](const std::optional<Content> &content) {
+        return content && content->dataType == dicom;
+    };
+    const Content *header = isDicom(m_message->encoded) ? &*m_message->encoded
+        : isDicom(m_message->raw)                       ? &*m_message->raw
+                                                        : nullptr;
     if (!header)
         return m_message->raw ? m_message->raw->data : QByteArray();
     if (!m_parts.storage.enabled)
@@ -92,7 +102,9 @@ Result<QByteArray> Reattacher::wholeDicom()
     std::erase_if(*stored, [&dicom](const AttachmentInfo &info) { return info.type != dicom; });
     if (stored->empty())
         return header->data;
-    std::sort(stored->begin(), stored->end(), [](const AttachmentInfo &a, const AttachmentInfo &b) { return a.id < b.id; }); // F1-, F2-
+    std::sort(stored->begin(), stored->end(), [](const AttachmentInfo &a, const AttachmentInfo &b) {
+        return a.id < b.id;
+    }); // F1-, F2-
     std::vector<QByteArray> pieces;
     for (const AttachmentInfo &info : *stored) {
         auto attachment = reader().attachment(m_parts.config.id, m_messageId, info.id);
@@ -151,14 +163,17 @@ Result<QByteArray> Reattacher::replacement(const AttachmentToken &token, Reattac
     return attachment.error();
 }
 
-Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts, MessageId messageId, QByteArray &raw)
+Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
+                                                   MessageId messageId, QByteArray &raw)
 {
     const std::unique_ptr<MessageReader> reader = parts.store->openReader();
-    const Result<std::vector<AttachmentInfo>> stored = reader->attachments(parts.config.id, messageId);
+    const Result<std::vector<AttachmentInfo>> stored = reader->attachments(parts.config.id,
+                                                                           messageId);
     if (!stored)
         return stored.error();
     std::set<QString> named;
-    for (auto token = findAttachmentToken(raw); token; token = findAttachmentToken(raw, token->start + token->size)) {
+    for (auto token = findAttachmentToken(raw); token;
+         token = findAttachmentToken(raw, token->start + token->size)) {
         if (token->isLocal())
             named.insert(token->id);
     }
@@ -171,7 +186,8 @@ Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
             return attachment.error();
         others.push_back(std::move(*attachment));
     }
-    Result<QByteArray> whole = Reattacher(parts, messageId).replaceTokens(raw, Reattach::LocalContents);
+    Result<QByteArray> whole =
+        Reattacher(parts, messageId).replaceTokens(raw, Reattach::LocalContents);
     if (!whole)
         return whole.error();
     raw = std::move(*whole);

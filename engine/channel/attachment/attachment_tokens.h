@@ -32,7 +32,8 @@ struct AttachmentToken
 /// Returns the token for attachment `id` of the current message.
 QByteArray localAttachmentToken(const QString &id);
 /// Returns a token that remains valid in other messages and channels.
-QByteArray absoluteAttachmentToken(const ChannelId &channelId, MessageId messageId, const QString &id);
+QByteArray absoluteAttachmentToken(const ChannelId &channelId, MessageId messageId,
+                                   const QString &id);
 /// Returns the first well-formed token at or after byte offset `from`, if any.
 std::optional<AttachmentToken> findAttachmentToken(const QByteArray &text, qsizetype from = 0);
 
@@ -45,10 +46,14 @@ bool hasAttachmentTokens(const QByteArray &text);
 class Reattacher
 {
 public:
-    Reattacher(const CompiledChannel &parts, MessageId messageId) : m_parts(parts), m_messageId(messageId) {}
+    Reattacher(const CompiledChannel &parts, MessageId messageId)
+        : m_parts(parts), m_messageId(messageId)
+    {}
     /// Also replaces `${DICOMMESSAGE}` with the Base64 DICOM file assembled from `message` and its
     /// attachments.
-    Reattacher(const CompiledChannel &parts, const ConnectorMessage &message) : m_parts(parts), m_messageId(message.messageId), m_message(&message) {}
+    Reattacher(const CompiledChannel &parts, const ConnectorMessage &message)
+        : m_parts(parts), m_messageId(message.messageId), m_message(&message)
+    {}
 
     /// Returns `text` with its tokens replaced. The token of a missing attachment is removed. Fails
     /// with Io or Corrupt if the store cannot be read, or Invalid for malformed DICOM data.
@@ -69,6 +74,7 @@ private:
 /// Prepares a stored message for reprocessing by expanding the local tokens in `raw`, so that the
 /// attachment handler can extract them again. Returns the attachments that no token refers to, or
 /// the store's error.
-Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts, MessageId messageId, QByteArray &raw);
+Result<std::vector<Attachment>> restoreAttachments(const CompiledChannel &parts,
+                                                   MessageId messageId, QByteArray &raw);
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/attachment/script_attachments.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/compiled_channel.h"
 
 namespace millrace {
@@ -23,7 +24,8 @@ MessageReader &ChannelAttachments::reader()
     return *m_reader;
 }
 
-Result<std::vector<AttachmentInfo>> ChannelAttachments::list(const ChannelId &channelId, MessageId messageId)
+Result<std::vector<AttachmentInfo>> ChannelAttachments::list(const ChannelId &channelId,
+                                                             MessageId messageId)
 {
     if (keepsNothingOf(channelId))
         return std::vector<AttachmentInfo>();
@@ -35,25 +37,30 @@ Result<std::vector<AttachmentInfo>> ChannelAttachments::list(const ChannelId &ch
     return listed;
 }
 
-Result<Attachment> ChannelAttachments::read(const ChannelId &channelId, MessageId messageId, const QString &id)
+Result<Attachment> ChannelAttachments::read(const ChannelId &channelId, MessageId messageId,
+                                            const QString &id)
 {
     if (keepsNothingOf(channelId))
-        return Error{ErrorCode::NotFound, QStringLiteral("there are no attachments in the storage mode Disabled")};
+        return Error{ErrorCode::NotFound,
+                     u"there are no attachments in the storage mode Disabled"_s};
     if (const auto settled = waitForAll(); !settled)
         return settled.error();
     return reader().attachment(channelId, messageId, id);
 }
 
-Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId messageId, Attachment attachment)
+Result<void> ChannelAttachments::store(const ChannelId &channelId, MessageId messageId,
+                                       Attachment attachment)
 {
     const bool isOwn = channelId == m_parts.config.id;
     const StorageSettings settings = isOwn ? m_parts.storage : StorageSettings();
     WriteBatch batch(channelId, settings);
     batch.storeAttachment(messageId, std::move(attachment));
-    return m_parts.store->commit(std::move(batch), settings.durable ? Durability::Durable : Durability::Relaxed);
+    return m_parts.store->commit(std::move(batch),
+                                 settings.durable ? Durability::Durable : Durability::Relaxed);
 }
 
-Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QByteArray &text, Reattach what)
+Result<QByteArray> ChannelAttachments::reattached(MessageId messageId, const QByteArray &text,
+                                                  Reattach what)
 {
     if (const auto settled = waitForAll(); !settled)
         return settled.error();

@@ -17,12 +17,18 @@ class ChannelAttachments final : public ScriptAttachments
 public:
     /// `pending` holds the current message's commits, which are awaited before reading. It is null
     /// for scripts without a message.
-    ChannelAttachments(const CompiledChannel &parts, PendingCommits *pending) : m_parts(parts), m_pending(pending) {}
+    ChannelAttachments(const CompiledChannel &parts, PendingCommits *pending)
+        : m_parts(parts), m_pending(pending)
+    {}
 
-    Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId, MessageId messageId) override;
-    Result<Attachment> read(const ChannelId &channelId, MessageId messageId, const QString &id) override;
-    Result<void> store(const ChannelId &channelId, MessageId messageId, Attachment attachment) override;
-    Result<QByteArray> reattached(MessageId messageId, const QByteArray &text, Reattach what) override;
+    Result<std::vector<AttachmentInfo>> list(const ChannelId &channelId,
+                                             MessageId messageId) override;
+    Result<Attachment> read(const ChannelId &channelId, MessageId messageId,
+                            const QString &id) override;
+    Result<void> store(const ChannelId &channelId, MessageId messageId,
+                       Attachment attachment) override;
+    Result<QByteArray> reattached(MessageId messageId, const QByteArray &text,
+                                  Reattach what) override;
 
 private:
     bool keepsNothingOf(const ChannelId &channelId) const;

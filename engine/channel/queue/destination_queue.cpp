@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/queue/destination_queue.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
@@ -16,32 +17,35 @@ namespace {
 constexpr auto idleTime = std::chrono::hours(1);
 constexpr auto readErrorPause = std::chrono::seconds(1);
 
-QueueBuffer::Options bufferOptions(const DestinationQueue::Options &options, const ThreadAssignment &assignment)
+QueueBuffer::Options bufferOptions(const DestinationQueue::Options &options,
+                                   const ThreadAssignment &assignment)
 {
     QueueBuffer::Options buffer;
     buffer.channelId = options.channelId;
     buffer.metaDataId = options.metaDataId;
     buffer.status = MessageStatus::Queued;
     buffer.capacity = options.settings.queueBufferSize;
-    buffer.order = options.settings.rotate ? QueueBuffer::Order::Rotating : QueueBuffer::Order::Strict;
+    buffer.order = options.settings.rotate ? QueueBuffer::Order::Rotating
+                                           : QueueBuffer::Order::Strict;
     buffer.buckets = assignment.threads();
-    buffer.bucketOf = [&assignment](const ConnectorMessage &message) { return assignment.threadOf(message); };
+    buffer.bucketOf = [&assignment](const ConnectorMessage &message) {
+        return assignment.threadOf(message);
+    };
     return buffer;
 }
 
 } // namespace
 
 DestinationQueue::DestinationQueue(Options options)
-    : m_options(std::move(options))
-    , m_assignment(m_options.settings, m_options.sharedValue)
-    , m_buffer(bufferOptions(m_options, m_assignment))
-{
-}
+    : m_options(std::move(options)), m_assignment(m_options.settings, m_options.sharedValue),
+      m_buffer(bufferOptions(m_options, m_assignment))
+{}
 
 Result<void> DestinationQueue::load(MessageStore &store)
 {
     const auto reader = store.openReader();
-    const auto extent = reader->queueExtent(m_options.channelId, m_options.metaDataId, MessageStatus::Queued);
+    const auto extent = reader->queueExtent(m_options.channelId, m_options.metaDataId,
+                                            MessageStatus::Queued);
     if (!extent)
         return extent.error();
     return m_buffer.start(*extent, QueueBuffer::pagesOf(*reader));
@@ -54,10 +58,13 @@ Result<void> DestinationQueue::start(MessageStore &store, Attempt attempt, std::
     m_whenHalted.emplace(std::move(halted), [stop = m_stop]() mutable { stop.request_stop(); });
     try {
         for (int number = 0; number < m_options.settings.threadCount; ++number)
-            m_threads.emplace_back([this, number, &store, stop = m_stop.get_token()] { work(number, store, stop); });
+            m_threads.emplace_back(
+                [this, number, &store, stop = m_stop.get_token()] { work(number, store, stop); });
     } catch (const std::system_error &error) { // the system allows no more threads
         stop();
-        return Error{ErrorCode::Busy, QStringLiteral("The queue threads on %1 could not be started: %2").arg(m_options.place, QString::fromLocal8Bit(error.what()))};
+        return Error{ErrorCode::Busy,
+                     u"The queue threads on %1 could not be started: %2"_s.arg(
+                         m_options.place, QString::fromLocal8Bit(error.what()))};
     }
     return {};
 }
@@ -87,7 +94,8 @@ void DestinationQueue::add(ConnectorMessage message, Origin origin)
 
 void DestinationQueue::work(int number, MessageStore &store, std::stop_token stop)
 {
-    const ThreadName name(QStringLiteral("Destination Queue Thread %1 on %2").arg(number + 1).arg(m_options.place));
+    const ThreadName name(
+        u"Destination Queue Thread %1 on %2"_s.arg(number + 1).arg(m_options.place));
     const auto reader = store.openReader();
     const auto read = QueueBuffer::pagesOf(*reader);
     const int bucket = m_assignment.threads() > 1 ? number : 0;
@@ -101,7 +109,8 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
         ConnectorMessage &message = taken->message;
         const MessageId id = message.messageId;
         if (mustWait(*taken, last))
-            m_buffer.waitHolding(id, stop, std::chrono::milliseconds(m_options.settings.retryIntervalMillis));
+            m_buffer.waitHolding(id, stop,
+                                 std::chrono::milliseconds(m_options.settings.retryIntervalMillis));
         if (stop.stop_requested())
             break;
         if (m_buffer.isWithdrawn(id)) {
@@ -126,12 +135,14 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
         m_buffer.requeue(std::move(taken->message));
 }
 
-std::optional<QueueBuffer::Taken> DestinationQueue::next(int bucket, const QueueBuffer::ReadPage &read, std::stop_token stop)
+std::optional<QueueBuffer::Taken> DestinationQueue::next(int bucket,
+                                                         const QueueBuffer::ReadPage &read,
+                                                         std::stop_token stop)
 {
     auto taken = m_buffer.acquire(bucket, read, stop, idleTime);
     if (taken)
         return std::move(*taken);
-    Log::error("channel", QStringLiteral("A queue can't be read; retrying in one second"),
+    Log::error("channel", u"A queue can't be read; retrying in one second"_s,
                {{"queue", m_options.place}, {"reason", taken.error().message}});
     sleepUnlessStopped(readErrorPause, stop);
     return std::nullopt;
@@ -148,7 +159,8 @@ bool DestinationQueue::mustWait(const QueueBuffer::Taken &taken, const Last &las
 // Reloads a message after a failed commit. It may be QUEUED, or PENDING and so must not be sent
 // again. The thread holds it meanwhile to preserve order. Returns nothing if it has another status
 // or the queue is stopping.
-std::optional<ConnectorMessage> DestinationQueue::reread(MessageId messageId, MessageReader &reader, std::stop_token stop) const
+std::optional<ConnectorMessage> DestinationQueue::reread(MessageId messageId, MessageReader &reader,
+                                                         std::stop_token stop) const
 {
     ConnectorMessageQuery query;
     query.channelId = m_options.channelId;
@@ -181,13 +193,9 @@ bool DestinationQueue::hasToKeep(Outcome outcome, ConnectorMessage &message)
         m_buffer.requeue(std::move(message));
         return false;
     case Outcome::Ended:
-    case Outcome::Gone:
-        m_buffer.finish(message.messageId);
-        return false;
+    case Outcome::Gone: m_buffer.finish(message.messageId); return false;
     case Outcome::Failed: // see reread()
-    case Outcome::Halted:
-        m_buffer.requeue(std::move(message));
-        return false;
+    case Outcome::Halted: m_buffer.requeue(std::move(message)); return false;
     }
     return false;
 }

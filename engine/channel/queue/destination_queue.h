@@ -72,10 +72,12 @@ private:
         int lap = 0;
     };
     void work(int number, MessageStore &store, std::stop_token stop);
-    std::optional<QueueBuffer::Taken> next(int bucket, const QueueBuffer::ReadPage &read, std::stop_token stop);
+    std::optional<QueueBuffer::Taken> next(int bucket, const QueueBuffer::ReadPage &read,
+                                           std::stop_token stop);
     bool mustWait(const QueueBuffer::Taken &taken, const Last &last);
     bool hasToKeep(Outcome outcome, ConnectorMessage &message);
-    std::optional<ConnectorMessage> reread(MessageId messageId, MessageReader &reader, std::stop_token stop) const;
+    std::optional<ConnectorMessage> reread(MessageId messageId, MessageReader &reader,
+                                           std::stop_token stop) const;
 
     const Options m_options;
     ThreadAssignment m_assignment;

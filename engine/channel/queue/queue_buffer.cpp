@@ -24,7 +24,8 @@ qint64 shareOf(qint64 whole, int buckets)
 qint64 bytesOf(const ConnectorMessage &message)
 {
     qint64 bytes = 0;
-    for (const auto *content : {&message.raw, &message.transformed, &message.encoded, &message.sent}) {
+    for (const auto *content :
+         {&message.raw, &message.transformed, &message.encoded, &message.sent}) {
         if (*content)
             bytes += (*content)->data.size();
     }
@@ -34,12 +35,11 @@ qint64 bytesOf(const ConnectorMessage &message)
 } // namespace
 
 QueueBuffer::QueueBuffer(Options options)
-    : m_options(std::move(options))
-    , m_share(size_t(shareOf(capacityOf(m_options), m_options.buckets)))
-    , m_shareBytes(shareOf(m_options.maxBytes, m_options.buckets))
-    , m_buckets(size_t(m_options.buckets))
-{
-}
+    : m_options(std::move(options)),
+      m_share(size_t(shareOf(capacityOf(m_options), m_options.buckets))),
+      m_shareBytes(shareOf(m_options.maxBytes, m_options.buckets)),
+      m_buckets(size_t(m_options.buckets))
+{}
 
 Result<void> QueueBuffer::start(const QueueExtent &extent, const ReadPage &read)
 {
@@ -72,7 +72,8 @@ void QueueBuffer::add(ConnectorMessage message)
     m_changed.notify_all();
 }
 
-Result<std::optional<QueueBuffer::Taken>> QueueBuffer::acquire(int number, const ReadPage &read, std::stop_token stop,
+Result<std::optional<QueueBuffer::Taken>> QueueBuffer::acquire(int number, const ReadPage &read,
+                                                               std::stop_token stop,
                                                                std::chrono::milliseconds timeout)
 {
     const auto deadline = std::chrono::steady_clock::now() + timeout;
@@ -145,10 +146,12 @@ void QueueBuffer::requeue(ConnectorMessage message)
     m_changed.notify_all();
 }
 
-bool QueueBuffer::waitHolding(MessageId messageId, std::stop_token stop, std::chrono::milliseconds duration)
+bool QueueBuffer::waitHolding(MessageId messageId, std::stop_token stop,
+                              std::chrono::milliseconds duration)
 {
     std::unique_lock lock(m_mutex);
-    const bool isWithdrawn = m_changed.wait_for(lock, stop, duration, [this, messageId] { return m_withdrawn.contains(messageId); });
+    const bool isWithdrawn = m_changed.wait_for(
+        lock, stop, duration, [this, messageId] { return m_withdrawn.contains(messageId); });
     return !isWithdrawn && !stop.stop_requested();
 }
 
@@ -206,7 +209,8 @@ int QueueBuffer::bucketOf(const ConnectorMessage &message) const
 bool QueueBuffer::isInMemory(MessageId id) const
 {
     return m_taken.contains(id)
-           || std::any_of(m_buckets.begin(), m_buckets.end(), [id](const Bucket &bucket) { return bucket.waiting.contains(id); });
+        || std::any_of(m_buckets.begin(), m_buckets.end(),
+                       [id](const Bucket &bucket) { return bucket.waiting.contains(id); });
 }
 
 void QueueBuffer::endWithdrawal(MessageId id)
@@ -218,14 +222,16 @@ void QueueBuffer::endWithdrawal(MessageId id)
 std::map<MessageId, ConnectorMessage>::iterator QueueBuffer::next(Bucket &bucket) const
 {
     const auto found = bucket.waiting.upper_bound(bucket.position);
-    const bool isInLap = bucket.lapEnd == 0 || found == bucket.waiting.end() || found->first <= bucket.lapEnd;
+    const bool isInLap = bucket.lapEnd == 0 || found == bucket.waiting.end()
+        || found->first <= bucket.lapEnd;
     return isInLap ? found : bucket.waiting.end();
 }
 
 // Whether the database has more for this bucket; in a lap, for this lap.
 bool QueueBuffer::hasUnreadRows(const Bucket &bucket) const
 {
-    return bucket.missingFrom != nowhere && (bucket.lapEnd == 0 || bucket.missingFrom <= bucket.lapEnd);
+    return bucket.missingFrom != nowhere
+        && (bucket.lapEnd == 0 || bucket.missingFrom <= bucket.lapEnd);
 }
 
 bool QueueBuffer::isLapOver(Bucket &bucket) const
@@ -250,7 +256,8 @@ void QueueBuffer::put(Bucket &bucket, ConnectorMessage message)
     const MessageId id = message.messageId;
     bucket.bytes += bytesOf(message);
     bucket.waiting.emplace(id, std::move(message));
-    while (bucket.waiting.size() > 1 && (bucket.waiting.size() > m_share || bucket.bytes > m_shareBytes))
+    while (bucket.waiting.size() > 1
+           && (bucket.waiting.size() > m_share || bucket.bytes > m_shareBytes))
         forgetFrom(bucket, bucket.waiting.rbegin()->first);
 }
 
@@ -270,7 +277,8 @@ void QueueBuffer::forgetFrom(Bucket &bucket, MessageId id)
 // Frees space for the rest of a lap that is longer than the buffer.
 void QueueBuffer::forgetTurned(Bucket &bucket)
 {
-    for (auto row = bucket.waiting.begin(); row != bucket.waiting.end() && row->first <= bucket.position; ++m_elsewhere)
+    for (auto row = bucket.waiting.begin();
+         row != bucket.waiting.end() && row->first <= bucket.position; ++m_elsewhere)
         erase(bucket, row++);
     bucket.missingUpTo = std::max(bucket.missingUpTo, bucket.position);
 }
@@ -287,7 +295,8 @@ void QueueBuffer::forgetAll()
     ++m_generation;
 }
 
-Result<void> QueueBuffer::readRows(std::unique_lock<std::mutex> &lock, Bucket &bucket, const ReadPage &read)
+Result<void> QueueBuffer::readRows(std::unique_lock<std::mutex> &lock, Bucket &bucket,
+                                   const ReadPage &read)
 {
     if (bucket.position > 0)
         forgetTurned(bucket);
@@ -322,8 +331,8 @@ Result<void> QueueBuffer::readRows(std::unique_lock<std::mutex> &lock, Bucket &b
     return {};
 }
 
-// A page holds all rows above `after` up to its last one; an empty one says that there are no more. (A short one does not:
-// pages are limited by bytes as well.)
+// A page holds all rows above `after` up to its last one; an empty one says that there are no more.
+// (A short one does not: pages are limited by bytes as well.)
 void QueueBuffer::merge(std::vector<Row> rows, MessageId after)
 {
     const MessageId end = rows.empty() ? nowhere : rows.back().message.messageId + 1;

@@ -47,10 +47,13 @@ public:
         std::function<int(const ConnectorMessage &)> bucketOf = {};
     };
     /// Reads a page of rows on the calling thread's connection.
-    using ReadPage = std::function<Result<std::vector<ConnectorMessage>>(const ConnectorMessageQuery &)>;
+    using ReadPage =
+        std::function<Result<std::vector<ConnectorMessage>>(const ConnectorMessageQuery &)>;
     static ReadPage pagesOf(MessageReader &reader)
     {
-        return [&reader](const ConnectorMessageQuery &query) { return reader.connectorMessages(query); };
+        return [&reader](const ConnectorMessageQuery &query) {
+            return reader.connectorMessages(query);
+        };
     }
 
     /// Creates an empty buffer. Rows are read by start() or the first acquire().
@@ -71,7 +74,8 @@ public:
     };
     /// Reserves the next message of `bucket` until finish() or requeue(). Returns nothing after
     /// `timeout` or when `stop` is requested. Fails with the error of `read`.
-    Result<std::optional<Taken>> acquire(int bucket, const ReadPage &read, std::stop_token stop, std::chrono::milliseconds timeout);
+    Result<std::optional<Taken>> acquire(int bucket, const ReadPage &read, std::stop_token stop,
+                                         std::chrono::milliseconds timeout);
     /// Releases an acquired message whose new status has been committed.
     void finish(MessageId messageId);
     /// Returns an acquired message to the queue.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/queue/source_queue.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
@@ -27,12 +28,15 @@ QueueBuffer::Options sourceBufferOptions(const CompiledChannel &parts)
 
 } // namespace
 
-SourceQueue::SourceQueue(const CompiledChannel &parts) : m_parts(parts), m_buffer(sourceBufferOptions(parts)) {}
+SourceQueue::SourceQueue(const CompiledChannel &parts)
+    : m_parts(parts), m_buffer(sourceBufferOptions(parts))
+{}
 
 Result<void> SourceQueue::start(WorkerPool &chains, std::stop_token halted)
 {
     const auto reader = m_parts.store->openReader();
-    const auto extent = reader->queueExtent(m_parts.config.id, sourceMetaDataId, MessageStatus::Received);
+    const auto extent = reader->queueExtent(m_parts.config.id, sourceMetaDataId,
+                                            MessageStatus::Received);
     if (!extent)
         return extent.error();
     if (auto loaded = m_buffer.start(*extent, QueueBuffer::pagesOf(*reader)); !loaded)
@@ -40,12 +44,15 @@ Result<void> SourceQueue::start(WorkerPool &chains, std::stop_token halted)
     for (int number = 1; number <= m_parts.sourceSettings.processingThreads; ++number) {
         try {
             m_threads.emplace_back([this, &chains, halted, number](std::stop_token stop) {
-                const ThreadName name(QStringLiteral("Source Queue Thread %1 on %2").arg(number).arg(m_parts.threadSuffix));
+                const ThreadName name(
+                    u"Source Queue Thread %1 on %2"_s.arg(number).arg(m_parts.threadSuffix));
                 work(chains, halted, std::move(stop));
             });
         } catch (const std::system_error &error) { // the system allows no more threads
             stop();
-            return Error{ErrorCode::Busy, QStringLiteral("Source queue thread %1 could not be started: %2").arg(number).arg(QString::fromLocal8Bit(error.what()))};
+            return Error{ErrorCode::Busy,
+                         u"Source queue thread %1 could not be started: %2"_s.arg(number).arg(
+                             QString::fromLocal8Bit(error.what()))};
         }
     }
     return {};
@@ -65,16 +72,19 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
     while (!stop.stop_requested() && !halted.stop_requested()) {
         auto taken = m_buffer.acquire(0, QueueBuffer::pagesOf(*reader), stop, pollTime);
         if (!taken) {
-            logFailure(QStringLiteral("The source queue could not be read: "), taken.error(), 0);
+            logFailure(u"The source queue could not be read: "_s, taken.error(), 0);
             sleepUnlessStopped(pauseAfterError, stop);
             continue;
         }
         if (!taken->has_value())
             continue;
         const MessageId id = (*taken)->message.messageId;
-        auto processed = MessageProcessor(m_parts, chains, halted).process(std::move((*taken)->message));
+        auto processed =
+            MessageProcessor(m_parts, chains, halted).process(std::move((*taken)->message));
         while (!processed && !halted.stop_requested()) {
-            logFailure(QStringLiteral("A message in the source queue could not be processed and will be retried: "), processed.error(), id);
+            logFailure(
+                u"A message in the source queue could not be processed and will be retried: "_s,
+                processed.error(), id);
             sleepUnlessStopped(pauseAfterError, stop);
             if (stop.stop_requested())
                 break;
@@ -89,7 +99,8 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
 
 // Resumes a message from its stored state after a failed commit. It has been acknowledged, so it is
 // retried now, ahead of later messages, instead of at the next start.
-Result<void> SourceQueue::resumeStored(WorkerPool &chains, std::stop_token halted, MessageReader &reader, MessageId id)
+Result<void> SourceQueue::resumeStored(WorkerPool &chains, std::stop_token halted,
+                                       MessageReader &reader, MessageId id)
 {
     auto message = reader.load(m_parts.config.id, id);
     if (!message && message.error().code == ErrorCode::NotFound)
@@ -100,7 +111,8 @@ Result<void> SourceQueue::resumeStored(WorkerPool &chains, std::stop_token halte
         return {};
     MessageProcessor path(m_parts, chains, halted);
     ConnectorMessage &source = message->connectorMessages.front();
-    return source.status == MessageStatus::Received ? path.process(std::move(source)) : path.resume(*message);
+    return source.status == MessageStatus::Received ? path.process(std::move(source))
+                                                    : path.resume(*message);
 }
 
 // Requeues an interrupted message if it is still RECEIVED. Otherwise recovery finishes it at the
@@ -125,7 +137,8 @@ void SourceQueue::putBack(MessageId id, MessageReader &reader)
 
 void SourceQueue::logFailure(const QString &text, const Error &error, MessageId id) const
 {
-    Log::error("channel", text + error.message, {{"channel", m_parts.config.name}, {"message", QString::number(id)}});
+    Log::error("channel", text + error.message,
+               {{"channel", m_parts.config.name}, {"message", QString::number(id)}});
     publishSourceError(m_parts, text + error.message);
 }
 

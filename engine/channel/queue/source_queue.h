@@ -41,7 +41,8 @@ public:
 
 private:
     void work(WorkerPool &chains, std::stop_token halted, std::stop_token stop);
-    Result<void> resumeStored(WorkerPool &chains, std::stop_token halted, MessageReader &reader, MessageId id);
+    Result<void> resumeStored(WorkerPool &chains, std::stop_token halted, MessageReader &reader,
+                              MessageId id);
     void putBack(MessageId id, MessageReader &reader);
     void logFailure(const QString &text, const Error &error, MessageId id) const;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/queue/thread_assignment.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel_xml/xml_tree.h"
 
 #include <QDateTime>
@@ -11,30 +12,31 @@
 namespace millrace {
 
 ThreadAssignment::ThreadAssignment(const DestinationSettings &settings, Lookup sharedValue)
-    : m_variable(settings.threadAssignmentVariable)
-    , m_storedVariable("<threadAssignmentVariable>" + escapePropertyText(m_variable.toUtf8()) + "</threadAssignmentVariable>")
-    , m_regenerates(settings.regenerateTemplate)
-    , m_threads(m_variable.isEmpty() ? 1 : settings.threadCount)
-    , m_seed(quint32(QDateTime::currentMSecsSinceEpoch()))
-    , m_sharedValue(std::move(sharedValue))
-{
-}
+    : m_variable(settings.threadAssignmentVariable),
+      m_storedVariable("<threadAssignmentVariable>" + escapePropertyText(m_variable.toUtf8())
+                       + "</threadAssignmentVariable>"),
+      m_regenerates(settings.regenerateTemplate),
+      m_threads(m_variable.isEmpty() ? 1 : settings.threadCount),
+      m_seed(quint32(QDateTime::currentMSecsSinceEpoch())), m_sharedValue(std::move(sharedValue))
+{}
 
 int ThreadAssignment::threadOf(const ConnectorMessage &message) const
 {
     const QString variable = variableOf(message);
     Value found;
-    for (const ValueMap *map : {&message.responseMap, &message.connectorMap, &message.channelMap, &message.sourceMap}) {
+    for (const ValueMap *map :
+         {&message.responseMap, &message.connectorMap, &message.channelMap, &message.sourceMap}) {
         if (found.isNull())
             found = map->value(variable);
     }
     if (found.isNull() && m_sharedValue)
         found = m_sharedValue(variable);
-    const QString value = found.isNull() ? QStringLiteral("null") : found.toText();
+    const QString value = found.isNull() ? u"null"_s : found.toText();
     {
         const std::lock_guard lock(m_mutex);
         const int next = int(m_first.size());
-        const auto assigned = next < m_threads ? m_first.try_emplace(value, next).first : m_first.find(value);
+        const auto assigned = next < m_threads ? m_first.try_emplace(value, next).first
+                                               : m_first.find(value);
         if (assigned != m_first.end())
             return assigned->second;
     }
@@ -52,7 +54,9 @@ QString ThreadAssignment::variableOf(const ConnectorMessage &message) const
 
 quint32 murmur3(const QByteArray &data, quint32 seed)
 {
-    const auto mixed = [](quint32 bytes) { return std::rotl(bytes * 0xcc9e2d51u, 15) * 0x1b873593u; };
+    const auto mixed = [](quint32 bytes) {
+        return std::rotl(bytes * 0xcc9e2d51u, 15) * 0x1b873593u;
+    };
     const auto block = [&data](qsizetype from, qsizetype to) { // little-endian
         quint32 bytes = 0;
         for (qsizetype i = to; i > from; --i)

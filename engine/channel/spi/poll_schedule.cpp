@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/spi/poll_schedule.h"
 
+#include "engine/base/literals.h"
+
 #include <QDateTime>
 #include <QStringList>
 
@@ -16,21 +18,27 @@ const QByteArray advanced = "pollConnectorProperties/pollConnectorPropertiesAdva
 
 Error invalid(const QByteArray &key, const QString &why)
 {
-    return Error{ErrorCode::Invalid, QStringLiteral("%1 %2").arg(QString::fromLatin1(key.mid(key.lastIndexOf('/') + 1)), why)};
+    return Error{ErrorCode::Invalid,
+                 u"%1 %2"_s.arg(QString::fromLatin1(key.mid(key.lastIndexOf('/') + 1)), why)};
 }
 
-Result<int> numberIn(const PropertyTree &properties, const QByteArray &key, int defaultValue, int least, int most)
+Result<int> numberIn(const PropertyTree &properties, const QByteArray &key, int defaultValue,
+                     int least, int most)
 {
     const QString text = properties.trimmed(key);
     bool isNumber = text.isEmpty();
     const int number = isNumber ? defaultValue : text.toInt(&isNumber);
     if (!isNumber || number < least || number > most)
-        return invalid(key, QStringLiteral("is \"%1\", but it must be a whole number from %2 to %3").arg(text).arg(least).arg(most));
+        return invalid(
+            key,
+            u"is \"%1\", but it must be a whole number from %2 to %3"_s.arg(text).arg(least).arg(
+                most));
     return number;
 }
 
 // Minutes since midnight.
-Result<int> minuteOfDay(const PropertyTree &properties, const QByteArray &hourKey, int hour, const QByteArray &minuteKey)
+Result<int> minuteOfDay(const PropertyTree &properties, const QByteArray &hourKey, int hour,
+                        const QByteArray &minuteKey)
 {
     const Result<int> hours = numberIn(properties, hourKey, hour, 0, 23);
     if (!hours)
@@ -47,27 +55,30 @@ Result<PollSchedule> PollSchedule::from(const PropertyTree &properties, const QT
 {
     PollSchedule schedule(zone);
     schedule.m_pollsOnStart = properties.flag(poll + "pollOnStart", false);
-    const QString type = properties.trimmed(poll + "pollingType", QStringLiteral("INTERVAL")).toUpper();
+    const QString type = properties.trimmed(poll + "pollingType", u"INTERVAL"_s).toUpper();
     Result<void> read;
     if (type == QLatin1String("CRON")) {
         read = schedule.readCronJobs(properties);
     } else if (type == QLatin1String("TIME")) {
         read = schedule.readActiveTimes(properties);
-        const Result<int> minute = minuteOfDay(properties, poll + "pollingHour", 0, poll + "pollingMinute");
+        const Result<int> minute = minuteOfDay(properties, poll + "pollingHour", 0,
+                                               poll + "pollingMinute");
         if (!minute)
             return minute.error();
         if (read)
             read = schedule.pollDailyAt(*minute);
     } else if (type == QLatin1String("INTERVAL")) {
         read = schedule.readActiveTimes(properties);
-        const Result<int> interval = numberIn(properties, poll + "pollingFrequency", 5000, 1, std::numeric_limits<int>::max());
+        const Result<int> interval = numberIn(properties, poll + "pollingFrequency", 5000, 1,
+                                              std::numeric_limits<int>::max());
         if (!interval)
             return interval.error();
         schedule.m_interval = *interval;
         if (read)
             read = schedule.pollDailyAt(schedule.m_firstMinute);
     } else {
-        return invalid("pollingType", QStringLiteral("is \"%1\", but it must be INTERVAL, TIME or CRON").arg(type));
+        return invalid("pollingType",
+                       u"is \"%1\", but it must be INTERVAL, TIME or CRON"_s.arg(type));
     }
     if (!read)
         return read.error();
@@ -78,11 +89,14 @@ Result<void> PollSchedule::readActiveTimes(const PropertyTree &properties)
 {
     m_byWeek = properties.flag(advanced + "weekly", true);
     const PropertyTree *days = properties.find(advanced + "inactiveDays");
-    for (size_t day = 0; days && day < m_activeDays.size() && day + 1 < days->children.size(); ++day)
+    for (size_t day = 0; days && day < m_activeDays.size() && day + 1 < days->children.size();
+         ++day)
         // Java numbers the days from 1, so element 0 is unused.
         m_activeDays[day] = days->children[day + 1].text.trimmed() != "true";
-    if (m_byWeek && std::none_of(m_activeDays.begin(), m_activeDays.end(), [](bool active) { return active; }))
-        return invalid("inactiveDays", QStringLiteral("leaves no day of the week to poll on"));
+    if (m_byWeek && std::none_of(m_activeDays.begin(), m_activeDays.end(), [](bool active) {
+            return active;
+        }))
+        return invalid("inactiveDays", u"leaves no day of the week to poll on"_s);
     const Result<int> dayOfMonth = numberIn(properties, advanced + "dayOfMonth", 1, 1, 31);
     if (!dayOfMonth)
         return dayOfMonth.error();
@@ -91,12 +105,16 @@ Result<void> PollSchedule::readActiveTimes(const PropertyTree &properties)
     m_isAllDay = properties.flag(advanced + "allDay", true);
     if (m_isAllDay)
         return {};
-    const Result<int> first = minuteOfDay(properties, advanced + "startingHour", 8, advanced + "startingMinute");
-    const Result<int> last = minuteOfDay(properties, advanced + "endingHour", 17, advanced + "endingMinute");
+    const Result<int> first = minuteOfDay(properties, advanced + "startingHour", 8,
+                                          advanced + "startingMinute");
+    const Result<int> last = minuteOfDay(properties, advanced + "endingHour", 17,
+                                         advanced + "endingMinute");
     if (!first || !last)
         return first ? last.error() : first.error();
     if (*first == *last)
-        return invalid("endingHour", QStringLiteral("and endingMinute are the time at which the active hours begin (startingHour, startingMinute)"));
+        return invalid("endingHour",
+                       u"and endingMinute are the time at which the active hours "
+                       "begin (startingHour, startingMinute)"_s);
     m_firstMinute = *first;
     m_lastMinute = *last;
     return {};
@@ -105,19 +123,20 @@ Result<void> PollSchedule::readActiveTimes(const PropertyTree &properties)
 QString PollSchedule::dayFields() const
 {
     if (!m_byWeek)
-        return QStringLiteral("%1 * ?").arg(m_dayOfMonth);
+        return u"%1 * ?"_s.arg(m_dayOfMonth);
     QStringList days;
     for (size_t day = 0; day < m_activeDays.size(); ++day) {
         if (m_activeDays[day])
             days.append(QString::number(day + 1));
     }
-    return QStringLiteral("? * ") + days.join(QLatin1Char(','));
+    return u"? * "_s + days.join(QLatin1Char(','));
 }
 
 // Once on each active day.
 Result<void> PollSchedule::pollDailyAt(int minuteOfDay)
 {
-    auto daily = CronSchedule::parse(QStringLiteral("0 %1 %2 %3").arg(minuteOfDay % 60).arg(minuteOfDay / 60).arg(dayFields()));
+    auto daily = CronSchedule::parse(
+        u"0 %1 %2 %3"_s.arg(minuteOfDay % 60).arg(minuteOfDay / 60).arg(dayFields()));
     if (!daily)
         return daily.error();
     m_times.push_back(std::move(*daily));
@@ -130,12 +149,12 @@ Result<void> PollSchedule::readCronJobs(const PropertyTree &properties)
         for (const PropertyTree &job : jobs->children) {
             auto cron = CronSchedule::parse(job.trimmed("expression"));
             if (!cron)
-                return invalid("cronJobs", QStringLiteral("is invalid: ") + cron.error().message);
+                return invalid("cronJobs", u"is invalid: "_s + cron.error().message);
             m_times.push_back(std::move(*cron));
         }
     }
     if (m_times.empty())
-        return invalid("cronJobs", QStringLiteral("is empty, but pollingType is CRON"));
+        return invalid("cronJobs", u"is empty, but pollingType is CRON"_s);
     return {};
 }
 
@@ -154,7 +173,8 @@ bool PollSchedule::isActive(Timestamp time) const
     const int last = m_lastMinute * 60000;
     if (first < last)
         return isActiveDay(local.date()) && now >= first && now <= last;
-    return (now >= first && isActiveDay(local.date())) || (now <= last && isActiveDay(local.date().addDays(-1)));
+    return (now >= first && isActiveDay(local.date()))
+        || (now <= last && isActiveDay(local.date().addDays(-1)));
 }
 
 std::optional<Timestamp> PollSchedule::next(Timestamp last) const

@@ -21,7 +21,8 @@ class PollSchedule
 public:
     /// Reads the schedule from a connector's properties, with times of day in `zone`. Fails with
     /// Invalid, naming the property.
-    static Result<PollSchedule> from(const PropertyTree &properties, const QTimeZone &zone = QTimeZone::systemTimeZone());
+    static Result<PollSchedule> from(const PropertyTree &properties,
+                                     const QTimeZone &zone = QTimeZone::systemTimeZone());
 
     /// Returns whether to poll once as soon as the channel starts.
     bool pollsOnStart() const { return m_pollsOnStart; }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/spi/polling_source.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 
@@ -35,12 +36,12 @@ private:
 
 } // namespace
 
-PollingSource::PollingSource(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule, std::unique_ptr<PollClock> clock)
-    : SourceConnector(channel, host)
-    , m_threadName(QStringLiteral("%1 Polling Thread on %2 (%3)").arg(channel.source.transportName, channel.name, channel.id))
-    , m_transportName(channel.source.transportName)
-    , m_schedule(std::move(schedule))
-    , m_clock(clock ? std::move(clock) : std::make_unique<SystemClock>())
+PollingSource::PollingSource(const ChannelConfig &channel, ConnectorHost &host,
+                             PollSchedule schedule, std::unique_ptr<PollClock> clock)
+    : SourceConnector(channel, host), m_threadName(u"%1 Polling Thread on %2 (%3)"_s.arg(
+                                          channel.source.transportName, channel.name, channel.id)),
+      m_transportName(channel.source.transportName), m_schedule(std::move(schedule)),
+      m_clock(clock ? std::move(clock) : std::make_unique<SystemClock>())
 {}
 
 PollingSource::~PollingSource()
@@ -82,21 +83,24 @@ void PollingSource::run(const std::stop_token &stop)
             continue;
         }
         const std::chrono::milliseconds longest = longestWait;
-        m_clock->wait(stop, next ? std::min(longest, std::chrono::milliseconds(*next - now)) : longest);
+        m_clock->wait(stop,
+                      next ? std::min(longest, std::chrono::milliseconds(*next - now)) : longest);
     }
 }
 
 void PollingSource::pollOnce(const std::stop_token &stop)
 {
     const Result<void> polled = poll(stop);
-    if (polled || polled.error().code == ErrorCode::Stopped) { // the channel is stopping: nothing is wrong
+    if (polled
+        || polled.error().code == ErrorCode::Stopped) { // the channel is stopping: nothing is wrong
         m_failure.clear();
         report(ConnectionState::Idle, endpoint());
         return;
     }
     const QString &why = polled.error().message;
     if (std::exchange(m_failure, why) != why) { // Report a repeated failure only once.
-        Log::error(logger, m_transportName + QStringLiteral(" could not poll: ") + why, {{"channel", channelName()}});
+        Log::error(logger, m_transportName + u" could not poll: "_s + why,
+                   {{"channel", channelName()}});
         reportError(why);
     }
     report(ConnectionState::Failure, why);

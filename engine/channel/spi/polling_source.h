@@ -19,7 +19,8 @@ class PollingSource : public SourceConnector
 {
 public:
     /// Uses the system clock if `clock` is null.
-    PollingSource(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule, std::unique_ptr<PollClock> clock = {});
+    PollingSource(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule,
+                  std::unique_ptr<PollClock> clock = {});
     ~PollingSource() override;
 
     Result<void> start() final;

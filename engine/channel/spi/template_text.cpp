@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/spi/template_text.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/spi/template_values.h"
 #include "engine/template/template_tools.h"
@@ -36,7 +37,8 @@ public:
                 return TemplateCall::done(toTemplateValue(map->get(key)));
         }
         if (const ConnectorMessage *m = m_scope.message) {
-            for (const ValueMap *map : {&m->sourceMap, &m->channelMap, &m->connectorMap, &m->responseMap}) {
+            for (const ValueMap *map :
+                 {&m->sourceMap, &m->channelMap, &m->connectorMap, &m->responseMap}) {
                 if (const auto found = map->find(key); found != map->end())
                     return TemplateCall::done(toTemplateValue(*found));
             }
@@ -52,7 +54,10 @@ private:
 class CountTool final : public TemplateObject
 {
 public:
-    QByteArray className() const override { return "com.mirth.connect.util.ValueReplacer.CountTool"; }
+    QByteArray className() const override
+    {
+        return "com.mirth.connect.util.ValueReplacer.CountTool";
+    }
     QByteArray text() const override
     {
         static std::atomic<quint64> count{0};
@@ -69,10 +74,12 @@ public:
     std::optional<TemplateValue> find(const QByteArray &name) override
     {
         if (name == "maps") // A map variable cannot shadow it.
-            return TemplateValue(std::shared_ptr<TemplateObject>(std::make_shared<MapsTool>(m_scope)));
+            return TemplateValue(
+                std::shared_ptr<TemplateObject>(std::make_shared<MapsTool>(m_scope)));
         const QString key = QString::fromLatin1(name);
         if (const ConnectorMessage *m = m_scope.message) {
-            for (const ValueMap *map : {&m->responseMap, &m->connectorMap, &m->channelMap, &m->sourceMap}) {
+            for (const ValueMap *map :
+                 {&m->responseMap, &m->connectorMap, &m->channelMap, &m->sourceMap}) {
                 if (const auto found = map->find(key); found != map->end())
                     return toTemplateValue(*found);
             }
@@ -98,7 +105,8 @@ private:
             return TemplateValue(m->channelName);
         if (name == "HASH" && (m->encoded || m->raw)) {
             const QByteArray &content = m->encoded ? m->encoded->data : m->raw->data;
-            return TemplateValue(QCryptographicHash::hash(content, QCryptographicHash::Sha256).toHex());
+            return TemplateValue(
+                QCryptographicHash::hash(content, QCryptographicHash::Sha256).toHex());
         }
         if (name == "originalFilename")
             return TemplateValue(QByteArray::number(QDateTime::currentMSecsSinceEpoch()) + ".dat");
@@ -128,7 +136,8 @@ TemplateLimits limitsFor(const ConnectorMessage *message)
     if (!message)
         return limits;
     qint64 largest = 0;
-    for (const auto *content : {&message->raw, &message->processedRaw, &message->transformed, &message->encoded})
+    for (const auto *content :
+         {&message->raw, &message->processedRaw, &message->transformed, &message->encoded})
         largest = std::max<qint64>(largest, *content ? (*content)->data.size() : 0);
     limits.bytes = std::max(limits.bytes, 4 * largest);
     return limits;
@@ -155,7 +164,8 @@ QByteArray TemplateText::render(const TemplateScope &scope) const
     Result<QByteArray> text = m_template->render(context, limitsFor(scope.message));
     if (text)
         return std::move(*text);
-    Log::debug("channel", QStringLiteral("A template failed and is used as literal text: ") + text.error().message,
+    Log::debug("channel",
+               u"A template failed and is used as literal text: "_s + text.error().message,
                {{"channel", scope.message ? scope.message->channelName : QString()},
                 {"connector", scope.message ? scope.message->connectorName : QString()},
                 {"message", QString::number(scope.message ? scope.message->messageId : 0)}});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/spi/template_values.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/response.h"
 #include "engine/script/script_array.h"
 
@@ -21,14 +22,18 @@ public:
     }
 
 protected:
-    virtual std::optional<TemplateValue> property(const QByteArray &name) const = 0; // "EncodedData"
+    virtual std::optional<TemplateValue> property(
+        const QByteArray &name) const = 0; // "EncodedData"
 };
 
 class MessageObject final : public PropertiesObject
 {
 public:
     explicit MessageObject(const ConnectorMessage &message) : m_message(message) {}
-    QByteArray className() const override { return "com.mirth.connect.userutil.ValueReplacerConnectorMessage"; }
+    QByteArray className() const override
+    {
+        return "com.mirth.connect.userutil.ValueReplacerConnectorMessage";
+    }
 
 protected:
     std::optional<TemplateValue> property(const QByteArray &name) const override
@@ -57,19 +62,24 @@ protected:
         if (name == "SendAttempts")
             return TemplateValue(qint32(m.sendAttempts));
         if (name == "Status") // QUEUED while sending, as in OIE.
-            return TemplateValue(statusName(m.status == MessageStatus::Received ? MessageStatus::Queued : m.status));
+            return TemplateValue(
+                statusName(m.status == MessageStatus::Received ? MessageStatus::Queued : m.status));
         return ofMetaData(name);
     }
 
 private:
-    static TemplateValue content(const std::optional<Content> &content) { return content ? TemplateValue(content->data) : TemplateValue(); }
+    static TemplateValue content(const std::optional<Content> &content)
+    {
+        return content ? TemplateValue(content->data) : TemplateValue();
+    }
 
     // Returns metadata extracted by the data type; missing values are empty.
     std::optional<TemplateValue> ofMetaData(const QByteArray &name) const
     {
         if (name != "Source" && name != "Type" && name != "Version")
             return std::nullopt;
-        const Value value = m_message.connectorMap.value(QStringLiteral("mirth_") + QString::fromLatin1(name.toLower()));
+        const Value value = m_message.connectorMap.value(u"mirth_"_s
+                                                         + QString::fromLatin1(name.toLower()));
         return TemplateValue(value.isNull() ? QString() : value.toText());
     }
 
@@ -79,7 +89,9 @@ private:
 class ResponseObject final : public PropertiesObject
 {
 public:
-    explicit ResponseObject(std::shared_ptr<const Response> response) : m_response(std::move(response)) {}
+    explicit ResponseObject(std::shared_ptr<const Response> response)
+        : m_response(std::move(response))
+    {}
     QByteArray className() const override { return "com.mirth.connect.userutil.Response"; }
     QByteArray text() const override { return m_response->message; }
 
@@ -129,14 +141,21 @@ struct ToTemplate
     {
         return std::shared_ptr<TemplateObject>(std::make_shared<ResponseObject>(v));
     }
-    TemplateValue operator()(const std::shared_ptr<const ValueList> &v) const { return toTemplateList(*v, TemplateList::Kind::Java); }
-    TemplateValue operator()(const std::shared_ptr<const ValueObject> &v) const { return toTemplateMap(*v, TemplateMap::Kind::Java); }
+    TemplateValue operator()(const std::shared_ptr<const ValueList> &v) const
+    {
+        return toTemplateList(*v, TemplateList::Kind::Java);
+    }
+    TemplateValue operator()(const std::shared_ptr<const ValueObject> &v) const
+    {
+        return toTemplateMap(*v, TemplateMap::Kind::Java);
+    }
     TemplateValue operator()(const std::shared_ptr<const ScriptObject> &v) const
     {
         if (const auto *array = dynamic_cast<const ScriptArray *>(v.get()))
             return toTemplateList(*array->items().list(), TemplateList::Kind::JavaScript);
         if (const auto *record = dynamic_cast<const ScriptRecord *>(v.get()))
-            return toTemplateMap(**record->members().get<std::shared_ptr<const ValueObject>>(), TemplateMap::Kind::JavaScript);
+            return toTemplateMap(**record->members().get<std::shared_ptr<const ValueObject>>(),
+                                 TemplateMap::Kind::JavaScript);
         return v->text();
     }
     TemplateValue operator()(const auto &plain) const { return plain; }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/validation/channel_check.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/channel_dependencies.h"
 
@@ -13,23 +14,32 @@ namespace {
 
 bool isSameAddress(const ExternalResource &a, const ExternalResource &b)
 {
-    const auto isEvery = [](const QString &host) { return host.isEmpty() || host == QLatin1String("0.0.0.0") || host == QLatin1String("::"); };
-    const auto plain = [](const QString &host) { return host == QLatin1String("localhost") ? QStringLiteral("127.0.0.1") : host; };
-    return a.port == b.port && a.port != 0 && (isEvery(a.host) || isEvery(b.host) || plain(a.host) == plain(b.host));
+    const auto isEvery = [](const QString &host) {
+        return host.isEmpty() || host == QLatin1String("0.0.0.0") || host == QLatin1String("::");
+    };
+    const auto plain = [](const QString &host) {
+        return host == QLatin1String("localhost") ? u"127.0.0.1"_s : host;
+    };
+    return a.port == b.port && a.port != 0
+        && (isEvery(a.host) || isEvery(b.host) || plain(a.host) == plain(b.host));
 }
 
 class ClashFinder
 {
 public:
-    ClashFinder(const ChannelConfig &config, const ConnectorRegistry &connectors, const ValidationContext &validation, ProblemReport &report)
-        : m_config(config), m_connectors(connectors), m_around(validation), m_report(report) {}
+    ClashFinder(const ChannelConfig &config, const ConnectorRegistry &connectors,
+                const ValidationContext &validation, ProblemReport &report)
+        : m_config(config), m_connectors(connectors), m_around(validation), m_report(report)
+    {}
 
     void names()
     {
         for (const OtherChannel &otherChannel : m_around.otherChannels) {
             if (otherChannel.config->name == m_config.name) {
-                m_report.error(ProblemKind::Name, {{}, ProblemPart::Summary, QStringLiteral("name")}, {},
-                               QStringLiteral("There is another channel named \"%1\"; names must be unique.").arg(m_config.name));
+                m_report.error(
+                    ProblemKind::Name, {{}, ProblemPart::Summary, u"name"_s}, {},
+                    u"There is another channel named \"%1\"; names must be unique."_s.arg(
+                        m_config.name));
             }
         }
     }
@@ -41,7 +51,7 @@ public:
             others.push_back(otherChannel.config);
         if (const QString circle = describeDependencyCycle(m_config, others); !circle.isEmpty()) {
             m_report.error(ProblemKind::Dependency, {{}, ProblemPart::Dependencies}, {},
-                           QStringLiteral("The channels would depend on each other: %1.").arg(circle));
+                           u"The channels would depend on each other: %1."_s.arg(circle));
         }
     }
 
@@ -53,8 +63,11 @@ public:
                 continue;
             for (const ConnectorResource &other : own) {
                 if (isSameAddress(use.use, other.use)) {
-                    m_report.error(ProblemKind::PortClash, use.place(), use.where(),
-                                   QStringLiteral("%1 of this channel listens on port %2 too. Choose another port.").arg(describeConnector(*other.connector)).arg(use.use.port));
+                    m_report.error(
+                        ProblemKind::PortClash, use.place(), use.where(),
+                        u"%1 of this channel listens on port %2 too. Choose another port."_s
+                            .arg(describeConnector(*other.connector))
+                            .arg(use.use.port));
                 }
             }
             own.push_back(std::move(use));
@@ -62,9 +75,11 @@ public:
         for (const OtherChannel &otherChannel : m_around.otherChannels) {
             if (!otherChannel.isRunning && (!otherChannel.config->enabled || !m_config.enabled))
                 continue;
-            for (const ConnectorResource &theirs : connectorResources(*otherChannel.config, m_connectors)) {
+            for (const ConnectorResource &theirs :
+                 connectorResources(*otherChannel.config, m_connectors)) {
                 for (const ConnectorResource &use : own) {
-                    if (theirs.use.kind == ExternalResource::Kind::Listens && isSameAddress(use.use, theirs.use))
+                    if (theirs.use.kind == ExternalResource::Kind::Listens
+                        && isSameAddress(use.use, theirs.use))
                         clash(use, otherChannel);
                 }
             }
@@ -78,11 +93,14 @@ private:
         const QString &name = otherChannel.config->name;
         if (otherChannel.isRunning && m_config.initialState == InitialState::Started) {
             m_report.error(ProblemKind::PortClash, use.place(), use.where(),
-                           QStringLiteral("the channel \"%1\" is running and listens on port %2. Choose another port, or stop that channel.").arg(name).arg(use.use.port));
+                           u"the channel \"%1\" is running and listens on port %2. "
+                           "Choose another port, or stop that channel."_s.arg(name)
+                               .arg(use.use.port));
         } else {
             m_report.warning(ProblemKind::PortClash, use.place(), use.where(),
-                             QStringLiteral("the channel \"%1\" listens on port %2 too, so only one of them can run. Choose another port, or disable one.")
-                                 .arg(name).arg(use.use.port));
+                             u"the channel \"%1\" listens on port %2 too, so only one of them can "
+                             "run. Choose another port, or disable one."_s.arg(name)
+                                 .arg(use.use.port));
         }
     }
 
@@ -94,7 +112,10 @@ private:
 
 bool isThere(const ValidationContext &validation, const ChannelConfig &config, const ChannelId &id)
 {
-    return id == config.id || std::any_of(validation.otherChannels.begin(), validation.otherChannels.end(), [&](const OtherChannel &otherChannel) { return otherChannel.config->id == id; });
+    return id == config.id
+        || std::any_of(
+               validation.otherChannels.begin(), validation.otherChannels.end(),
+               [&](const OtherChannel &otherChannel) { return otherChannel.config->id == id; });
 }
 
 // A missing folder is acceptable if it can be created.
@@ -102,31 +123,34 @@ std::optional<QString> whyNotWritable(const QString &folder)
 {
     QFileInfo place(folder);
     if (place.exists() && !place.isDir())
-        return QStringLiteral("%1 is a file, not a folder. Choose a folder.").arg(folder);
+        return u"%1 is a file, not a folder. Choose a folder."_s.arg(folder);
     while (!place.exists() && place.absolutePath() != place.absoluteFilePath())
         place = QFileInfo(place.absolutePath());
     if (place.isDir() && place.isWritable())
         return std::nullopt;
-    return QStringLiteral("the folder %1 can't be written to. Check its permissions, or choose another.").arg(folder);
+    return u"the folder %1 can't be written to. Check its permissions, or choose another."_s.arg(
+        folder);
 }
 
 std::optional<QString> whyNotReadable(const QString &folder)
 {
     const QFileInfo place(folder);
     if (!place.exists())
-        return QStringLiteral("the folder %1 does not exist. Create it, or choose another.").arg(folder);
+        return u"the folder %1 does not exist. Create it, or choose another."_s.arg(folder);
     if (!place.isDir() || !place.isReadable())
-        return QStringLiteral("%1 is not a readable folder. Choose another.").arg(folder);
+        return u"%1 is not a readable folder. Choose another."_s.arg(folder);
     return std::nullopt;
 }
 
 // These are warnings, because the resource may exist by the time a message arrives.
-void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry &connectors, const ValidationContext &validation, ProblemReport &report)
+void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry &connectors,
+                            const ValidationContext &validation, ProblemReport &report)
 {
     for (const ChannelId &id : config.dependencyIds) {
         if (!isThere(validation, config, id)) {
             report.warning(ProblemKind::Dependency, {{}, ProblemPart::Dependencies}, {},
-                           QStringLiteral("The channel depends on one that is not in this workspace (%1). Import that one, or remove the dependency.").arg(id));
+                           u"The channel depends on one that is not in this workspace (%1). "
+                           "Import that one, or remove the dependency."_s.arg(id));
         }
     }
     for (const ConnectorResource &use : connectorResources(config, connectors)) {
@@ -137,7 +161,8 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
         if (use.use.kind == ExternalResource::Kind::SendsTo) {
             if (!isThere(validation, config, target)) {
                 report.warning(ProblemKind::TargetChannel, use.place(), use.where(),
-                               QStringLiteral("there is no channel with the id %1 in this workspace. Import it, or choose another.").arg(target));
+                               u"there is no channel with the id %1 in this "
+                               "workspace. Import it, or choose another."_s.arg(target));
             }
         } else if (use.use.kind == ExternalResource::Kind::WritesFolder) {
             wrong = whyNotWritable(target);
@@ -158,7 +183,7 @@ ProblemLocation ConnectorResource::place() const
 
 QString ConnectorResource::where() const
 {
-    QString text = QStringLiteral("%1 (%2)").arg(describeConnector(*connector), connector->transportName);
+    QString text = u"%1 (%2)"_s.arg(describeConnector(*connector), connector->transportName);
     for (const PropertySpec &spec : type->properties) {
         if (spec.key == use.key)
             text += QLatin1String(", ") + spec.label;
@@ -166,7 +191,8 @@ QString ConnectorResource::where() const
     return text;
 }
 
-std::vector<ConnectorResource> connectorResources(const ChannelConfig &config, const ConnectorRegistry &connectors)
+std::vector<ConnectorResource> connectorResources(const ChannelConfig &config,
+                                                  const ConnectorRegistry &connectors)
 {
     std::vector<ConnectorResource> uses;
     for (const ConnectorConfig *connector : runningConnectors(config)) {
@@ -189,7 +215,9 @@ std::vector<const ConnectorConfig *> runningConnectors(const ChannelConfig &conf
     return connectors;
 }
 
-std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config, const ConnectorRegistry &connectors, const ValidationContext &validation)
+std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
+                                                  const ConnectorRegistry &connectors,
+                                                  const ValidationContext &validation)
 {
     ProblemReport report;
     ClashFinder finder(config, connectors, validation, report);
@@ -199,13 +227,17 @@ std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config, c
     return report.take();
 }
 
-std::vector<ChannelProblem> checkChannel(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation)
+std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
+                                         const ChannelServices &services,
+                                         const ValidationContext &validation)
 {
     SharedMap map;
     std::vector<ChannelProblem> problems = buildChannel(config, services, map).problems;
     ProblemReport outside;
     checkExternalResources(config, services.connectors, validation, outside);
-    for (std::vector<ChannelProblem> more : {checkChannelConflicts(config, services.connectors, validation), outside.take(), checkUsedNames(config, services, validation)})
+    for (std::vector<ChannelProblem> more :
+         {checkChannelConflicts(config, services.connectors, validation), outside.take(),
+          checkUsedNames(config, services, validation)})
         std::move(more.begin(), more.end(), std::back_inserter(problems));
     return problems;
 }

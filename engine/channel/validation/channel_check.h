@@ -27,15 +27,21 @@ struct ValidationContext
 
 /// Returns all problems of a channel: build problems, conflicts with other channels and likely
 /// mistakes. Those that deployment would report come first.
-std::vector<ChannelProblem> checkChannel(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation);
+std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
+                                         const ChannelServices &services,
+                                         const ValidationContext &validation);
 
 /// Returns conflicts with other channels over names, dependencies and ports. An error here prevents
 /// deployment.
-std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config, const ConnectorRegistry &connectors, const ValidationContext &validation);
+std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
+                                                  const ConnectorRegistry &connectors,
+                                                  const ValidationContext &validation);
 
 /// Returns warnings about map variables, functions and destinations that are used but never
 /// defined.
-std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation);
+std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config,
+                                           const ChannelServices &services,
+                                           const ValidationContext &validation);
 
 /// Returns pointers to the source and the enabled destinations in `config`.
 std::vector<const ConnectorConfig *> runningConnectors(const ChannelConfig &config);
@@ -54,6 +60,7 @@ struct ConnectorResource
     QString where() const;
 };
 /// Returns the external resources of the source and the enabled destinations.
-std::vector<ConnectorResource> connectorResources(const ChannelConfig &config, const ConnectorRegistry &connectors);
+std::vector<ConnectorResource> connectorResources(const ChannelConfig &config,
+                                                  const ConnectorRegistry &connectors);
 
 } // namespace millrace

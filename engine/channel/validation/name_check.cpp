@@ -2,9 +2,10 @@
 // Warns about names in scripts and templates that nothing defines. To avoid false positives, the
 // check gives up on computed keys, maps passed as values and sources with arbitrary source map
 // keys.
+#include "engine/base/literals.h"
+#include "engine/channel/spi/template_text.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/problem_report.h"
-#include "engine/channel/spi/template_text.h"
 #include "engine/script/name_uses.h"
 #include "engine/script/step_generator.h"
 
@@ -27,10 +28,10 @@ struct Piece
 const std::set<QString> &engineKeys()
 {
     static const std::set<QString> keys{
-        QStringLiteral("mirth_source"), QStringLiteral("mirth_type"), QStringLiteral("mirth_version"), QStringLiteral("batchId"),
-        QStringLiteral("batchSequenceId"), QStringLiteral("batchComplete"), QStringLiteral("destinationSet"), QStringLiteral("reprocessed"),
-        QStringLiteral("replaced"), QStringLiteral("sourceChannelId"), QStringLiteral("sourceMessageId"), QStringLiteral("sourceChannelIds"),
-        QStringLiteral("sourceMessageIds"), QStringLiteral("originalFilename"),
+        u"mirth_source"_s,     u"mirth_type"_s,       u"mirth_version"_s,   u"batchId"_s,
+        u"batchSequenceId"_s,  u"batchComplete"_s,    u"destinationSet"_s,  u"reprocessed"_s,
+        u"replaced"_s,         u"sourceChannelId"_s,  u"sourceMessageId"_s, u"sourceChannelIds"_s,
+        u"sourceMessageIds"_s, u"originalFilename"_s,
     };
     return keys;
 }
@@ -44,12 +45,14 @@ struct FormValue
 };
 
 // Returns the expression fields of a rule or step.
-std::vector<FormValue> formValues(const ScriptElement &element, const ProblemLocation &place, const QString &where)
+std::vector<FormValue> formValues(const ScriptElement &element, const ProblemLocation &place,
+                                  const QString &where)
 {
     const PropertyTree &settings = element.properties;
     const QByteArray kind = elementKind(element);
     std::vector<FormValue> values;
-    const auto add = [&](const QByteArray &field, int row, const QString &name, const QByteArray &text) {
+    const auto add = [&](const QByteArray &field, int row, const QString &name,
+                         const QByteArray &text) {
         FormValue value{place, where + QLatin1String(", ") + name, text};
         value.place.field = field;
         value.place.line = row;
@@ -62,18 +65,20 @@ std::vector<FormValue> formValues(const ScriptElement &element, const ProblemLoc
     if (kind == "RuleBuilderRule" || kind == "DestinationSetFilterStep") {
         const QByteArray condition = settings.value("condition").trimmed();
         int row = 0;
-        for (const PropertyTree &value : condition == "EXISTS" || condition == "NOT_EXIST" ? std::vector<PropertyTree>() : rows("values")) {
+        for (const PropertyTree &value : condition == "EXISTS" || condition == "NOT_EXIST"
+                 ? std::vector<PropertyTree>()
+                 : rows("values")) {
             ++row;
-            add("values", row, QStringLiteral("value %1").arg(row), value.text);
+            add("values", row, u"value %1"_s.arg(row), value.text);
         }
     } else if (kind == "MapperStep" || kind == "MessageBuilderStep") {
-        add("mapping", 0, QStringLiteral("mapping"), settings.value("mapping"));
-        add("defaultValue", 0, QStringLiteral("default value"), settings.value("defaultValue"));
+        add("mapping", 0, u"mapping"_s, settings.value("mapping"));
+        add("defaultValue", 0, u"default value"_s, settings.value("defaultValue"));
         int row = 0;
         for (const PropertyTree &pair : rows("replacements")) {
             ++row;
             for (const char *side : {"left", "right"})
-                add("replacements", row, QStringLiteral("replacement %1").arg(row), pair.value(side));
+                add("replacements", row, u"replacement %1"_s.arg(row), pair.value(side));
         }
     }
     return values;
@@ -84,8 +89,10 @@ bool isKnownWord(const QString &word)
 {
     static const std::set<QString> known = [] {
         std::set<QString> words;
-        for (const char *fixed : {"true", "false", "null", "undefined", "this", "NaN", "Infinity", "Math", "JSON", "Intl", "Reflect", "globalThis", "arguments",
-                                 "Packages", "java", "javax", "com", "org", "net", "edu", "mapping"})
+        for (const char *fixed :
+             {"true", "false", "null", "undefined", "this",       "NaN",       "Infinity",
+              "Math", "JSON",  "Intl", "Reflect",   "globalThis", "arguments", "Packages",
+              "java", "javax", "com",  "org",       "net",        "edu",       "mapping"})
             words.insert(QLatin1String(fixed));
         return words;
     }();
@@ -94,20 +101,24 @@ bool isKnownWord(const QString &word)
 
 bool mentions(const PropertyTree &tree, const QByteArray &name)
 {
-    return tree.text.contains(name) || std::any_of(tree.children.begin(), tree.children.end(), [&](const PropertyTree &child) { return mentions(child, name); });
+    return tree.text.contains(name)
+        || std::any_of(tree.children.begin(), tree.children.end(),
+                       [&](const PropertyTree &child) { return mentions(child, name); });
 }
 
 class NameChecker
 {
 public:
-    NameChecker(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation)
+    NameChecker(const ChannelConfig &config, const ChannelServices &services,
+                const ValidationContext &validation)
         : m_config(config), m_services(services), m_around(validation), m_known(engineKeys())
     {
         for (const ConnectorConfig &destination : config.destinations) {
             m_destinations.insert(destination.name);
-            m_destinations.insert(QStringLiteral("d%1").arg(destination.metaDataId));
+            m_destinations.insert(u"d%1"_s.arg(destination.metaDataId));
         }
-        const ConnectorType *source = services.connectors.find(config.source.transportName, ConnectorMode::Source);
+        const ConnectorType *source = services.connectors.find(config.source.transportName,
+                                                               ConnectorMode::Source);
         if (source && source->sourceMapKeys)
             m_known.insert(source->sourceMapKeys->begin(), source->sourceMapKeys->end());
         else
@@ -141,7 +152,8 @@ private:
             m_importsWords |= text.contains(importer); // Imports define unknown names.
     }
 
-    void script(ProblemLocation place, const QString &where, const QByteArray &text, bool hasLines = true)
+    void script(ProblemLocation place, const QString &where, const QByteArray &text,
+                bool hasLines = true)
     {
         if (text.trimmed().isEmpty())
             return;
@@ -156,7 +168,9 @@ private:
             m_names.add(namesIn(codeTemplate.code));
             takeWords(codeTemplate.code);
         }
-        for (const QString &global : {m_services.globalScripts.preprocessing, m_services.globalScripts.postprocessing, m_services.globalScripts.deploy, m_services.globalScripts.undeploy}) {
+        for (const QString &global :
+             {m_services.globalScripts.preprocessing, m_services.globalScripts.postprocessing,
+              m_services.globalScripts.deploy, m_services.globalScripts.undeploy}) {
             m_names.add(namesIn(global.toUtf8()));
             takeWords(global.toUtf8());
         }
@@ -165,11 +179,12 @@ private:
             takeWords(text.toUtf8());
             script({{}, ProblemPart::Scripts, QLatin1String(item)}, where, text.toUtf8());
         };
-        own("Deploy", QStringLiteral("Deploy script"), scripts.deploy);
-        own("Undeploy", QStringLiteral("Undeploy script"), scripts.undeploy);
-        own("Preprocessor", QStringLiteral("Preprocessor"), scripts.preprocessing);
-        own("Postprocessor", QStringLiteral("Postprocessor"), scripts.postprocessing);
-        script({{}, ProblemPart::Attachments}, QStringLiteral("Attachment handler"), m_config.attachmentHandler.properties.value(QStringLiteral("javascript.script")).toUtf8());
+        own("Deploy", u"Deploy script"_s, scripts.deploy);
+        own("Undeploy", u"Undeploy script"_s, scripts.undeploy);
+        own("Preprocessor", u"Preprocessor"_s, scripts.preprocessing);
+        own("Postprocessor", u"Postprocessor"_s, scripts.postprocessing);
+        script({{}, ProblemPart::Attachments}, u"Attachment handler"_s,
+               m_config.attachmentHandler.properties.value(u"javascript.script"_s).toUtf8());
         for (const ConnectorConfig *connector : runningConnectors(m_config))
             collectOf(*connector);
     }
@@ -178,29 +193,38 @@ private:
     {
         const QString where = describeConnector(connector);
         elements(connector, ProblemPart::Filter, where, connector.filter.rules, ElementList::Rules);
-        elements(connector, ProblemPart::Transformer, where, connector.transformer.steps, ElementList::Steps);
+        elements(connector, ProblemPart::Transformer, where, connector.transformer.steps,
+                 ElementList::Steps);
         if (connector.responseTransformer)
-            elements(connector, ProblemPart::ResponseTransformer, QStringLiteral("Response of ") + where, connector.responseTransformer->steps, ElementList::Steps);
-        if (const ConnectorType *type = m_services.connectors.find(connector.transportName, connector.mode)) {
+            elements(connector, ProblemPart::ResponseTransformer, u"Response of "_s + where,
+                     connector.responseTransformer->steps, ElementList::Steps);
+        if (const ConnectorType *type = m_services.connectors.find(connector.transportName,
+                                                                   connector.mode)) {
             for (const PropertySpec &spec : type->properties) {
                 if (spec.kind != PropertyKind::Script)
                     continue;
                 takeWords(connector.properties.value(spec.key));
-                script({connector.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)}, where, connector.properties.value(spec.key));
+                script({connector.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
+                       where, connector.properties.value(spec.key));
             }
         }
     }
 
-    void elements(const ConnectorConfig &connector, ProblemPart part, const QString &where, const std::vector<ScriptElement> &elements, ElementList list)
+    void elements(const ConnectorConfig &connector, ProblemPart part, const QString &where,
+                  const std::vector<ScriptElement> &elements, ElementList list)
     {
         for (size_t i = 0; i < elements.size(); ++i) {
             const ScriptElement &element = elements[i];
             if (!element.enabled)
                 continue;
-            const Result<QByteArray> text = list == ElementList::Steps ? stepScript(element) : ruleScript(element);
-            valuesAndWords(element, {connector.metaDataId, part, element.sequenceNumber}, where + QLatin1String(", ") + elementName(list, i, element));
+            const Result<QByteArray> text = list == ElementList::Steps ? stepScript(element)
+                                                                       : ruleScript(element);
+            valuesAndWords(element, {connector.metaDataId, part, element.sequenceNumber},
+                           where + QLatin1String(", ") + elementName(list, i, element));
             if (text)
-                script({connector.metaDataId, part, element.sequenceNumber}, where + QLatin1String(", ") + elementName(list, i, element), *text, hasOwnScript(element));
+                script({connector.metaDataId, part, element.sequenceNumber},
+                       where + QLatin1String(", ") + elementName(list, i, element), *text,
+                       hasOwnScript(element));
             else
                 // Its script is not available for analysis.
                 m_names.mayPutAnything = m_names.mayDefineAnything = true;
@@ -208,7 +232,8 @@ private:
     }
 
     // Collects expression fields and identifiers, including those inside Iterators.
-    void valuesAndWords(const ScriptElement &element, const ProblemLocation &place, const QString &where)
+    void valuesAndWords(const ScriptElement &element, const ProblemLocation &place,
+                        const QString &where)
     {
         for (FormValue &value : formValues(element, place, where))
             m_values.push_back(std::move(value));
@@ -216,25 +241,33 @@ private:
             const Result<QByteArray> text = elementScript(element);
             takeWords(text ? *text : QByteArray());
         }
-        for (const char *setting : {"field", "messageSegment", "sourceXml", "template", "properties/target", "properties/indexVariable"})
+        for (const char *setting : {"field", "messageSegment", "sourceXml", "template",
+                                    "properties/target", "properties/indexVariable"})
             takeWords(element.properties.value(setting));
         for (const ScriptElement &child : childElements(element)) {
             if (child.enabled)
-                valuesAndWords(child, {place.connector, place.part, child.sequenceNumber}, where + QStringLiteral(", '%1' in it").arg(child.name));
+                valuesAndWords(child, {place.connector, place.part, child.sequenceNumber},
+                               where + u", '%1' in it"_s.arg(child.name));
         }
     }
 
     void collectTemplates()
     {
         for (const ConnectorConfig *connector : runningConnectors(m_config)) {
-            const ConnectorType *type = m_services.connectors.find(connector->transportName, connector->mode);
+            const ConnectorType *type = m_services.connectors.find(connector->transportName,
+                                                                   connector->mode);
             for (const PropertySpec &spec : type ? type->properties : std::vector<PropertySpec>()) {
-                const PropertyTree *property = spec.use == PropertyUse::Template ? connector->properties.find(spec.key) : nullptr;
+                const PropertyTree *property = spec.use == PropertyUse::Template
+                    ? connector->properties.find(spec.key)
+                    : nullptr;
                 if (!property)
                     continue;
-                Piece piece{{connector->metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
-                            QStringLiteral("%1 (%2), %3").arg(describeConnector(*connector), connector->transportName, spec.label),
-                            {}, spec.kind == PropertyKind::MultiLine};
+                Piece piece{
+                    {connector->metaDataId, ProblemPart::Properties, QString::fromUtf8(spec.key)},
+                    u"%1 (%2), %3"_s.arg(describeConnector(*connector), connector->transportName,
+                                         spec.label),
+                    {},
+                    spec.kind == PropertyKind::MultiLine};
                 collectTexts(*property, piece.uses);
                 m_pieces.push_back(std::move(piece));
             }
@@ -245,7 +278,8 @@ private:
     {
         for (const QByteArray &name : TemplateText(property.text).variables()) {
             const qsizetype at = property.text.indexOf("${" + name);
-            uses.push_back({In::AllMaps, QString::fromUtf8(name), 1 + int(property.text.left(at).count('\n'))});
+            uses.push_back({In::AllMaps, QString::fromUtf8(name),
+                            1 + int(property.text.left(at).count('\n'))});
         }
         for (const PropertyTree &child : property.children)
             collectTexts(child, uses);
@@ -255,21 +289,23 @@ private:
     {
         switch (use.in) {
         case In::Functions:
-            return !m_names.mayDefineAnything && !m_names.mentioned.contains(use.name) && !isKnownFunction(use.name);
-        case In::Destinations:
-            return !m_destinations.contains(use.name);
+            return !m_names.mayDefineAnything && !m_names.mentioned.contains(use.name)
+                && !isKnownFunction(use.name);
+        case In::Destinations: return !m_destinations.contains(use.name);
         case In::ChannelMap:
-        case In::ConnectorMap:
-            return !isPut(use.name);
-        case In::ResponseMap:
-            return !isPut(use.name) && !m_destinations.contains(use.name);
+        case In::ConnectorMap: return !isPut(use.name);
+        case In::ResponseMap: return !isPut(use.name) && !m_destinations.contains(use.name);
         case In::AllMaps:
-            return !m_sourceBringsAnything && !isPut(use.name) && !m_destinations.contains(use.name) && !comesFromElsewhere(use.name);
+            return !m_sourceBringsAnything && !isPut(use.name) && !m_destinations.contains(use.name)
+                && !comesFromElsewhere(use.name);
         }
         return false;
     }
 
-    bool isPut(const QString &name) const { return m_names.mayPutAnything || m_names.put.contains(name) || m_known.contains(name); }
+    bool isPut(const QString &name) const
+    {
+        return m_names.mayPutAnything || m_names.put.contains(name) || m_known.contains(name);
+    }
 
     // Returns whether the configuration map or another channel may supply the variable.
     bool comesFromElsewhere(const QString &name) const
@@ -278,22 +314,29 @@ private:
             return true;
         const QByteArray text = name.toUtf8();
         return std::any_of(m_around.otherChannels.begin(), m_around.otherChannels.end(),
-                           [&](const OtherChannel &neighbour) { return mentions(neighbour.config->document, text); });
+                           [&](const OtherChannel &neighbour) {
+                               return mentions(neighbour.config->document, text);
+                           });
     }
 
     void report(const Piece &piece, const NameUse &use)
     {
         ProblemLocation place = piece.place;
         place.line = piece.hasLines ? use.line : 0;
-        const QString where = piece.hasLines ? QStringLiteral("%1, line %2").arg(piece.where).arg(use.line) : piece.where;
+        const QString where = piece.hasLines ? u"%1, line %2"_s.arg(piece.where).arg(use.line)
+                                             : piece.where;
         if (use.in == In::Functions) {
             m_report.warning(ProblemKind::Function, std::move(place), where,
-                             QStringLiteral("there is no function %1() in this channel or its code templates. Define it, or enable its library.").arg(use.name));
+                             u"there is no function %1() in this channel or its code "
+                             "templates. Define it, or enable its library."_s.arg(use.name));
         } else if (use.in == In::Destinations) {
-            m_report.warning(ProblemKind::Destination, std::move(place), where, QStringLiteral("no destination is named \"%1\". Names must match exactly.").arg(use.name));
+            m_report.warning(
+                ProblemKind::Destination, std::move(place), where,
+                u"no destination is named \"%1\". Names must match exactly."_s.arg(use.name));
         } else {
             m_report.warning(ProblemKind::Variable, std::move(place), where,
-                             QStringLiteral("nothing in this channel sets the variable \"%1\". Map it first, or correct the name.").arg(use.name));
+                             u"nothing in this channel sets the variable \"%1\". Map "
+                             "it first, or correct the name."_s.arg(use.name));
         }
     }
 
@@ -304,11 +347,17 @@ private:
             return;
         for (const FormValue &value : m_values) {
             // In these expressions an identifier may be a key, a parameter or an XML child name.
-            const bool isInvolved = value.text.contains('{') || value.text.contains('=') || value.text.contains(".(") || value.text.contains("::");
-            const std::set<QString> mentioned = isInvolved ? std::set<QString>() : namesIn(value.text).mentioned;
-            const auto unknown = std::find_if(mentioned.begin(), mentioned.end(), [this](const QString &word) { return !isKnownWord(word) && !m_words.contains(word); });
+            const bool isInvolved = value.text.contains('{') || value.text.contains('=')
+                || value.text.contains(".(") || value.text.contains("::");
+            const std::set<QString> mentioned = isInvolved ? std::set<QString>()
+                                                           : namesIn(value.text).mentioned;
+            const auto unknown = std::find_if(
+                mentioned.begin(), mentioned.end(), [this](const QString &word) {
+                    return !isKnownWord(word) && !m_words.contains(word);
+                });
             if (unknown != mentioned.end())
-                m_report.warning(ProblemKind::Word, value.place, value.where, QStringLiteral("%1 is not defined. Literal text needs quotes.").arg(*unknown));
+                m_report.warning(ProblemKind::Word, value.place, value.where,
+                                 u"%1 is not defined. Literal text needs quotes."_s.arg(*unknown));
         }
     }
 
@@ -316,12 +365,19 @@ private:
     {
         const SourceSettings settings = SourceSettings::from(m_config.source.properties);
         const QString &wanted = settings.responseVariable;
-        const bool isFixed = wanted.isEmpty() || wanted == QLatin1String("None") || wanted == QLatin1String("Postprocessor") || wanted.startsWith(QLatin1String("Auto-generate"));
-        if (isFixed || !settings.respondAfterProcessing || m_destinations.contains(wanted) || m_names.mayPutAnything || m_names.put.contains(wanted))
+        const bool isFixed = wanted.isEmpty() || wanted == QLatin1String("None")
+            || wanted == QLatin1String("Postprocessor")
+            || wanted.startsWith(QLatin1String("Auto-generate"));
+        if (isFixed || !settings.respondAfterProcessing || m_destinations.contains(wanted)
+            || m_names.mayPutAnything || m_names.put.contains(wanted))
             return;
-        m_report.warning(ProblemKind::Response, {sourceMetaDataId, ProblemPart::Properties, QStringLiteral("sourceConnectorProperties/responseVariable")},
-                         describeConnector(m_config.source),
-                         QStringLiteral("the response is set to \"%1\", but there is no such destination and no script puts it into the response map. Choose another response.").arg(wanted));
+        m_report.warning(
+            ProblemKind::Response,
+            {sourceMetaDataId, ProblemPart::Properties,
+             u"sourceConnectorProperties/responseVariable"_s},
+            describeConnector(m_config.source),
+            u"the response is set to \"%1\", but there is no such destination and no "
+            "script puts it into the response map. Choose another response."_s.arg(wanted));
     }
 
     // Destination Set Filter steps name destinations by their numbers.
@@ -329,14 +385,20 @@ private:
     {
         const std::vector<ScriptElement> &steps = m_config.source.transformer.steps;
         for (size_t i = 0; i < steps.size(); ++i) {
-            const PropertyTree *ids = steps[i].enabled && elementKind(steps[i]) == "DestinationSetFilterStep" ? steps[i].properties.child("metaDataIds") : nullptr;
+            const PropertyTree *ids = steps[i].enabled
+                    && elementKind(steps[i]) == "DestinationSetFilterStep"
+                ? steps[i].properties.child("metaDataIds")
+                : nullptr;
             for (const PropertyTree &id : ids ? ids->children : std::vector<PropertyTree>()) {
                 const MetaDataId number = id.text.trimmed().toInt();
                 if (m_config.connector(number) && number != sourceMetaDataId)
                     continue;
-                m_report.warning(ProblemKind::Destination, {sourceMetaDataId, ProblemPart::Transformer, steps[i].sequenceNumber},
-                                 describeConnector(m_config.source) + QLatin1String(", ") + elementName(ElementList::Steps, i, steps[i]),
-                                 QStringLiteral("there is no destination %1. Choose an existing one.").arg(number));
+                m_report.warning(
+                    ProblemKind::Destination,
+                    {sourceMetaDataId, ProblemPart::Transformer, steps[i].sequenceNumber},
+                    describeConnector(m_config.source) + QLatin1String(", ")
+                        + elementName(ElementList::Steps, i, steps[i]),
+                    u"there is no destination %1. Choose an existing one."_s.arg(number));
             }
         }
     }
@@ -357,7 +419,9 @@ private:
 
 } // namespace
 
-std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config, const ChannelServices &services, const ValidationContext &validation)
+std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config,
+                                           const ChannelServices &services,
+                                           const ValidationContext &validation)
 {
     return NameChecker(config, services, validation).check();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/validation/problem_report.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/script/script_check.h"
 
@@ -20,7 +21,8 @@ ProblemKind kindOf(ElementProblem::Kind kind)
 
 const PropertySpec *specOf(const ConnectorType &type, const QByteArray &key)
 {
-    const auto found = std::find_if(type.properties.begin(), type.properties.end(), [&](const PropertySpec &spec) { return spec.key == key; });
+    const auto found = std::find_if(type.properties.begin(), type.properties.end(),
+                                    [&](const PropertySpec &spec) { return spec.key == key; });
     return found == type.properties.end() ? nullptr : &*found;
 }
 
@@ -30,8 +32,11 @@ bool isShown(const ConnectorType &type, const PropertySpec &spec, const Property
     if (spec.shownWhenKey.isEmpty())
         return true;
     const PropertySpec *const switchSpec = specOf(type, spec.shownWhenKey);
-    const QByteArray value = properties.value(spec.shownWhenKey, switchSpec ? switchSpec->defaultValue : QByteArray()).trimmed();
-    const bool isOn = std::find(spec.shownWhenValues.begin(), spec.shownWhenValues.end(), value) != spec.shownWhenValues.end();
+    const QByteArray value =
+        properties.value(spec.shownWhenKey, switchSpec ? switchSpec->defaultValue : QByteArray())
+            .trimmed();
+    const bool isOn = std::find(spec.shownWhenValues.begin(), spec.shownWhenValues.end(), value)
+        != spec.shownWhenValues.end();
     return isOn && (!switchSpec || isShown(type, *switchSpec, properties));
 }
 
@@ -41,7 +46,8 @@ constexpr QByteArrayView messageKey = "template";
 bool hasDefaultWhenEmpty(const PropertySpec &spec)
 {
     using enum PropertyKind;
-    return spec.kind != Text && spec.kind != MultiLine && spec.kind != HostName && spec.kind != Folder && spec.kind != Channel;
+    return spec.kind != Text && spec.kind != MultiLine && spec.kind != HostName
+        && spec.kind != Folder && spec.kind != Channel;
 }
 
 // Returns the first template parse error in a property or its children.
@@ -64,62 +70,73 @@ QString beginningSmall(QString text)
 
 } // namespace
 
-void ProblemReport::add(ProblemSeverity severity, ProblemKind kind, NavigationTarget place, const QString &where, const QString &text)
+void ProblemReport::add(ProblemSeverity severity, ProblemKind kind, NavigationTarget place,
+                        const QString &where, const QString &text)
 {
     m_problems.push_back({severity, kind, std::move(place), where, text});
 }
 
-void ProblemReport::script(NavigationTarget place, const QString &where, const QString &script, const Error &failure)
+void ProblemReport::script(NavigationTarget place, const QString &where, const QString &script,
+                           const Error &failure)
 {
     if (const std::optional<ScriptProblem> problem = checkScript(script)) {
         place.line = problem->line;
-        error(ProblemKind::Script, std::move(place), QStringLiteral("%1, line %2").arg(where).arg(problem->line), problem->text);
+        error(ProblemKind::Script, std::move(place), u"%1, line %2"_s.arg(where).arg(problem->line),
+              problem->text);
     } else {
         sentence(ProblemKind::Script, std::move(place), failure);
     }
 }
 
-bool ProblemReport::elements(const NavigationTarget &place, const QString &where, const std::vector<ElementProblem> &problems)
+bool ProblemReport::elements(const NavigationTarget &place, const QString &where,
+                             const std::vector<ElementProblem> &problems)
 {
     for (const ElementProblem &problem : problems) {
         NavigationTarget here = place;
         here.item = problem.sequenceNumber;
         here.line = problem.line;
-        error(kindOf(problem.kind), std::move(here), where + QLatin1String(", ") + problem.where, problem.text);
+        error(kindOf(problem.kind), std::move(here), where + QLatin1String(", ") + problem.where,
+              problem.text);
     }
     return !problems.empty();
 }
 
 void ProblemReport::sentence(ProblemKind kind, NavigationTarget place, const Error &failure)
 {
-    if (const qsizetype codeTemplate = failure.message.indexOf(QLatin1String("code template '")); codeTemplate >= 0) {
+    if (const qsizetype codeTemplate = failure.message.indexOf(QLatin1String("code template '"));
+        codeTemplate >= 0) {
         if (!m_faultyTemplates.insert(failure.message.mid(codeTemplate)).second)
             return;
     }
     const qsizetype colon = failure.message.indexOf(QLatin1String(": "));
     const QString where = colon < 0 ? QString() : failure.message.left(colon);
-    error(kind, std::move(place), where, colon < 0 ? failure.message : failure.message.mid(colon + 2));
+    error(kind, std::move(place), where,
+          colon < 0 ? failure.message : failure.message.mid(colon + 2));
 }
 
-void ProblemReport::connector(const ConnectorConfig &config, const ConnectorType &type, const QString &where, const Error &failure)
+void ProblemReport::connector(const ConnectorConfig &config, const ConnectorType &type,
+                              const QString &where, const Error &failure)
 {
     for (const PropertySpec &spec : type.properties) {
         const QString key = QString::fromUtf8(spec.key);
         if (!failure.message.startsWith(key + QLatin1Char(' ')))
             continue;
         // Users know the property by its label, not its key.
-        error(ProblemKind::Property, {config.metaDataId, ProblemPart::Properties, key}, QStringLiteral("%1, %2").arg(where, spec.label),
-              QStringLiteral("it") + failure.message.mid(key.size()));
+        error(ProblemKind::Property, {config.metaDataId, ProblemPart::Properties, key},
+              u"%1, %2"_s.arg(where, spec.label), u"it"_s + failure.message.mid(key.size()));
         return;
     }
-    error(ProblemKind::Property, {config.metaDataId, ProblemPart::Properties}, where, failure.message);
+    error(ProblemKind::Property, {config.metaDataId, ProblemPart::Properties}, where,
+          failure.message);
 }
 
-void ProblemReport::properties(const ConnectorConfig &config, const ConnectorType &type, const QString &where)
+void ProblemReport::properties(const ConnectorConfig &config, const ConnectorType &type,
+                               const QString &where)
 {
     std::set<QString> reported; // by connector()
     for (const ChannelProblem &problem : m_problems) {
-        if (problem.place.connector == config.metaDataId && problem.place.part == ProblemPart::Properties)
+        if (problem.place.connector == config.metaDataId
+            && problem.place.part == ProblemPart::Properties)
             reported.insert(problem.place.item);
     }
     for (const PropertySpec &spec : type.properties) {
@@ -127,19 +144,24 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
             continue;
         const PropertyTree *setting = config.properties.find(spec.key);
         const QString key = QString::fromUtf8(spec.key);
-        const QString field = QStringLiteral("%1, %2").arg(where, spec.label);
+        const QString field = u"%1, %2"_s.arg(where, spec.label);
         const ProblemLocation place{config.metaDataId, ProblemPart::Properties, key};
-        if (const QString problem = setting && spec.use == PropertyUse::Template ? templateProblem(*setting) : QString(); !problem.isEmpty()) {
+        if (const QString problem = setting && spec.use == PropertyUse::Template
+                ? templateProblem(*setting)
+                : QString();
+            !problem.isEmpty()) {
             warning(ProblemKind::Property, place, field,
-                    QStringLiteral("the template is invalid and is used as literal text: %1.").arg(problem));
+                    u"the template is invalid and is used as literal text: %1."_s.arg(problem));
         }
         const QByteArray value = setting ? setting->text : spec.defaultValue;
         const bool isEmpty = value.trimmed().isEmpty();
         if (isEmpty && spec.key == messageKey) // OIE allows this.
-            warning(ProblemKind::Property, place, field, QStringLiteral("this setting is empty, so the destination will send empty content."));
+            warning(ProblemKind::Property, place, field,
+                    u"this setting is empty, so the destination will send empty content."_s);
         // A value that varies by message cannot be validated here.
         const bool isTemplate = spec.use == PropertyUse::Template && value.contains('$');
-        if (!spec.validate || (isEmpty && hasDefaultWhenEmpty(spec)) || isTemplate || reported.contains(key))
+        if (!spec.validate || (isEmpty && hasDefaultWhenEmpty(spec)) || isTemplate
+            || reported.contains(key))
             continue;
         if (const std::optional<QString> wrong = spec.validate(value))
             error(ProblemKind::Property, place, field, beginningSmall(*wrong));

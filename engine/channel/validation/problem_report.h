@@ -17,18 +17,28 @@ class ProblemReport
 public:
     using NavigationTarget = ProblemLocation;
 
-    void error(ProblemKind kind, NavigationTarget place, const QString &where, const QString &text) { add(ProblemSeverity::Error, kind, std::move(place), where, text); }
-    void warning(ProblemKind kind, NavigationTarget place, const QString &where, const QString &text) { add(ProblemSeverity::Warning, kind, std::move(place), where, text); }
+    void error(ProblemKind kind, NavigationTarget place, const QString &where, const QString &text)
+    {
+        add(ProblemSeverity::Error, kind, std::move(place), where, text);
+    }
+    void warning(ProblemKind kind, NavigationTarget place, const QString &where,
+                 const QString &text)
+    {
+        add(ProblemSeverity::Warning, kind, std::move(place), where, text);
+    }
 
     /// Adds the compile error of `script`, with a line number if the error is in the script itself.
-    void script(NavigationTarget place, const QString &where, const QString &script, const Error &error);
+    void script(NavigationTarget place, const QString &where, const QString &script,
+                const Error &error);
     /// Adds the errors of filter rules or transformer steps. Returns false if there are none.
-    bool elements(const NavigationTarget &place, const QString &where, const std::vector<ElementProblem> &problems);
+    bool elements(const NavigationTarget &place, const QString &where,
+                  const std::vector<ElementProblem> &problems);
     /// Adds an error whose message already has the form "location: text".
     void sentence(ProblemKind kind, NavigationTarget place, const Error &error);
     /// Adds the error of a connector factory. A message that starts with a property key is
     /// attributed to that property.
-    void connector(const ConnectorConfig &config, const ConnectorType &type, const QString &where, const Error &error);
+    void connector(const ConnectorConfig &config, const ConnectorType &type, const QString &where,
+                   const Error &error);
     /// Validates the connector's visible properties against their specs.
     void properties(const ConnectorConfig &config, const ConnectorType &type, const QString &where);
 
@@ -37,7 +47,8 @@ public:
     bool hasError() const { return firstError(m_problems) != nullptr; }
 
 private:
-    void add(ProblemSeverity severity, ProblemKind kind, NavigationTarget place, const QString &where, const QString &text);
+    void add(ProblemSeverity severity, ProblemKind kind, NavigationTarget place,
+             const QString &where, const QString &text);
 
     std::vector<ChannelProblem> m_problems;
     std::set<QString> m_faultyTemplates; ///< Code templates already reported.

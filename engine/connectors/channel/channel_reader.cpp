@@ -10,7 +10,8 @@ std::vector<PropertySpec> ChannelReader::propertySpecs()
     return sourceConnectorSpecs();
 }
 
-Result<std::unique_ptr<SourceConnector>> ChannelReader::create(const ChannelConfig &channel, ConnectorHost &host)
+Result<std::unique_ptr<SourceConnector>> ChannelReader::create(const ChannelConfig &channel,
+                                                               ConnectorHost &host)
 {
     return std::unique_ptr<SourceConnector>(std::make_unique<ChannelReader>(channel, host));
 }

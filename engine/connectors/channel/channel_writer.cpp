@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/channel/channel_writer.h"
 
+#include "engine/base/literals.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 
@@ -9,7 +10,8 @@ namespace millrace {
 namespace {
 
 // Appends this hop to the routing history in the source map.
-Value history(const ValueMap &sourceMap, const QString &listKey, const QString &lastKey, const Value &own)
+Value history(const ValueMap &sourceMap, const QString &listKey, const QString &lastKey,
+              const Value &own)
 {
     ValueList ids;
     if (const ValueList *const earlier = sourceMap.value(listKey).list())
@@ -23,7 +25,8 @@ Value history(const ValueMap &sourceMap, const QString &listKey, const QString &
 Value lookUp(const OutgoingMessage &outgoing, const QString &key)
 {
     const ConnectorMessage &message = *outgoing.message;
-    for (const ValueMap *const map : {&message.responseMap, &message.connectorMap, &message.channelMap, &message.sourceMap}) {
+    for (const ValueMap *const map :
+         {&message.responseMap, &message.connectorMap, &message.channelMap, &message.sourceMap}) {
         if (map->contains(key))
             return map->value(key);
     }
@@ -38,53 +41,58 @@ std::vector<PropertySpec> ChannelWriter::propertySpecs()
         {.key = "channelId",
          .kind = PropertyKind::Channel,
          .defaultValue = "none",
-         .label = QStringLiteral("Channel"),
-         .help = QStringLiteral("The ID of the target channel. If none is selected, the message is discarded."),
+         .label = u"Channel"_s,
+         .help = u"The ID of the target channel. If none is selected, the message is discarded."_s,
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "channelTemplate",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "${message.encodedData}",
-         .label = QStringLiteral("Template"),
-         .help = QStringLiteral("The content to send to the target channel."),
+         .label = u"Template"_s,
+         .help = u"The content to send to the target channel."_s,
          .use = PropertyUse::Template},
         {.key = "mapVariables",
          .kind = PropertyKind::TextList,
          .defaultValue = "",
-         .label = QStringLiteral("Message metadata"),
-         .help = QStringLiteral("Map variables to copy into the source map of the target channel.")},
+         .label = u"Message metadata"_s,
+         .help = u"Map variables to copy into the source map of the target channel."_s},
     };
     return joinSpecs({destinationConnectorSpecs(), own});
 }
 
 std::vector<ExternalResource> ChannelWriter::externalResources(const PropertyTree &properties)
 {
-    const QString target = fixedText(properties, "channelId", QStringLiteral("none"));
+    const QString target = fixedText(properties, "channelId", u"none"_s);
     if (target == QLatin1String("none"))
         return {};
     return {{.kind = ExternalResource::Kind::SendsTo, .key = "channelId", .target = target}};
 }
 
-Result<std::unique_ptr<DestinationConnector>> ChannelWriter::create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host)
+Result<std::unique_ptr<DestinationConnector>> ChannelWriter::create(const ChannelConfig &channel,
+                                                                    const ConnectorConfig &config,
+                                                                    ConnectorHost &host)
 {
-    return std::unique_ptr<DestinationConnector>(std::make_unique<ChannelWriter>(channel, config, host));
+    return std::unique_ptr<DestinationConnector>(
+        std::make_unique<ChannelWriter>(channel, config, host));
 }
 
 ValueMap ChannelWriter::sourceMapFor(const OutgoingMessage &message) const
 {
-    const QString idKey = QStringLiteral("sourceChannelId");
-    const QString messageKey = QStringLiteral("sourceMessageId");
+    const QString idKey = u"sourceChannelId"_s;
+    const QString messageKey = u"sourceMessageId"_s;
     const ValueMap &own = message.message->sourceMap;
     ValueMap map;
     if (own.contains(idKey)) {
-        map.insert(QStringLiteral("sourceChannelIds"), history(own, QStringLiteral("sourceChannelIds"), idKey, channelId()));
-        map.insert(QStringLiteral("sourceMessageIds"), history(own, QStringLiteral("sourceMessageIds"), messageKey, message.message->messageId));
+        map.insert(u"sourceChannelIds"_s, history(own, u"sourceChannelIds"_s, idKey, channelId()));
+        map.insert(u"sourceMessageIds"_s,
+                   history(own, u"sourceMessageIds"_s, messageKey, message.message->messageId));
     }
     map.insert(idKey, channelId());
     map.insert(messageKey, message.message->messageId);
 
     const PropertyTree *const variables = message.properties->child("mapVariables");
-    for (const PropertyTree &variable : variables ? variables->children : std::vector<PropertyTree>()) {
+    for (const PropertyTree &variable :
+         variables ? variables->children : std::vector<PropertyTree>()) {
         const QString key = QString::fromUtf8(variable.text);
         const Value value = lookUp(message, key);
         if (!value.isNull())
@@ -95,9 +103,9 @@ ValueMap ChannelWriter::sourceMapFor(const OutgoingMessage &message) const
 
 Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
 {
-    const QString target = message.properties->trimmed("channelId", QStringLiteral("none"));
+    const QString target = message.properties->trimmed("channelId", u"none"_s);
     Response response;
-    response.statusMessage = QStringLiteral("Message routed successfully to channel id: ") + target;
+    response.statusMessage = u"Message routed successfully to channel id: "_s + target;
     if (target == QLatin1String("none"))
         return response;
 
@@ -107,8 +115,9 @@ Response ChannelWriter::send(const OutgoingMessage &message, std::stop_token)
     raw.heldChannels = message.heldChannels;
     const Result<std::optional<Response>> routed = host().routeMessage(target, std::move(raw));
     if (!routed) {
-        return sendFailure(MessageStatus::Queued, QStringLiteral("Channel Writer"),
-                           QStringLiteral("Error routing message to channel id: ") + target, routed.error().message);
+        return sendFailure(MessageStatus::Queued, u"Channel Writer"_s,
+                           u"Error routing message to channel id: "_s + target,
+                           routed.error().message);
     }
     if (*routed)
         response.message = (*routed)->message;

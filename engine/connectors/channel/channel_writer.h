@@ -17,7 +17,9 @@ class ChannelWriter : public DestinationConnector
 public:
     static std::vector<PropertySpec> propertySpecs();
     static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
-    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host);
+    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel,
+                                                                const ConnectorConfig &config,
+                                                                ConnectorHost &host);
 
     using DestinationConnector::DestinationConnector;
     Response send(const OutgoingMessage &message, std::stop_token stop) override;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/file/file_listing.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 
 #include <QStringList>
@@ -48,9 +49,10 @@ Result<std::vector<Entry>> entriesOf(const QByteArray &folder, const std::stop_t
     errno = 0;
     while (const struct dirent *found = readdir(directory.get())) {
         if (stop.stop_requested())
-            return Error{ErrorCode::Stopped, QStringLiteral("the channel is stopping")};
+            return Error{ErrorCode::Stopped, u"the channel is stopping"_s};
         Entry entry{found->d_name, {}};
-        if (entry.name != "." && entry.name != ".." && fstatat(dirfd(directory.get()), found->d_name, &entry.status, 0) == 0)
+        if (entry.name != "." && entry.name != ".."
+            && fstatat(dirfd(directory.get()), found->d_name, &entry.status, 0) == 0)
             entries.push_back(std::move(entry));
         errno = 0;
     }
@@ -62,16 +64,16 @@ Result<std::vector<Entry>> entriesOf(const QByteArray &folder, const std::stop_t
 void sortFiles(std::vector<FoundFile> &files, FileOrder order)
 {
     const auto byName = [](const FoundFile &a, const FoundFile &b) {
-        const int difference = QString::fromUtf8(a.name).compare(QString::fromUtf8(b.name), Qt::CaseInsensitive);
+        const int difference = QString::fromUtf8(a.name).compare(QString::fromUtf8(b.name),
+                                                                 Qt::CaseInsensitive);
         return difference != 0 ? difference < 0 : a.name < b.name;
     };
     switch (order) {
-    case FileOrder::ByName:
-        std::sort(files.begin(), files.end(), byName);
-        break;
+    case FileOrder::ByName: std::sort(files.begin(), files.end(), byName); break;
     case FileOrder::ByDate:
         std::sort(files.begin(), files.end(), [&byName](const FoundFile &a, const FoundFile &b) {
-            return a.state.modified != b.state.modified ? a.state.modified < b.state.modified : byName(a, b);
+            return a.state.modified != b.state.modified ? a.state.modified < b.state.modified
+                                                        : byName(a, b);
         });
         break;
     case FileOrder::BySize:
@@ -94,9 +96,12 @@ Result<NameFilter> NameFilter::wildcards(const QString &text)
 
 Result<NameFilter> NameFilter::expression(const QString &text)
 {
-    QRegularExpression pattern(QRegularExpression::anchoredPattern(text), QRegularExpression::DotMatchesEverythingOption);
+    QRegularExpression pattern(QRegularExpression::anchoredPattern(text),
+                               QRegularExpression::DotMatchesEverythingOption);
     if (!pattern.isValid())
-        return Error{ErrorCode::Invalid, QStringLiteral("fileFilter is not a regular expression: %1 (%2)").arg(text, pattern.errorString())};
+        return Error{
+            ErrorCode::Invalid,
+            u"fileFilter is not a regular expression: %1 (%2)"_s.arg(text, pattern.errorString())};
     return NameFilter(std::move(pattern));
 }
 
@@ -107,10 +112,12 @@ bool NameFilter::matches(const QByteArray &name) const
 
 bool ReadyCheck::passes(const FileState &state, Timestamp now) const
 {
-    return state.size >= minSize && state.size <= maxSize && (minAge == 0 || now - state.modifiedMillis() >= minAge);
+    return state.size >= minSize && state.size <= maxSize
+        && (minAge == 0 || now - state.modifiedMillis() >= minAge);
 }
 
-Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFilter &filter, const ListingOptions &options, Timestamp now,
+Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFilter &filter,
+                                         const ListingOptions &options, Timestamp now,
                                          const std::stop_token &stop)
 {
     std::vector<FoundFile> all;
@@ -126,7 +133,7 @@ Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFil
         if (!entries && (current == folder || entries.error().code == ErrorCode::Stopped))
             return entries.error();
         if (!entries) { // Deleted or inaccessible; continue with the other folders.
-            Log::warning("connector.file", QStringLiteral("A folder was skipped: ") + entries.error().message);
+            Log::warning("connector.file", u"A folder was skipped: "_s + entries.error().message);
             continue;
         }
         std::vector<FoundFile> files;
@@ -134,16 +141,20 @@ Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFil
         for (const Entry &entry : *entries) {
             FoundFile file{current, entry.name, {}};
             if (S_ISDIR(entry.status.st_mode)) {
-                if (options.recursion == Recursion::On && seen.insert({entry.status.st_dev, entry.status.st_ino}).second)
+                if (options.recursion == Recursion::On
+                    && seen.insert({entry.status.st_dev, entry.status.st_ino}).second)
                     folders.push_back(file.path());
-            } else if (S_ISREG(entry.status.st_mode) && !(options.dotFiles == DotFiles::Ignored && entry.name.startsWith('.')) && filter.matches(entry.name)) {
+            } else if (S_ISREG(entry.status.st_mode)
+                       && !(options.dotFiles == DotFiles::Ignored && entry.name.startsWith('.'))
+                       && filter.matches(entry.name)) {
                 file.state = stateFrom(entry.status);
                 if (options.ready.passes(file.state, now))
                     files.push_back(std::move(file));
             }
         }
         sortFiles(files, options.order);
-        all.insert(all.end(), std::make_move_iterator(files.begin()), std::make_move_iterator(files.end()));
+        all.insert(all.end(), std::make_move_iterator(files.begin()),
+                   std::make_move_iterator(files.end()));
         std::sort(folders.begin(), folders.end(), std::greater<>());
         waiting.insert(waiting.end(), folders.begin(), folders.end());
     }

@@ -67,7 +67,8 @@ struct ListingOptions
 /// Lists the matching files of `folder`, followed by those of its subfolders in name order. Fails
 /// with Io if `folder` cannot be read, or Stopped. An unreadable subfolder is logged and skipped.
 /// Can be called from any thread.
-Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFilter &filter, const ListingOptions &options, Timestamp now,
+Result<std::vector<FoundFile>> listFiles(const QByteArray &folder, const NameFilter &filter,
+                                         const ListingOptions &options, Timestamp now,
                                          const std::stop_token &stop);
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/file/file_properties.h"
 
+#include "engine/base/literals.h"
 #include "engine/connectors/shared_properties.h"
 
 #include <limits>
@@ -18,8 +19,8 @@ PropertySpec schemeSpec(const QString &label)
             .kind = PropertyKind::Choice,
             .defaultValue = "FILE",
             .label = label,
-            .help = QStringLiteral("Only local files are supported."),
-            .choices = {{"FILE", QStringLiteral("Local file")}}};
+            .help = u"Only local files are supported."_s,
+            .choices = {{"FILE", u"Local file"_s}}};
 }
 
 std::vector<PropertySpec> accountSpecs()
@@ -28,30 +29,30 @@ std::vector<PropertySpec> accountSpecs()
         {.key = "anonymous",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Anonymous"),
-         .help = QStringLiteral("Logs in to the server without an account."),
+         .label = u"Anonymous"_s,
+         .help = u"Logs in to the server without an account."_s,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
         {.key = "username",
          .defaultValue = "anonymous",
-         .label = QStringLiteral("Username"),
-         .help = QStringLiteral("The account on the server."),
+         .label = u"Username"_s,
+         .help = u"The account on the server."_s,
          .use = PropertyUse::Template,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
         {.key = "password",
          .kind = PropertyKind::Password,
          .defaultValue = "anonymous",
-         .label = QStringLiteral("Password"),
-         .help = QStringLiteral("The account's password."),
+         .label = u"Password"_s,
+         .help = u"The account's password."_s,
          .use = PropertyUse::Template,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
         {.key = "timeout",
          .kind = PropertyKind::Duration,
          .defaultValue = "10000",
-         .label = QStringLiteral("Timeout"),
-         .help = QStringLiteral("Milliseconds to wait for the server."),
+         .label = u"Timeout"_s,
+         .help = u"Milliseconds to wait for the server."_s,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes(),
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
@@ -64,22 +65,22 @@ std::vector<PropertySpec> protocolSpecs()
         {.key = "secure",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Secure mode"),
-         .help = QStringLiteral("Uses the encrypted form of the protocol."),
+         .label = u"Secure mode"_s,
+         .help = u"Uses the encrypted form of the protocol."_s,
          .shownWhenKey = "scheme",
          .shownWhenValues = {"WEBDAV"}},
         {.key = "passive",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Passive mode"),
-         .help = QStringLiteral("The server chooses the port for the data connection."),
+         .label = u"Passive mode"_s,
+         .help = u"The server chooses the port for the data connection."_s,
          .shownWhenKey = "scheme",
          .shownWhenValues = {"FTP"}},
         {.key = "validateConnection",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Validate connection"),
-         .help = QStringLiteral("Tests a connection before reusing it."),
+         .label = u"Validate connection"_s,
+         .help = u"Tests a connection before reusing it."_s,
          .shownWhenKey = "scheme",
          .shownWhenValues = {"FTP"}},
     };
@@ -87,10 +88,10 @@ std::vector<PropertySpec> protocolSpecs()
 
 Result<void> checkScheme(const PropertyTree &properties)
 {
-    const QString scheme = properties.trimmed("scheme", QStringLiteral("FILE"));
+    const QString scheme = properties.trimmed("scheme", u"FILE"_s);
     if (scheme == QLatin1String("FILE"))
         return {};
-    return Error{ErrorCode::Invalid, QStringLiteral("scheme is %1, but only FILE is supported").arg(scheme)};
+    return Error{ErrorCode::Invalid, u"scheme is %1, but only FILE is supported"_s.arg(scheme)};
 }
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/file/file_reader.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/shared_properties.h"
@@ -32,7 +33,7 @@ TemplateText templateAt(const PropertyTree &properties, QByteArrayView key)
 
 Result<std::optional<FileAction>> readAction(const PropertyTree &properties, QByteArrayView key)
 {
-    const QString text = properties.trimmed(key, QStringLiteral("NONE"));
+    const QString text = properties.trimmed(key, u"NONE"_s);
     if (text == QLatin1String("AFTER_PROCESSING"))
         return std::optional<FileAction>();
     if (text == QLatin1String("NONE"))
@@ -41,19 +42,22 @@ Result<std::optional<FileAction>> readAction(const PropertyTree &properties, QBy
         return std::optional(FileAction::Move);
     if (text == QLatin1String("DELETE"))
         return std::optional(FileAction::Delete);
-    return Error{ErrorCode::Invalid, QStringLiteral("%1 is \"%2\", but it must be NONE, MOVE or DELETE").arg(QString::fromUtf8(key), text)};
+    return Error{
+        ErrorCode::Invalid,
+        u"%1 is \"%2\", but it must be NONE, MOVE or DELETE"_s.arg(QString::fromUtf8(key), text)};
 }
 
 Result<FileOrder> readOrder(const PropertyTree &properties)
 {
-    const QString text = properties.trimmed("sortBy", QStringLiteral("date"));
+    const QString text = properties.trimmed("sortBy", u"date"_s);
     if (text == QLatin1String("date"))
         return FileOrder::ByDate;
     if (text == QLatin1String("name"))
         return FileOrder::ByName;
     if (text == QLatin1String("size"))
         return FileOrder::BySize;
-    return Error{ErrorCode::Invalid, QStringLiteral("sortBy is \"%1\", but it must be date, name or size").arg(text)};
+    return Error{ErrorCode::Invalid,
+                 u"sortBy is \"%1\", but it must be date, name or size"_s.arg(text)};
 }
 
 Result<ReadyCheck> readReadyCheck(const PropertyTree &properties)
@@ -66,14 +70,17 @@ Result<ReadyCheck> readReadyCheck(const PropertyTree &properties)
     ready.minSize = *least;
     if (!properties.flag("ignoreFileSizeMaximum", true)) {
         if (properties.trimmed("fileSizeMaximum").isEmpty())
-            return Error{ErrorCode::Invalid, QStringLiteral("fileSizeMaximum is empty, but it is required (ignoreFileSizeMaximum is false)")};
+            return Error{ErrorCode::Invalid,
+                         u"fileSizeMaximum is empty, but it is required "
+                         "(ignoreFileSizeMaximum is false)"_s};
         const Result<qint64> largest = readNumber(properties, "fileSizeMaximum", 0, 0, most);
         if (!largest)
             return largest.error();
         ready.maxSize = *largest;
     }
     if (properties.flag("checkFileAge", true)) {
-        const Result<qint64> age = readNumber(properties, "fileAge", 1000, 0, std::numeric_limits<qint32>::max());
+        const Result<qint64> age = readNumber(properties, "fileAge", 1000, 0,
+                                              std::numeric_limits<qint32>::max());
         if (!age)
             return age.error();
         ready.minAge = *age;
@@ -96,7 +103,8 @@ QByteArray withoutSlash(QByteArray folder)
 // The channel cannot take messages at the moment; nothing is wrong with this one.
 bool isTransient(ErrorCode code)
 {
-    return code == ErrorCode::Stopped || code == ErrorCode::Io || code == ErrorCode::Busy || code == ErrorCode::Timeout;
+    return code == ErrorCode::Stopped || code == ErrorCode::Io || code == ErrorCode::Busy
+        || code == ErrorCode::Timeout;
 }
 
 // The bytes of a file, read as they are needed.
@@ -121,7 +129,8 @@ private:
     std::optional<Error> m_error;
 };
 
-// The first of the files from `index` on that is still ready to be read, and its state now; files.size() where there is none.
+// The first of the files from `index` on that is still ready to be read, and its state now;
+// files.size() where there is none.
 size_t nextReady(std::vector<FoundFile> &files, size_t index, const ReadyCheck &ready)
 {
     for (; index < files.size(); ++index) {
@@ -142,19 +151,23 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
     if (const auto local = checkScheme(properties); !local)
         return local.error();
     if (properties.trimmed("host").isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("host (the folder) is empty")};
+        return Error{ErrorCode::Invalid, u"host (the folder) is empty"_s};
     s.folder = templateAt(properties, "host");
-    if (properties.trimmed("fileFilter", QStringLiteral("*")).isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("fileFilter is empty; use * to match all files")};
+    if (properties.trimmed("fileFilter", u"*"_s).isEmpty())
+        return Error{ErrorCode::Invalid, u"fileFilter is empty; use * to match all files"_s};
     s.filter = TemplateText(properties.value("fileFilter", "*").trimmed());
     s.filterIsExpression = properties.flag("regex", false);
     if (!s.filter.hasReferences()) {
-        if (const auto filter = nameFilter(properties.trimmed("fileFilter", QStringLiteral("*")), s.filterIsExpression); !filter)
+        if (const auto filter = nameFilter(properties.trimmed("fileFilter", u"*"_s),
+                                           s.filterIsExpression);
+            !filter)
             return filter.error();
     }
     if (properties.flag("binary", false)) {
         if (SourceSettings::from(properties).processBatch)
-            return Error{ErrorCode::Invalid, QStringLiteral("binary files cannot be split into messages (binary and processBatch are both true)")};
+            return Error{ErrorCode::Invalid,
+                         u"binary files cannot be split into messages (binary and "
+                         "processBatch are both true)"_s};
         s.form = ContentForm::Binary;
     }
 
@@ -162,7 +175,8 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
     const Result<ReadyCheck> ready = readReadyCheck(properties);
     if (!order || !ready)
         return order ? ready.error() : order.error();
-    s.listing.recursion = properties.flag("directoryRecursion", false) ? Recursion::On : Recursion::Off;
+    s.listing.recursion = properties.flag("directoryRecursion", false) ? Recursion::On
+                                                                       : Recursion::Off;
     s.listing.dotFiles = properties.flag("ignoreDot", true) ? DotFiles::Ignored : DotFiles::Listed;
     s.listing.order = *order;
     s.listing.ready = *ready;
@@ -176,7 +190,9 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
     }
     const TemplateText errorFolder = templateAt(properties, "errorMoveToDirectory");
     const TemplateText errorName = templateAt(properties, "errorMoveToFileName");
-    s.afterProcessing = {after->value_or(FileAction::None), templateAt(properties, "moveToDirectory"), templateAt(properties, "moveToFileName")};
+    s.afterProcessing = {after->value_or(FileAction::None),
+                         templateAt(properties, "moveToDirectory"),
+                         templateAt(properties, "moveToFileName")};
     s.errorReading = {unread->value_or(FileAction::None), errorFolder, errorName};
     if (*refused && properties.find("errorResponseAction"))
         s.errorResponse = AfterProcessingAction{**refused, errorFolder, errorName};
@@ -186,108 +202,118 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
 std::vector<PropertySpec> FileReader::propertySpecs()
 {
     const QByteArray move = "MOVE";
-    const std::vector<PropertyChoice> actions = {{"NONE", QStringLiteral("None")}, {move, QStringLiteral("Move")}, {"DELETE", QStringLiteral("Delete")}};
+    const std::vector<PropertyChoice> actions = {
+        {"NONE", u"None"_s}, {move, u"Move"_s}, {"DELETE", u"Delete"_s}};
     const std::vector<PropertySpec> where = {
-        schemeSpec(QStringLiteral("Method")),
+        schemeSpec(u"Method"_s),
         {.key = "host",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
-         .label = QStringLiteral("Directory"),
-         .help = QStringLiteral("The directory to read files from."),
+         .label = u"Directory"_s,
+         .help = u"The directory to read files from."_s,
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "fileFilter",
          .defaultValue = "*",
-         .label = QStringLiteral("Filename filter pattern"),
-         .help = QStringLiteral("The files to read: comma-separated patterns with * and ?, or a regular expression that matches the whole name."),
+         .label = u"Filename filter pattern"_s,
+         .help = u"The files to read: comma-separated patterns with * and ?, or a "
+                 "regular expression that matches the whole name."_s,
          .use = PropertyUse::Template},
         {.key = "regex",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Regular expression"),
-         .help = QStringLiteral("Treats the filename filter pattern as a regular expression.")},
+         .label = u"Regular expression"_s,
+         .help = u"Treats the filename filter pattern as a regular expression."_s},
         {.key = "directoryRecursion",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Include all subdirectories"),
-         .help = QStringLiteral("Also reads files in subdirectories, recursively.")},
+         .label = u"Include all subdirectories"_s,
+         .help = u"Also reads files in subdirectories, recursively."_s},
         {.key = "ignoreDot",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Ignore . files"),
-         .help = QStringLiteral("Files whose name begins with a dot are not read."),
+         .label = u"Ignore . files"_s,
+         .help = u"Files whose name begins with a dot are not read."_s,
          .rank = PropertyRank::Rare},
     };
     const std::vector<PropertySpec> own = {
         {.key = "afterProcessingAction",
          .kind = PropertyKind::Choice,
          .defaultValue = "NONE",
-         .label = QStringLiteral("After processing"),
-         .help = QStringLiteral("The action for a processed file. A file that is left in place is read again at the next poll."),
+         .label = u"After processing"_s,
+         .help = u"The action for a processed file. A file that is left in place is "
+                 "read again at the next poll."_s,
          .choices = actions},
         {.key = "moveToDirectory",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
-         .label = QStringLiteral("Move-to directory"),
-         .help = QStringLiteral("Missing directories are created. Leave empty to use the file's current directory."),
+         .label = u"Move-to directory"_s,
+         .help =
+             u"Missing directories are created. Leave empty to use the file's current directory."_s,
          .use = PropertyUse::Template,
          .shownWhenKey = "afterProcessingAction",
          .shownWhenValues = {move}},
         {.key = "moveToFileName",
          .defaultValue = "",
-         .label = QStringLiteral("Move-to file name"),
-         .help = QStringLiteral("An existing file with this name is replaced. Leave empty to keep the original name."),
+         .label = u"Move-to file name"_s,
+         .help =
+             u"An existing file with this name is replaced. Leave empty to keep the original name."_s,
          .use = PropertyUse::Template,
          .shownWhenKey = "afterProcessingAction",
          .shownWhenValues = {move}},
         {.key = "errorReadingAction",
          .kind = PropertyKind::Choice,
          .defaultValue = "NONE",
-         .label = QStringLiteral("Error reading action"),
-         .help = QStringLiteral("The action for a file that cannot be read or converted to a message."),
+         .label = u"Error reading action"_s,
+         .help = u"The action for a file that cannot be read or converted to a message."_s,
          .choices = actions},
         {.key = "errorResponseAction",
          .kind = PropertyKind::Choice,
          .defaultValue = "AFTER_PROCESSING",
-         .label = QStringLiteral("Error in response action"),
-         .help = QStringLiteral("The action for a file whose message gets an error response."),
-         .choices = {{"AFTER_PROCESSING", QStringLiteral("After processing action")}, {move, QStringLiteral("Move")}, {"DELETE", QStringLiteral("Delete")}}},
+         .label = u"Error in response action"_s,
+         .help = u"The action for a file whose message gets an error response."_s,
+         .choices = {{"AFTER_PROCESSING", u"After processing action"_s},
+                     {move, u"Move"_s},
+                     {"DELETE", u"Delete"_s}}},
         {.key = "errorMoveToDirectory",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
-         .label = QStringLiteral("Error move-to directory"),
-         .help = QStringLiteral("Missing directories are created. Leave empty to use the file's current directory."),
+         .label = u"Error move-to directory"_s,
+         .help =
+             u"Missing directories are created. Leave empty to use the file's current directory."_s,
          .use = PropertyUse::Template},
         {.key = "errorMoveToFileName",
          .defaultValue = "",
-         .label = QStringLiteral("Error move-to file name"),
-         .help = QStringLiteral("An existing file with this name is replaced. Leave empty to keep the original name."),
+         .label = u"Error move-to file name"_s,
+         .help =
+             u"An existing file with this name is replaced. Leave empty to keep the original name."_s,
          .use = PropertyUse::Template},
         {.key = "checkFileAge",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Check file age"),
-         .help = QStringLiteral("Skips recently modified files, which may still be incomplete, until a later poll.")},
+         .label = u"Check file age"_s,
+         .help =
+             u"Skips recently modified files, which may still be incomplete, until a later poll."_s},
         {.key = "fileAge",
          .kind = PropertyKind::Duration,
          .defaultValue = "1000",
-         .label = QStringLiteral("File age"),
-         .help = QStringLiteral("The minimum time since the file was last modified, in milliseconds."),
+         .label = u"File age"_s,
+         .help = u"The minimum time since the file was last modified, in milliseconds."_s,
          .shownWhenKey = "checkFileAge",
          .shownWhenValues = {"true"},
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "fileSizeMinimum",
          .kind = PropertyKind::Number,
          .defaultValue = "0",
-         .label = QStringLiteral("Minimum file size"),
-         .help = QStringLiteral("Minimum size in bytes. Smaller files are skipped."),
+         .label = u"Minimum file size"_s,
+         .help = u"Minimum size in bytes. Smaller files are skipped."_s,
          .validate = numberBetween(0, std::numeric_limits<qint64>::max()),
          .rank = PropertyRank::Rare},
         {.key = "fileSizeMaximum",
          .kind = PropertyKind::Number,
          .defaultValue = "",
-         .label = QStringLiteral("Maximum file size"),
-         .help = QStringLiteral("Maximum size in bytes. Larger files are skipped."),
+         .label = u"Maximum file size"_s,
+         .help = u"Maximum size in bytes. Larger files are skipped."_s,
          .shownWhenKey = "ignoreFileSizeMaximum",
          .shownWhenValues = {"false"},
          .validate = numberBetween(0, std::numeric_limits<qint64>::max()),
@@ -295,38 +321,42 @@ std::vector<PropertySpec> FileReader::propertySpecs()
         {.key = "ignoreFileSizeMaximum",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Ignore maximum size"),
-         .help = QStringLiteral("If off, files above the maximum size are skipped."),
+         .label = u"Ignore maximum size"_s,
+         .help = u"If off, files above the maximum size are skipped."_s,
          .rank = PropertyRank::Rare},
         {.key = "sortBy",
          .kind = PropertyKind::Choice,
          .defaultValue = "date",
-         .label = QStringLiteral("Sort files by"),
-         .help = QStringLiteral("The order in which files are processed, ascending."),
-         .choices = {{"date", QStringLiteral("Date")}, {"name", QStringLiteral("Name")}, {"size", QStringLiteral("Size")}}},
+         .label = u"Sort files by"_s,
+         .help = u"The order in which files are processed, ascending."_s,
+         .choices = {{"date", u"Date"_s}, {"name", u"Name"_s}, {"size", u"Size"_s}}},
         {.key = "binary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Binary data"),
-         .help = QStringLiteral("Reads files as binary data and stores them as Base64."),
+         .label = u"Binary data"_s,
+         .help = u"Reads files as binary data and stores them as Base64."_s,
          .rank = PropertyRank::Rare},
         charsetSpec(),
     };
-    return joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(), where, accountSpecs(), protocolSpecs(), own});
+    return joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(), where, accountSpecs(),
+                      protocolSpecs(), own});
 }
 
 std::vector<ExternalResource> FileReader::externalResources(const PropertyTree &properties)
 {
-    return {{.kind = ExternalResource::Kind::ReadsFolder, .key = "host", .target = fixedText(properties, "host")}};
+    return {{.kind = ExternalResource::Kind::ReadsFolder,
+             .key = "host",
+             .target = fixedText(properties, "host")}};
 }
 
 QStringList FileReader::sourceMapKeys()
 {
-    return {QStringLiteral("originalFilename"), QStringLiteral("fileDirectory"),  QStringLiteral("fileSize"),    QStringLiteral("fileLastModified"),
-            QStringLiteral("pollId"),           QStringLiteral("pollSequenceId"), QStringLiteral("pollComplete")};
+    return {u"originalFilename"_s, u"fileDirectory"_s,  u"fileSize"_s,    u"fileLastModified"_s,
+            u"pollId"_s,           u"pollSequenceId"_s, u"pollComplete"_s};
 }
 
-Result<std::unique_ptr<SourceConnector>> FileReader::create(const ChannelConfig &channel, ConnectorHost &host)
+Result<std::unique_ptr<SourceConnector>> FileReader::create(const ChannelConfig &channel,
+                                                            ConnectorHost &host)
 {
     const PropertyTree &properties = channel.source.properties;
     Result<PollSchedule> schedule = PollSchedule::from(properties);
@@ -338,18 +368,22 @@ Result<std::unique_ptr<SourceConnector>> FileReader::create(const ChannelConfig 
     Result<Charset> charset = Charset::named(properties.string("charsetEncoding"));
     if (!charset)
         return charset.error();
-    return std::unique_ptr<SourceConnector>(std::make_unique<FileReader>(channel, host, std::move(schedule).value(), std::move(settings).value(),
-                                                                         std::move(charset).value()));
+    return std::unique_ptr<SourceConnector>(
+        std::make_unique<FileReader>(channel, host, std::move(schedule).value(),
+                                     std::move(settings).value(), std::move(charset).value()));
 }
 
-FileReader::FileReader(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule, FileReaderSettings settings, Charset charset)
-    : PollingSource(channel, host, std::move(schedule)), m_settings(std::move(settings)), m_charset(std::move(charset))
+FileReader::FileReader(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule,
+                       FileReaderSettings settings, Charset charset)
+    : PollingSource(channel, host, std::move(schedule)), m_settings(std::move(settings)),
+      m_charset(std::move(charset))
 {}
 
 Result<void> FileReader::poll(const std::stop_token &stop)
 {
     const QByteArray folder = withoutSlash(render(m_settings.folder).trimmed());
-    const auto filter = nameFilter(QString::fromUtf8(render(m_settings.filter)), m_settings.filterIsExpression);
+    const auto filter = nameFilter(QString::fromUtf8(render(m_settings.filter)),
+                                   m_settings.filterIsExpression);
     if (!filter)
         return filter.error();
     auto files = listFiles(folder, *filter, m_settings.listing, now(), stop);
@@ -357,21 +391,22 @@ Result<void> FileReader::poll(const std::stop_token &stop)
         return files.error();
     forgetLeftoversBut(*files);
 
-    const QString pollId = QString::number(std::chrono::steady_clock::now().time_since_epoch().count());
+    const QString pollId = QString::number(
+        std::chrono::steady_clock::now().time_since_epoch().count());
     qint32 sequence = 0;
     size_t next = nextReady(*files, 0, m_settings.listing.ready);
     while (next < files->size() && !stop.stop_requested()) {
         receiving();
         const FoundFile &file = (*files)[next];
         next = nextReady(*files, next + 1, m_settings.listing.ready);
-        ValueMap sourceMap = {{QStringLiteral("originalFilename"), QString::fromUtf8(file.name)},
-                              {QStringLiteral("fileDirectory"), QString::fromUtf8(file.folder)},
-                              {QStringLiteral("fileSize"), file.state.size},
-                              {QStringLiteral("fileLastModified"), file.state.modifiedMillis()},
-                              {QStringLiteral("pollId"), pollId},
-                              {QStringLiteral("pollSequenceId"), ++sequence}};
+        ValueMap sourceMap = {{u"originalFilename"_s, QString::fromUtf8(file.name)},
+                              {u"fileDirectory"_s, QString::fromUtf8(file.folder)},
+                              {u"fileSize"_s, file.state.size},
+                              {u"fileLastModified"_s, file.state.modifiedMillis()},
+                              {u"pollId"_s, pollId},
+                              {u"pollSequenceId"_s, ++sequence}};
         if (next == files->size())
-            sourceMap.insert(QStringLiteral("pollComplete"), true);
+            sourceMap.insert(u"pollComplete"_s, true);
         if (const auto processed = process(file, sourceMap); !processed)
             return processed;
     }
@@ -389,7 +424,8 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
             return {};
         }
     }
-    const auto how = splitting() == Splitting::Off ? takeWhole(file, sourceMap) : takeBatch(file, sourceMap);
+    const auto how = splitting() == Splitting::Off ? takeWhole(file, sourceMap)
+                                                   : takeBatch(file, sourceMap);
     if (!how)
         return how.error();
     if (*how)
@@ -397,14 +433,16 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
     return {};
 }
 
-Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &file, const ValueMap &sourceMap)
+Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &file,
+                                                            const ValueMap &sourceMap)
 {
     Result<QByteArray> content = read(file);
     if (!content)
         return unreadable(file, content.error());
     RawMessage message;
     message.form = m_settings.form;
-    message.content = message.form == ContentForm::Binary ? std::move(*content) : m_charset.toUtf8(*content);
+    message.content = message.form == ContentForm::Binary ? std::move(*content)
+                                                          : m_charset.toUtf8(*content);
     message.sourceMap = sourceMap;
     const Result<DispatchResult> result = dispatch(std::move(message));
     if (!result)
@@ -413,10 +451,13 @@ Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &fil
         return &m_settings.afterProcessing;
     if (result->notDelivered)
         result->notDelivered(); // Store the response; there is no peer to send it to.
-    return result->response->status == MessageStatus::Error && m_settings.errorResponse ? &*m_settings.errorResponse : &m_settings.afterProcessing;
+    return result->response->status == MessageStatus::Error && m_settings.errorResponse
+        ? &*m_settings.errorResponse
+        : &m_settings.afterProcessing;
 }
 
-Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &file, const ValueMap &sourceMap)
+Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &file,
+                                                            const ValueMap &sourceMap)
 {
     Result<File> opened = File::openForReading(file.path());
     if (!opened)
@@ -431,14 +472,16 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
     if (!result)
         return refused(file, result.error());
     if (result->messageId == 0)
-        Log::warning(logger, QStringLiteral("A file contained no message"), {{"channel", channelName()}, {"file", QFile::decodeName(file.path())}});
+        Log::warning(logger, u"A file contained no message"_s,
+                     {{"channel", channelName()}, {"file", QFile::decodeName(file.path())}});
     return &m_settings.afterProcessing;
 }
 
 const AfterProcessingAction *FileReader::unreadable(const FoundFile &file, const Error &error)
 {
     if (error.code == ErrorCode::NotFound || error.code == ErrorCode::Busy) {
-        Log::info(logger, QStringLiteral("A file is left for the next poll: ") + error.message, {{"channel", channelName()}});
+        Log::info(logger, u"A file is left for the next poll: "_s + error.message,
+                  {{"channel", channelName()}});
         return nullptr;
     }
     failed(file, error.message);
@@ -461,7 +504,9 @@ Result<QByteArray> FileReader::read(const FoundFile &file) const
     if (!opened)
         return opened.error();
     if (file.state.size > largestMessage)
-        return Error{ErrorCode::Invalid, QStringLiteral("%1 has %2 bytes, too many for one message").arg(QFile::decodeName(path)).arg(file.state.size)};
+        return Error{ErrorCode::Invalid,
+                     u"%1 has %2 bytes, too many for one message"_s.arg(QFile::decodeName(path))
+                         .arg(file.state.size)};
     QByteArray content(file.state.size + 1, Qt::Uninitialized); // One extra byte detects growth.
     qsizetype length = 0;
     while (length < content.size()) {
@@ -473,29 +518,34 @@ Result<QByteArray> FileReader::read(const FoundFile &file) const
         length += count;
     }
     if (length != file.state.size || stateOf(*opened) != file.state)
-        return Error{ErrorCode::Busy, QFile::decodeName(path) + QStringLiteral(" was changed while it was read")};
+        return Error{ErrorCode::Busy,
+                     QFile::decodeName(path) + u" was changed while it was read"_s};
     content.truncate(length);
     return content;
 }
 
-void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction &how, const ValueMap &sourceMap)
+void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction &how,
+                             const ValueMap &sourceMap)
 {
     if (how.action == FileAction::None)
         return;
     const QByteArray path = file.path();
     if (stateOf(path) != file.state) {
-        Log::info(logger, QStringLiteral("A file was changed after it was read, and is left for the next poll"),
+        Log::info(logger, u"A file was changed after it was read, and is left for the next poll"_s,
                   {{"channel", channelName()}, {"file", QFile::decodeName(path)}});
         return;
     }
-    const Result<void> done = how.action == FileAction::Delete ? deleteFile(path) : move(file, how, sourceMap);
+    const Result<void> done = how.action == FileAction::Delete ? deleteFile(path)
+                                                               : move(file, how, sourceMap);
     if (done)
         return;
-    failed(file, QStringLiteral("it could not be moved or deleted; this will be retried: ") + done.error().message);
+    failed(file,
+           u"it could not be moved or deleted; this will be retried: "_s + done.error().message);
     m_leftovers[path] = {file.state, &how, sourceMap};
 }
 
-Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction &how, const ValueMap &sourceMap) const
+Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction &how,
+                              const ValueMap &sourceMap) const
 {
     FoundFile target = file;
     if (const QByteArray folder = render(how.folder, sourceMap).trimmed(); !folder.isEmpty())
@@ -512,14 +562,16 @@ void FileReader::forgetLeftoversBut(const std::vector<FoundFile> &files)
     std::set<QByteArray> paths;
     for (const FoundFile &file : files)
         paths.insert(file.path());
-    std::erase_if(m_leftovers, [&paths](const auto &leftover) { return !paths.contains(leftover.first); });
+    std::erase_if(m_leftovers,
+                  [&paths](const auto &leftover) { return !paths.contains(leftover.first); });
 }
 
 void FileReader::failed(const FoundFile &file, const QString &why)
 {
-    Log::error(logger, QStringLiteral("A file failed: ") + why, {{"channel", channelName()}, {"file", QFile::decodeName(file.path())}});
-    connectionChanged(ConnectionState::Failure, QFile::decodeName(file.path()) + QStringLiteral(": ") + why);
-    reportError(QFile::decodeName(file.path()) + QStringLiteral(": ") + why);
+    Log::error(logger, u"A file failed: "_s + why,
+               {{"channel", channelName()}, {"file", QFile::decodeName(file.path())}});
+    connectionChanged(ConnectionState::Failure, QFile::decodeName(file.path()) + u": "_s + why);
+    reportError(QFile::decodeName(file.path()) + u": "_s + why);
 }
 
 } // namespace millrace

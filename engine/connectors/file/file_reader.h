@@ -3,9 +3,9 @@
 
 #include "engine/channel/spi/external_resource.h"
 #include "engine/channel/spi/polling_source.h"
-#include "engine/text/charset.h"
 #include "engine/connectors/file/file_listing.h"
 #include "engine/model/property_spec.h"
+#include "engine/text/charset.h"
 
 #include <map>
 
@@ -50,9 +50,11 @@ public:
     static std::vector<PropertySpec> propertySpecs();
     static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
     static QStringList sourceMapKeys();
-    static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel, ConnectorHost &host);
+    static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel,
+                                                           ConnectorHost &host);
 
-    FileReader(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule, FileReaderSettings settings, Charset charset);
+    FileReader(const ChannelConfig &channel, ConnectorHost &host, PollSchedule schedule,
+               FileReaderSettings settings, Charset charset);
     ~FileReader() override { stop(); }
 
     QString endpoint() const override { return properties().trimmed("host"); }
@@ -71,13 +73,17 @@ private:
 
     Result<void> process(const FoundFile &file, const ValueMap &sourceMap);
     // These dispatch a file and return the action to apply, or null to leave it for the next poll.
-    Result<const AfterProcessingAction *> takeWhole(const FoundFile &file, const ValueMap &sourceMap);
-    Result<const AfterProcessingAction *> takeBatch(const FoundFile &file, const ValueMap &sourceMap);
+    Result<const AfterProcessingAction *> takeWhole(const FoundFile &file,
+                                                    const ValueMap &sourceMap);
+    Result<const AfterProcessingAction *> takeBatch(const FoundFile &file,
+                                                    const ValueMap &sourceMap);
     const AfterProcessingAction *unreadable(const FoundFile &file, const Error &error);
     Result<const AfterProcessingAction *> refused(const FoundFile &file, const Error &error);
     Result<QByteArray> read(const FoundFile &file) const;
-    void applyAction(const FoundFile &file, const AfterProcessingAction &how, const ValueMap &sourceMap);
-    Result<void> move(const FoundFile &file, const AfterProcessingAction &how, const ValueMap &sourceMap) const;
+    void applyAction(const FoundFile &file, const AfterProcessingAction &how,
+                     const ValueMap &sourceMap);
+    Result<void> move(const FoundFile &file, const AfterProcessingAction &how,
+                      const ValueMap &sourceMap) const;
     void forgetLeftoversBut(const std::vector<FoundFile> &files);
     void failed(const FoundFile &file, const QString &why);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/file/file_writer.h"
 
+#include "engine/base/literals.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/local_file.h"
@@ -35,14 +36,16 @@ public:
     }
 
     OpenFile(QByteArray path, File file, const struct stat &status)
-        : m_path(std::move(path)), m_file(std::move(file)), m_device(status.st_dev), m_inode(status.st_ino)
+        : m_path(std::move(path)), m_file(std::move(file)), m_device(status.st_dev),
+          m_inode(status.st_ino)
     {}
 
     // Whether `path` still names this file.
     bool isAt(const QByteArray &path) const
     {
         struct stat status = {};
-        return path == m_path && ::stat(path.constData(), &status) == 0 && status.st_dev == m_device && status.st_ino == m_inode;
+        return path == m_path && ::stat(path.constData(), &status) == 0 && status.st_dev == m_device
+            && status.st_ino == m_inode;
     }
 
     Result<void> append(const QByteArray &content)
@@ -57,7 +60,8 @@ public:
         const off_t end = lseek(m_file.fd(), 0, SEEK_CUR);
         struct stat status = {};
         if (written > 0 && fstat(m_file.fd(), &status) == 0 && status.st_size == end)
-            [[maybe_unused]] const int result = ftruncate(m_file.fd(), end - written);
+            [[maybe_unused]]
+            const int result = ftruncate(m_file.fd(), end - written);
         return error;
     }
 
@@ -72,18 +76,18 @@ private:
 std::vector<PropertySpec> FileWriter::propertySpecs()
 {
     const std::vector<PropertySpec> where = {
-        schemeSpec(QStringLiteral("Method")),
+        schemeSpec(u"Method"_s),
         {.key = "host",
          .kind = PropertyKind::Folder,
          .defaultValue = "",
-         .label = QStringLiteral("Directory"),
-         .help = QStringLiteral("Missing directories are created."),
+         .label = u"Directory"_s,
+         .help = u"Missing directories are created."_s,
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "outputPattern",
          .defaultValue = "",
-         .label = QStringLiteral("File name"),
-         .help = QStringLiteral("Usually contains a variable, such as ${message.messageId}.hl7."),
+         .label = u"File name"_s,
+         .help = u"Usually contains a variable, such as ${message.messageId}.hl7."_s,
          .use = PropertyUse::Template,
          .validate = notEmpty},
     };
@@ -91,15 +95,15 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
         {.key = "keepConnectionOpen",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Keep connection open"),
-         .help = QStringLiteral("If off, a new connection is opened for each file."),
+         .label = u"Keep connection open"_s,
+         .help = u"If off, a new connection is opened for each file."_s,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes()},
         {.key = "maxIdleTime",
          .kind = PropertyKind::Duration,
          .defaultValue = "0",
-         .label = QStringLiteral("Max idle time"),
-         .help = QStringLiteral("Closes an idle connection after this many milliseconds. 0 keeps it open."),
+         .label = u"Max idle time"_s,
+         .help = u"Closes an idle connection after this many milliseconds. 0 keeps it open."_s,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes(),
          .validate = numberBetween(0, std::numeric_limits<qint32>::max()),
@@ -109,51 +113,59 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
         {.key = "outputAppend",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Append"),
-         .help = QStringLiteral("Appends to an existing file. If off, the file is overwritten.")},
+         .label = u"Append"_s,
+         .help = u"Appends to an existing file. If off, the file is overwritten."_s},
         {.key = "errorOnExists",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Error if file exists"),
-         .help = QStringLiteral("Sending fails if the file already exists.")},
+         .label = u"Error if file exists"_s,
+         .help = u"Sending fails if the file already exists."_s},
         {.key = "temporary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Create temp file"),
-         .help = QStringLiteral("Writes to a temporary file and renames it when complete. Always overwrites; never appends.")},
+         .label = u"Create temp file"_s,
+         .help = u"Writes to a temporary file and renames it when complete. Always "
+                 "overwrites; never appends."_s},
         {.key = "binary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Binary data"),
-         .help = QStringLiteral("Decodes the template from Base64 before writing it."),
+         .label = u"Binary data"_s,
+         .help = u"Decodes the template from Base64 before writing it."_s,
          .rank = PropertyRank::Rare},
         charsetSpec(),
         {.key = "template",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "",
-         .label = QStringLiteral("Template"),
-         .help = QStringLiteral("The content to write."),
+         .label = u"Template"_s,
+         .help = u"The content to write."_s,
          .use = PropertyUse::Template},
     };
-    return joinSpecs({destinationConnectorSpecs(), where, accountSpecs(), connection, protocolSpecs(), own});
+    return joinSpecs(
+        {destinationConnectorSpecs(), where, accountSpecs(), connection, protocolSpecs(), own});
 }
 
 std::vector<ExternalResource> FileWriter::externalResources(const PropertyTree &properties)
 {
-    return {{.kind = ExternalResource::Kind::WritesFolder, .key = "host", .target = fixedText(properties, "host")}};
+    return {{.kind = ExternalResource::Kind::WritesFolder,
+             .key = "host",
+             .target = fixedText(properties, "host")}};
 }
 
-Result<std::unique_ptr<DestinationConnector>> FileWriter::create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host)
+Result<std::unique_ptr<DestinationConnector>> FileWriter::create(const ChannelConfig &channel,
+                                                                 const ConnectorConfig &config,
+                                                                 ConnectorHost &host)
 {
     if (const auto local = checkScheme(config.properties); !local)
         return local.error();
     Result<Charset> charset = Charset::named(config.properties.string("charsetEncoding"));
     if (!charset)
         return charset.error();
-    return std::unique_ptr<DestinationConnector>(std::make_unique<FileWriter>(channel, config, host, std::move(charset).value()));
+    return std::unique_ptr<DestinationConnector>(
+        std::make_unique<FileWriter>(channel, config, host, std::move(charset).value()));
 }
 
-FileWriter::FileWriter(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host, Charset charset)
+FileWriter::FileWriter(const ChannelConfig &channel, const ConnectorConfig &config,
+                       ConnectorHost &host, Charset charset)
     : DestinationConnector(channel, config, host), m_charset(std::move(charset))
 {}
 
@@ -167,33 +179,38 @@ void FileWriter::stop()
 
 Response FileWriter::send(const OutgoingMessage &message, std::stop_token)
 {
-    const QString transport = QStringLiteral("File Writer");
+    const QString transport = u"File Writer"_s;
     const QString folder = message.properties->string("host").trimmed();
     const QString name = message.properties->string("outputPattern").trimmed();
     if (folder.isEmpty() || name.isEmpty())
-        return sendFailure(MessageStatus::Queued, transport, QStringLiteral("Error writing file"),
-                           folder.isEmpty() ? QStringLiteral("host (the folder) is empty") : QStringLiteral("outputPattern (the file name) is empty"));
+        return sendFailure(MessageStatus::Queued, transport, u"Error writing file"_s,
+                           folder.isEmpty() ? u"host (the folder) is empty"_s
+                                            : u"outputPattern (the file name) is empty"_s);
 
     QByteArray content = message.value("template");
     if (message.properties->flag("binary", false)) {
         const std::optional<QByteArray> decoded = bytesFromBase64(content);
         if (!decoded)
-            return sendFailure(MessageStatus::Error, transport, QStringLiteral("Error writing file"), QStringLiteral("the template is not base64"));
+            return sendFailure(MessageStatus::Error, transport, u"Error writing file"_s,
+                               u"the template is not base64"_s);
         content = *decoded;
     } else {
         content = m_charset.fromUtf8(content);
     }
 
-    const QString path = folder.endsWith(QLatin1Char('/')) ? folder + name : folder + QLatin1Char('/') + name;
+    const QString path = folder.endsWith(QLatin1Char('/')) ? folder + name
+                                                           : folder + QLatin1Char('/') + name;
     const Result<void> written = write(QFile::encodeName(path), content, *message.properties);
     if (!written)
-        return sendFailure(MessageStatus::Queued, transport, QStringLiteral("Error writing file"), written.error().message);
+        return sendFailure(MessageStatus::Queued, transport, u"Error writing file"_s,
+                           written.error().message);
     Response response;
-    response.statusMessage = QStringLiteral("File successfully written: ") + path;
+    response.statusMessage = u"File successfully written: "_s + path;
     return response;
 }
 
-Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content, const PropertyTree &settings)
+Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content,
+                               const PropertyTree &settings)
 {
     const bool isNew = settings.flag("errorOnExists", false);
     const bool isTemporary = settings.flag("temporary", false);
@@ -206,12 +223,14 @@ Result<void> FileWriter::write(const QByteArray &path, const QByteArray &content
         return fileError("cannot write", path);
     }
     const QByteArray target = isTemporary ? path + ".tmp" : path;
-    const Result<File> file = File::openForWriting(target, isNew && !isTemporary ? O_EXCL : O_TRUNC);
+    const Result<File> file = File::openForWriting(target,
+                                                   isNew && !isTemporary ? O_EXCL : O_TRUNC);
     if (!file)
         return file.error();
     if (file->write(content) != content.size()) {
         const Error error = fileError("cannot write to", target);
-        ::unlink(target.constData()); // half a message is worse than none, and it will be tried again
+        ::unlink(
+            target.constData()); // half a message is worse than none, and it will be tried again
         return error;
     }
     if (isTemporary && ::rename(target.constData(), path.constData()) != 0)

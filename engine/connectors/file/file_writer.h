@@ -3,8 +3,8 @@
 
 #include "engine/channel/spi/destination_connector.h"
 #include "engine/channel/spi/external_resource.h"
-#include "engine/text/charset.h"
 #include "engine/model/property_spec.h"
+#include "engine/text/charset.h"
 
 #include <memory>
 #include <mutex>
@@ -21,9 +21,12 @@ class FileWriter : public DestinationConnector
 public:
     static std::vector<PropertySpec> propertySpecs();
     static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
-    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host);
+    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel,
+                                                                const ConnectorConfig &config,
+                                                                ConnectorHost &host);
 
-    FileWriter(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host, Charset charset);
+    FileWriter(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
+               Charset charset);
     ~FileWriter() override;
 
     void stop() override;
@@ -33,7 +36,8 @@ public:
 private:
     class OpenFile;
 
-    Result<void> write(const QByteArray &path, const QByteArray &content, const PropertyTree &settings);
+    Result<void> write(const QByteArray &path, const QByteArray &content,
+                       const PropertyTree &settings);
     Result<void> append(const QByteArray &path, const QByteArray &content);
 
     const Charset m_charset;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/file/local_file.h"
 
+#include "engine/base/literals.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -34,11 +36,13 @@ QByteArray nameOf(const QByteArray &path)
 bool isSameName(const QByteArray &one, const QByteArray &other)
 {
     struct stat a = {}, b = {};
-    return nameOf(one) == nameOf(other) && ::stat(folderOf(one).constData(), &a) == 0 && ::stat(folderOf(other).constData(), &b) == 0
-           && a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+    return nameOf(one) == nameOf(other) && ::stat(folderOf(one).constData(), &a) == 0
+        && ::stat(folderOf(other).constData(), &b) == 0 && a.st_dev == b.st_dev
+        && a.st_ino == b.st_ino;
 }
 
-Result<void> copyContent(const File &from, const QByteArray &fromPath, const File &to, const QByteArray &toPath)
+Result<void> copyContent(const File &from, const QByteArray &fromPath, const File &to,
+                         const QByteArray &toPath)
 {
     std::vector<char> buffer(1 << 20);
     for (;;) {
@@ -89,8 +93,9 @@ Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
 
 Error fileError(const char *what, const QByteArray &path)
 {
-    return {ErrorCode::Io, QStringLiteral("%1 %2: %3").arg(QLatin1String(what), QFile::decodeName(path),
-                                                           QString::fromStdString(std::generic_category().message(errno)))};
+    return {ErrorCode::Io,
+            u"%1 %2: %3"_s.arg(QLatin1String(what), QFile::decodeName(path),
+                               QString::fromStdString(std::generic_category().message(errno)))};
 }
 
 File::~File()
@@ -128,7 +133,8 @@ qsizetype File::write(QByteArrayView content) const
 {
     qsizetype written = 0;
     while (written < content.size()) {
-        const ssize_t count = ::write(m_fd, content.data() + written, size_t(content.size() - written));
+        const ssize_t count = ::write(m_fd, content.data() + written,
+                                      size_t(content.size() - written));
         if (count >= 0)
             written += count;
         else if (errno != EINTR)
@@ -148,7 +154,8 @@ qsizetype File::read(char *buffer, qsizetype size) const
 
 FileState stateFrom(const struct stat &status)
 {
-    return {status.st_dev, status.st_ino, status.st_size, status.st_mtim.tv_sec * 1'000'000'000LL + status.st_mtim.tv_nsec};
+    return {status.st_dev, status.st_ino, status.st_size,
+            status.st_mtim.tv_sec * 1'000'000'000LL + status.st_mtim.tv_nsec};
 }
 
 std::optional<FileState> stateOf(const QByteArray &path)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/http/http_request_builder.h"
 
+#include "engine/base/literals.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/script/script_array.h"
 
@@ -77,7 +78,8 @@ HttpHeaders pairsOf(const Value &value)
     return pairs;
 }
 
-HttpHeaders tableOf(const OutgoingMessage &message, QByteArrayView useVariable, QByteArrayView variableName, QByteArrayView table)
+HttpHeaders tableOf(const OutgoingMessage &message, QByteArrayView useVariable,
+                    QByteArrayView variableName, QByteArrayView table)
 {
     if (message.properties->flag(useVariable, false))
         return pairsOf(variable(message, message.properties->trimmed(variableName)));
@@ -90,12 +92,15 @@ QByteArray withQuery(const QByteArray &url, const QByteArray &query)
         return url;
     const qsizetype end = url.indexOf('#') < 0 ? url.size() : url.indexOf('#');
     const QByteArray address = url.left(end);
-    const char *const joint = !address.contains('?') ? "?" : address.endsWith('?') || address.endsWith('&') ? "" : "&";
+    const char *const joint = !address.contains('?')     ? "?"
+        : address.endsWith('?') || address.endsWith('&') ? ""
+                                                         : "&";
     return address + joint + query + url.mid(end);
 }
 
 // Sets body and Content-Type of a method that has them. Error: Invalid.
-Result<void> addBody(HttpRequest &request, const OutgoingMessage &message, const HttpHeaders &parameters, const Charset &charset,
+Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
+                     const HttpHeaders &parameters, const Charset &charset,
                      const QByteArray &charsetName)
 {
     QByteArray contentType = message.value("contentType").trimmed();
@@ -107,15 +112,17 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message, const
     if (!isBinary && !charsetName.isEmpty() && !type.parameters.contains("charset"))
         contentType += "; charset=" + charsetName;
 
-    const bool isMultipart = request.method == "POST" && message.properties->flag("multipart", false);
-    const bool isForm = !isMultipart && type.mimeType.startsWith("application/x-www-form-urlencoded");
+    const bool isMultipart = request.method == "POST"
+        && message.properties->flag("multipart", false);
+    const bool isForm = !isMultipart
+        && type.mimeType.startsWith("application/x-www-form-urlencoded");
     const QByteArray text = message.value("content");
     if (isForm && !parameters.empty()) { // Without parameters, the content is the form.
         request.body = encodedForm(parameters, textCharset);
     } else if (isBinary) {
         request.body = bytesFromBase64(text);
         if (!request.body)
-            return Error{ErrorCode::Invalid, QStringLiteral("the content is not base64")};
+            return Error{ErrorCode::Invalid, u"the content is not base64"_s};
     } else {
         request.body = textCharset.fromUtf8(text);
     }
@@ -130,7 +137,8 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message, const
     const QByteArray encoding = headerValue(request.headers, "Content-Encoding").toLower();
     if (encoding == "gzip" || encoding == "x-gzip")
         request.body = gzipped(*request.body);
-    std::erase_if(request.headers, [](const auto &header) { return isNamed(header, "Content-Type"); });
+    std::erase_if(request.headers,
+                  [](const auto &header) { return isNamed(header, "Content-Type"); });
     request.headers.emplace_back("Content-Type", contentType);
     return {};
 }
@@ -139,12 +147,12 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message, const
 
 Result<std::optional<Charset>> httpCharset(const PropertyTree &properties)
 {
-    const QString name = properties.trimmed("charset", QStringLiteral("UTF-8"));
+    const QString name = properties.trimmed("charset", u"UTF-8"_s);
     if (name.compare(QLatin1String("NONE"), Qt::CaseInsensitive) == 0)
         return std::optional<Charset>();
     Result<Charset> charset = Charset::named(name);
     if (!charset)
-        return Error{ErrorCode::Invalid, QStringLiteral("charset: unknown character set \"%1\"").arg(name)};
+        return Error{ErrorCode::Invalid, u"charset: unknown character set \"%1\""_s.arg(name)};
     return std::optional(std::move(*charset));
 }
 
@@ -152,29 +160,35 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message)
 {
     const PropertyTree &properties = *message.properties;
     HttpRequest request;
-    request.method = properties.trimmed("method", QStringLiteral("post")).toUpper().toLatin1();
+    request.method = properties.trimmed("method", u"post"_s).toUpper().toLatin1();
     request.url = properties.value("host").trimmed();
     if (request.url.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("host is empty")};
+        return Error{ErrorCode::Invalid, u"host is empty"_s};
     const qint64 timeout = properties.number("socketTimeout", defaultTimeout);
     request.timeout = std::chrono::milliseconds(std::clamp<qint64>(timeout, 0, 24LL * 3600 * 1000));
     if (properties.flag("useProxyServer", false))
-        request.proxy = properties.trimmed("proxyAddress").toUtf8() + ':' + properties.trimmed("proxyPort").toUtf8();
+        request.proxy = properties.trimmed("proxyAddress").toUtf8() + ':'
+            + properties.trimmed("proxyPort").toUtf8();
 
     const Result<std::optional<Charset>> charset = httpCharset(properties);
     if (!charset)
         return charset.error();
-    const Charset textCharset = *charset ? **charset : Charset::named(QStringLiteral("ISO-8859-1")).value();
-    QByteArray charsetName = *charset ? properties.trimmed("charset", QStringLiteral("UTF-8")).toLatin1() : QByteArray();
+    const Charset textCharset = *charset ? **charset : Charset::named(u"ISO-8859-1"_s).value();
+    QByteArray charsetName = *charset ? properties.trimmed("charset", u"UTF-8"_s).toLatin1()
+                                      : QByteArray();
     if (charsetName == "DEFAULT_ENCODING")
         charsetName = "UTF-8";
 
     request.headers = tableOf(message, "useHeadersVariable", "headersVariable", "headers");
-    const HttpHeaders parameters = tableOf(message, "useParametersVariable", "parametersVariable", "parameters");
-    if (std::none_of(request.headers.begin(), request.headers.end(), [](const auto &header) { return isNamed(header, "User-Agent"); }))
+    const HttpHeaders parameters = tableOf(message, "useParametersVariable", "parametersVariable",
+                                           "parameters");
+    if (std::none_of(request.headers.begin(), request.headers.end(),
+                     [](const auto &header) { return isNamed(header, "User-Agent"); }))
         request.headers.emplace_back("User-Agent", "Millrace");
     if (request.method == "POST" || request.method == "PUT" || request.method == "PATCH") {
-        if (const Result<void> added = addBody(request, message, parameters, textCharset, charsetName); !added)
+        if (const Result<void> added = addBody(request, message, parameters, textCharset,
+                                               charsetName);
+            !added)
             return added.error();
     } else {
         request.url = withQuery(request.url, encodedForm(parameters, textCharset));
@@ -201,10 +215,8 @@ QByteArray redirectTarget(const HttpRequest &request, const HttpResponse &respon
     case 307:
     case 308:
         return request.method == "GET" ? headerValue(response.headers, "Location") : QByteArray();
-    case 303:
-        return headerValue(response.headers, "Location");
-    default:
-        return {};
+    case 303: return headerValue(response.headers, "Location");
+    default: return {};
     }
 }
 
@@ -216,11 +228,16 @@ bool followRedirect(HttpRequest &request, const HttpResponse &response, const QB
     if (response.statusCode == 303) {
         request.method = "GET";
         request.body.reset();
-        std::erase_if(request.headers, [](const auto &header) { return header.first.toLower().startsWith("content-"); });
+        std::erase_if(request.headers, [](const auto &header) {
+            return header.first.toLower().startsWith("content-");
+        });
     }
-    const bool isElsewhere = from.scheme() != to.scheme() || from.host() != to.host() || from.port() != to.port();
+    const bool isElsewhere = from.scheme() != to.scheme() || from.host() != to.host()
+        || from.port() != to.port();
     if (isElsewhere)
-        std::erase_if(request.headers, [](const auto &header) { return isNamed(header, "Authorization") || isNamed(header, "Cookie"); });
+        std::erase_if(request.headers, [](const auto &header) {
+            return isNamed(header, "Authorization") || isNamed(header, "Cookie");
+        });
     return isElsewhere;
 }
 

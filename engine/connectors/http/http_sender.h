@@ -3,10 +3,10 @@
 
 #include "engine/channel/spi/destination_connector.h"
 #include "engine/channel/spi/external_resource.h"
+#include "engine/model/property_spec.h"
 #include "engine/net/http_authentication.h"
 #include "engine/net/http_client.h"
 #include "engine/net/http_content.h"
-#include "engine/model/property_spec.h"
 
 #include <memory>
 #include <optional>
@@ -23,10 +23,13 @@ class HttpSender : public DestinationConnector
 public:
     static std::vector<PropertySpec> propertySpecs();
     static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
-    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
+    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel,
+                                                                const ConnectorConfig &config,
+                                                                ConnectorHost &host,
                                                                 qint64 maxResponseBytes);
 
-    HttpSender(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host, qint64 maxResponseBytes);
+    HttpSender(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
+               qint64 maxResponseBytes);
 
     void stop() override;
     Response send(const OutgoingMessage &message, std::stop_token stop) override;
@@ -40,8 +43,10 @@ private:
         bool isPreemptive = false; ///< Basic only; Digest needs the server's challenge.
     };
 
-    Result<HttpResponse> exchange(HttpRequest request, std::optional<Authentication> authentication, std::stop_token stop);
-    static Result<HttpResponse> authenticated(HttpClient &client, const HttpRequest &request, const std::optional<Authentication> &authentication,
+    Result<HttpResponse> exchange(HttpRequest request, std::optional<Authentication> authentication,
+                                  std::stop_token stop);
+    static Result<HttpResponse> authenticated(HttpClient &client, const HttpRequest &request,
+                                              const std::optional<Authentication> &authentication,
                                               std::stop_token stop);
     static std::optional<Authentication> authenticationOf(const PropertyTree &properties);
     Response responseOf(const HttpResponse &answer, const OutgoingMessage &message) const;

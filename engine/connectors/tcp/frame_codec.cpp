@@ -13,7 +13,8 @@ namespace {
 // memmem is much faster than QByteArray::indexOf for short needles, and frames can be 50 MB.
 qsizetype find(const QByteArray &in, const QByteArray &needle, qsizetype from)
 {
-    const void *const found = memmem(in.constData() + from, size_t(in.size() - from), needle.constData(), size_t(needle.size()));
+    const void *const found = memmem(in.constData() + from, size_t(in.size() - from),
+                                     needle.constData(), size_t(needle.size()));
     return found ? static_cast<const char *>(found) - in.constData() : -1;
 }
 
@@ -55,7 +56,8 @@ std::optional<QByteArray> FrameReader::takeFrame()
     }
     m_inFrame = false;
     const qsizetype next = end + m_format.end.size();
-    if (end < m_buffer.size() - next) { // many small frames came at once: the front of a QByteArray is cheap to drop
+    if (end < m_buffer.size()
+            - next) { // many small frames came at once: the front of a QByteArray is cheap to drop
         QByteArray content = m_buffer.first(end);
         m_buffer.remove(0, next);
         return content;

@@ -21,7 +21,9 @@ struct FrameFormat
 class FrameReader
 {
 public:
-    FrameReader(FrameFormat format, qint64 maxContentBytes) : m_format(std::move(format)), m_maxContentBytes(maxContentBytes) {}
+    FrameReader(FrameFormat format, qint64 maxContentBytes)
+        : m_format(std::move(format)), m_maxContentBytes(maxContentBytes)
+    {}
 
     /// Appends received bytes. Does nothing once isTooLong() is true.
     void feed(QByteArrayView bytes);
@@ -44,7 +46,10 @@ public:
     /// Returns whether the format has no end bytes.
     bool endsWithConnection() const { return m_format.end.isEmpty(); }
     /// Returns whether a frame has begun but not ended.
-    bool isInFrame() const { return m_inFrame && (!m_format.start.isEmpty() || !m_buffer.isEmpty()); }
+    bool isInFrame() const
+    {
+        return m_inFrame && (!m_format.start.isEmpty() || !m_buffer.isEmpty());
+    }
     /// Returns whether a frame exceeded the limit. The rest of the stream cannot be read then.
     bool isTooLong() const { return m_tooLong; }
     /// Returns the size of the incomplete frame.

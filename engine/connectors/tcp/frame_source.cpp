@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/tcp/frame_source.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace {
 
 Result<qsizetype> FrameSource::read(char *buffer, qsizetype size)
@@ -24,19 +26,22 @@ std::optional<Error> FrameSource::fill()
     if (!m_part.isEmpty() || m_ended)
         return std::nullopt;
     const SocketOutcome outcome = m_receive();
-    if ((outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut) && m_reader.endsWithConnection()) {
+    if ((outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut)
+        && m_reader.endsWithConnection()) {
         (void)m_reader.takeUnterminated();
         m_ended = true;
         return std::nullopt;
     }
     switch (outcome) {
     case SocketOutcome::Done: return std::nullopt;
-    case SocketOutcome::TimedOut: return Error{ErrorCode::Timeout, QStringLiteral("timed out in the middle of a frame")};
-    case SocketOutcome::Stopped: return Error{ErrorCode::Stopped, QStringLiteral("the channel was halted")};
-    case SocketOutcome::Closed: return Error{ErrorCode::Io, QStringLiteral("the peer closed the connection in the middle of a frame")};
+    case SocketOutcome::TimedOut:
+        return Error{ErrorCode::Timeout, u"timed out in the middle of a frame"_s};
+    case SocketOutcome::Stopped: return Error{ErrorCode::Stopped, u"the channel was halted"_s};
+    case SocketOutcome::Closed:
+        return Error{ErrorCode::Io, u"the peer closed the connection in the middle of a frame"_s};
     case SocketOutcome::Failed: break;
     }
-    return Error{ErrorCode::Io, QStringLiteral("the connection broke in the middle of a frame")};
+    return Error{ErrorCode::Io, u"the connection broke in the middle of a frame"_s};
 }
 
 } // namespace millrace

@@ -19,7 +19,9 @@ public:
     using Receive = std::function<SocketOutcome()>;
 
     /// `reader` must be inside a frame and outlive this object.
-    FrameSource(FrameReader &reader, Receive receive) : m_reader(reader), m_receive(std::move(receive)) {}
+    FrameSource(FrameReader &reader, Receive receive)
+        : m_reader(reader), m_receive(std::move(receive))
+    {}
 
     Result<qsizetype> read(char *buffer, qsizetype size) override;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/tcp/tcp_listener.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/connectors/base64_text.h"
@@ -22,26 +23,30 @@ constexpr Socket::Timeout acceptPause{100};
 
 } // namespace
 
-Result<TcpListenerSettings> TcpListenerSettings::from(const PropertyTree &properties, qint64 maxFrameBytes)
+Result<TcpListenerSettings> TcpListenerSettings::from(const PropertyTree &properties,
+                                                      qint64 maxFrameBytes)
 {
     constexpr qint64 maxInt = std::numeric_limits<qint32>::max();
     TcpListenerSettings s;
     s.maxFrameBytes = maxFrameBytes;
     s.keepConnectionOpen = properties.flag("keepConnectionOpen", true);
-    s.contentForm = properties.flag("dataTypeBinary", false) ? ContentForm::Binary : ContentForm::Text;
+    s.contentForm = properties.flag("dataTypeBinary", false) ? ContentForm::Binary
+                                                             : ContentForm::Text;
     if (!properties.flag("serverMode", true))
         s.mode = Mode::Client;
 
     Result<quint16> port = quint16(0);
     if (s.mode == Mode::Server || properties.flag("overrideLocalBinding", false)) {
-        s.host = properties.trimmed("listenerConnectorProperties/host", QStringLiteral("0.0.0.0"));
+        s.host = properties.trimmed("listenerConnectorProperties/host", u"0.0.0.0"_s);
         port = readPort(properties, "listenerConnectorProperties/port");
     }
     Result<quint16> remotePort = quint16(0);
     if (s.mode == Mode::Client) {
         s.remoteHost = properties.trimmed("remoteAddress");
         if (s.remoteHost.isEmpty())
-            return Error{ErrorCode::Invalid, QStringLiteral("remoteAddress is empty, but client mode requires it (serverMode is false)")};
+            return Error{
+                ErrorCode::Invalid,
+                u"remoteAddress is empty, but client mode requires it (serverMode is false)"_s};
         remotePort = readPort(properties, "remotePort");
     }
     const qint64 replyOn = properties.number("respondOnNewConnection", 0);
@@ -50,21 +55,27 @@ Result<TcpListenerSettings> TcpListenerSettings::from(const PropertyTree &proper
         s.replyOn = replyOn == 1 ? ReplyOn::NewConnection : ReplyOn::NewConnectionIfRecovered;
         s.replyHost = properties.trimmed("responseAddress");
         if (s.replyHost.isEmpty())
-            return Error{ErrorCode::Invalid, QStringLiteral("responseAddress is empty, but responding on a new connection requires it (respondOnNewConnection is %1)").arg(replyOn)};
+            return Error{ErrorCode::Invalid,
+                         u"responseAddress is empty, but responding on a new "
+                         "connection requires it (respondOnNewConnection is %1)"_s.arg(replyOn)};
         replyPort = readPort(properties, "responsePort");
     } else if (replyOn != 0) {
-        return Error{ErrorCode::Invalid, QStringLiteral("respondOnNewConnection is %1, but must be 0 (same connection), 1 (new connection) or 2 (new connection for recovered messages)").arg(replyOn)};
+        return Error{ErrorCode::Invalid,
+                     u"respondOnNewConnection is %1, but must be 0 (same connection), 1 (new "
+                     "connection) or 2 (new connection for recovered messages)"_s.arg(replyOn)};
     }
     const Result<qint64> maxConnections = readNumber(properties, "maxConnections", 10, 1, 100000);
     const Result<qint64> receiveTimeout = readNumber(properties, "receiveTimeout", 0, 0, maxInt);
-    const Result<qint64> reconnectInterval = readNumber(properties, "reconnectInterval", 5000, 0, maxInt);
+    const Result<qint64> reconnectInterval = readNumber(properties, "reconnectInterval", 5000, 0,
+                                                        maxInt);
     const Result<qint64> bufferSize = readBufferSize(properties);
     const Result<FrameFormat> frame = readFrameFormat(properties);
     for (const Result<quint16> *each : {&port, &remotePort, &replyPort}) {
         if (!*each)
             return each->error();
     }
-    for (const Result<qint64> *each : {&maxConnections, &receiveTimeout, &reconnectInterval, &bufferSize}) {
+    for (const Result<qint64> *each :
+         {&maxConnections, &receiveTimeout, &reconnectInterval, &bufferSize}) {
         if (!*each)
             return each->error();
     }
@@ -87,71 +98,74 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
         {.key = "listenerConnectorProperties/host",
          .kind = PropertyKind::HostName,
          .defaultValue = "0.0.0.0",
-         .label = QStringLiteral("Local address"),
-         .help = QStringLiteral("The address to listen on. 0.0.0.0 accepts connections on all interfaces, 127.0.0.1 only from this computer.")},
+         .label = u"Local address"_s,
+         .help = u"The address to listen on. 0.0.0.0 accepts connections on all "
+                 "interfaces, 127.0.0.1 only from this computer."_s},
         {.key = "listenerConnectorProperties/port",
          .kind = PropertyKind::Port,
          .defaultValue = "6661",
-         .label = QStringLiteral("Local port"),
-         .help = QStringLiteral("The port senders connect to."),
+         .label = u"Local port"_s,
+         .help = u"The port senders connect to."_s,
          .validate = numberBetween(1, 65535)},
     };
     const std::vector<PropertySpec> own = {
         {.key = "serverMode",
          .kind = PropertyKind::Choice,
          .defaultValue = "true",
-         .label = QStringLiteral("Mode"),
-         .help = QStringLiteral("A server listens for connections. A client connects to a remote host and reads from it."),
-         .choices = {{"true", QStringLiteral("Server")}, {"false", QStringLiteral("Client")}}},
+         .label = u"Mode"_s,
+         .help = u"A server listens for connections. A client connects to a remote "
+                 "host and reads from it."_s,
+         .choices = {{"true", u"Server"_s}, {"false", u"Client"_s}}},
         {.key = "remoteAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "",
-         .label = QStringLiteral("Remote address"),
-         .help = QStringLiteral("The host to connect to and read from."),
+         .label = u"Remote address"_s,
+         .help = u"The host to connect to and read from."_s,
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"}},
         {.key = "remotePort",
          .kind = PropertyKind::Port,
          .defaultValue = "",
-         .label = QStringLiteral("Remote port"),
-         .help = QStringLiteral("The port to connect to."),
+         .label = u"Remote port"_s,
+         .help = u"The port to connect to."_s,
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"},
          .validate = numberBetween(1, 65535)},
         {.key = "overrideLocalBinding",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Override local binding"),
-         .help = QStringLiteral("If off, the operating system chooses the local address and port."),
+         .label = u"Override local binding"_s,
+         .help = u"If off, the operating system chooses the local address and port."_s,
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"},
          .rank = PropertyRank::Rare},
         {.key = "reconnectInterval",
          .kind = PropertyKind::Duration,
          .defaultValue = "5000",
-         .label = QStringLiteral("Reconnect interval"),
-         .help = QStringLiteral("Milliseconds to wait before reconnecting."),
+         .label = u"Reconnect interval"_s,
+         .help = u"Milliseconds to wait before reconnecting."_s,
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"},
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "receiveTimeout",
          .kind = PropertyKind::Duration,
          .defaultValue = "0",
-         .label = QStringLiteral("Receive timeout"),
-         .help = QStringLiteral("Closes a connection that receives no data for this many milliseconds. 0 means no timeout."),
+         .label = u"Receive timeout"_s,
+         .help = u"Closes a connection that receives no data for this many "
+                 "milliseconds. 0 means no timeout."_s,
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
         {.key = "bufferSize",
          .kind = PropertyKind::Number,
          .defaultValue = "65536",
-         .label = QStringLiteral("Buffer size"),
-         .help = QStringLiteral("The maximum number of bytes read from a connection at a time."),
+         .label = u"Buffer size"_s,
+         .help = u"The maximum number of bytes read from a connection at a time."_s,
          .validate = numberBetween(1, 16 << 20),
          .rank = PropertyRank::Rare},
         {.key = "maxConnections",
          .kind = PropertyKind::Number,
          .defaultValue = "10",
-         .label = QStringLiteral("Max connections"),
-         .help = QStringLiteral("Connections beyond this limit are closed immediately."),
+         .label = u"Max connections"_s,
+         .help = u"Connections beyond this limit are closed immediately."_s,
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"true"},
          .validate = numberBetween(1, 100000),
@@ -159,74 +173,83 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
         {.key = "keepConnectionOpen",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Keep connection open"),
-         .help = QStringLiteral("If off, the connection is closed after one message.")},
+         .label = u"Keep connection open"_s,
+         .help = u"If off, the connection is closed after one message."_s},
         {.key = "dataTypeBinary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Binary data"),
-         .help = QStringLiteral("Receives messages as binary data and stores them as Base64."),
+         .label = u"Binary data"_s,
+         .help = u"Receives messages as binary data and stores them as Base64."_s,
          .rank = PropertyRank::Rare},
         charsetSpec(),
         {.key = "respondOnNewConnection",
          .kind = PropertyKind::Choice,
          .defaultValue = "0",
-         .label = QStringLiteral("Respond on"),
-         .help = QStringLiteral("Where the response is sent."),
-         .choices = {{"0", QStringLiteral("Same connection")},
-                     {"1", QStringLiteral("New connection")},
-                     {"2", QStringLiteral("New connection on message recovery")}},
+         .label = u"Respond on"_s,
+         .help = u"Where the response is sent."_s,
+         .choices = {{"0", u"Same connection"_s},
+                     {"1", u"New connection"_s},
+                     {"2", u"New connection on message recovery"_s}},
          .rank = PropertyRank::Rare},
         {.key = "responseAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "",
-         .label = QStringLiteral("Response address"),
-         .help = QStringLiteral("The host to send responses to."),
+         .label = u"Response address"_s,
+         .help = u"The host to send responses to."_s,
          .shownWhenKey = "respondOnNewConnection",
          .shownWhenValues = {"1", "2"},
          .rank = PropertyRank::Rare},
         {.key = "responsePort",
          .kind = PropertyKind::Port,
          .defaultValue = "",
-         .label = QStringLiteral("Response port"),
-         .help = QStringLiteral("The port responses are sent to."),
+         .label = u"Response port"_s,
+         .help = u"The port responses are sent to."_s,
          .shownWhenKey = "respondOnNewConnection",
          .shownWhenValues = {"1", "2"},
          .validate = numberBetween(1, 65535),
          .rank = PropertyRank::Rare},
     };
-    return joinSpecs({address,
-                      sourceConnectorSpecs({.responseVariable = "Auto-generate (After source transformer)", .firstResponse = "true"}),
-                      frameSpecs(), own});
+    return joinSpecs(
+        {address,
+         sourceConnectorSpecs({.responseVariable = "Auto-generate (After source transformer)",
+                               .firstResponse = "true"}),
+         frameSpecs(), own});
 }
 
 std::vector<ExternalResource> TcpListener::externalResources(const PropertyTree &properties)
 {
     if (!properties.flag("serverMode", true)) {
-        return {{ExternalResource::Kind::Connects, "remoteAddress", fixedText(properties, "remoteAddress"), fixedPort(properties, "remotePort")}};
+        return {{ExternalResource::Kind::Connects, "remoteAddress",
+                 fixedText(properties, "remoteAddress"), fixedPort(properties, "remotePort")}};
     }
     return {{ExternalResource::Kind::Listens, "listenerConnectorProperties/port",
-             fixedText(properties, "listenerConnectorProperties/host", QStringLiteral("0.0.0.0")),
+             fixedText(properties, "listenerConnectorProperties/host", u"0.0.0.0"_s),
              fixedPort(properties, "listenerConnectorProperties/port")}};
 }
 
 QStringList TcpListener::sourceMapKeys()
 {
-    return {QStringLiteral("localAddress"), QStringLiteral("localPort"), QStringLiteral("remoteAddress"), QStringLiteral("remotePort")};
+    return {u"localAddress"_s, u"localPort"_s, u"remoteAddress"_s, u"remotePort"_s};
 }
 
-Result<std::unique_ptr<SourceConnector>> TcpListener::create(const ChannelConfig &channel, ConnectorHost &host, qint64 maxFrameBytes)
+Result<std::unique_ptr<SourceConnector>> TcpListener::create(const ChannelConfig &channel,
+                                                             ConnectorHost &host,
+                                                             qint64 maxFrameBytes)
 {
     const PropertyTree &properties = channel.source.properties;
     Result<TcpListenerSettings> settings = TcpListenerSettings::from(properties, maxFrameBytes);
     if (!settings)
         return settings.error();
-    if (settings->contentForm == ContentForm::Binary && SourceSettings::from(properties).processBatch)
-        return Error{ErrorCode::Invalid, QStringLiteral("dataTypeBinary is true, but only text can be split into messages (processBatch is true)")};
+    if (settings->contentForm == ContentForm::Binary
+        && SourceSettings::from(properties).processBatch)
+        return Error{ErrorCode::Invalid,
+                     u"dataTypeBinary is true, but only text can be split into "
+                     "messages (processBatch is true)"_s};
     Result<Charset> charset = Charset::named(properties.string("charsetEncoding"));
     if (!charset)
         return charset.error();
-    return std::unique_ptr<SourceConnector>(std::make_unique<TcpListener>(channel, host, std::move(settings).value(), std::move(charset).value()));
+    return std::unique_ptr<SourceConnector>(std::make_unique<TcpListener>(
+        channel, host, std::move(settings).value(), std::move(charset).value()));
 }
 
 // The state of one connection, owned by its receiving thread.
@@ -234,7 +257,8 @@ class TcpListener::Connection
 {
 public:
     Connection(Socket s, const TcpListenerSettings &settings)
-        : socket(std::move(s)), local(socket.localAddress()), peer(socket.peerAddress()), reader(settings.frame, settings.maxFrameBytes),
+        : socket(std::move(s)), local(socket.localAddress()), peer(socket.peerAddress()),
+          reader(settings.frame, settings.maxFrameBytes),
           buffer(settings.bufferSize, Qt::Uninitialized)
     {}
 
@@ -246,7 +270,8 @@ public:
     bool warnedOfIgnoredBytes = false;
 };
 
-TcpListener::TcpListener(const ChannelConfig &channel, ConnectorHost &host, TcpListenerSettings settings, Charset charset)
+TcpListener::TcpListener(const ChannelConfig &channel, ConnectorHost &host,
+                         TcpListenerSettings settings, Charset charset)
     : SourceConnector(channel, host), m_settings(std::move(settings)), m_charset(std::move(charset))
 {}
 
@@ -264,7 +289,7 @@ QString TcpListener::endpoint() const
 
 QString TcpListener::threadName(const char *word) const
 {
-    return QStringLiteral("%1 Thread on %2 (%3)").arg(QLatin1String(word), channelName(), channelId());
+    return u"%1 Thread on %2 (%3)"_s.arg(QLatin1String(word), channelName(), channelId());
 }
 
 Result<void> TcpListener::start()
@@ -312,14 +337,17 @@ void TcpListener::acceptConnections()
         std::optional<Socket> accepted = m_listening->accept(m_stop);
         if (!accepted) {
             if (!m_stop.isRaised()) {
-                Log::warning(logger, QStringLiteral("A connection could not be accepted: ") + m_listening->errorText(), {{"channel", channelId()}});
+                Log::warning(logger,
+                             u"A connection could not be accepted: "_s + m_listening->errorText(),
+                             {{"channel", channelId()}});
                 m_stop.waitFor(acceptPause); // out of file descriptors, most likely: do not spin
             }
             continue;
         }
         if (m_connections >= m_settings.maxConnections) {
             failed(accepted->peerAddress().text(),
-                   QStringLiteral("the limit of %1 connections was reached; closed").arg(m_settings.maxConnections));
+                   u"the limit of %1 connections was reached; closed"_s.arg(
+                       m_settings.maxConnections));
             continue;
         }
         ++m_connections;
@@ -332,7 +360,7 @@ void TcpListener::acceptConnections()
         });
         if (!started.valid()) {
             --m_connections;
-            failed(socket->peerAddress().text(), QStringLiteral("no thread could be started for it; closed"));
+            failed(socket->peerAddress().text(), u"no thread could be started for it; closed"_s);
         }
     }
 }
@@ -342,14 +370,15 @@ void TcpListener::keepConnected()
 {
     const ThreadName name(threadName("TCP Receiver"));
     while (!m_stop.isRaised()) {
-        Result<Socket> socket = Socket::connectTo(m_settings.remoteHost, m_settings.remotePort, m_settings.host, m_settings.port,
+        Result<Socket> socket = Socket::connectTo(m_settings.remoteHost, m_settings.remotePort,
+                                                  m_settings.host, m_settings.port,
                                                   m_settings.receiveTimeout, m_stop);
         if (socket) {
             ++m_connections;
             serve(std::move(socket).value());
             --m_connections;
         } else if (socket.error().code != ErrorCode::Stopped) {
-            failed(endpoint(), QStringLiteral("could not connect: ") + socket.error().message);
+            failed(endpoint(), u"could not connect: "_s + socket.error().message);
         }
         m_stop.waitFor(m_settings.reconnectInterval);
     }
@@ -360,7 +389,9 @@ void TcpListener::serve(Socket socket)
 {
     Connection connection(std::move(socket), m_settings);
     connectionChanged(ConnectionState::Connected, connection.peer.text());
-    closed(connection, splitting() == Splitting::Connections ? readBatches(connection) : readFrames(connection));
+    closed(connection,
+           splitting() == Splitting::Connections ? readBatches(connection)
+                                                 : readFrames(connection));
     connection.socket.finishSending();
 }
 
@@ -383,7 +414,8 @@ SocketOutcome TcpListener::readFrames(Connection &connection)
             continue;
         if (outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut) {
             std::optional<QByteArray> content = reader.takeUnterminated();
-            if (content && handleFrame(connection, *std::move(content)) == Next::Read && outcome == SocketOutcome::TimedOut)
+            if (content && handleFrame(connection, *std::move(content)) == Next::Read
+                && outcome == SocketOutcome::TimedOut)
                 continue;
         }
         return outcome;
@@ -410,7 +442,8 @@ SocketOutcome TcpListener::readBatches(Connection &connection)
 SocketOutcome TcpListener::receive(Connection &connection)
 {
     QByteArrayView received;
-    const SocketOutcome outcome = connection.socket.receive(connection.buffer, received, m_settings.receiveTimeout, m_stop);
+    const SocketOutcome outcome = connection.socket.receive(connection.buffer, received,
+                                                            m_settings.receiveTimeout, m_stop);
     connection.reader.feed(received);
     return outcome;
 }
@@ -432,28 +465,31 @@ void TcpListener::warnOfIgnoredBytes(Connection &connection)
     if (connection.reader.ignoredBytes() == 0 || connection.warnedOfIgnoredBytes)
         return;
     connection.warnedOfIgnoredBytes = true;
-    Log::warning(logger, QStringLiteral("Bytes outside a frame were ignored"), {{"channel", channelId()}, {"peer", connection.peer.text()}});
+    Log::warning(logger, u"Bytes outside a frame were ignored"_s,
+                 {{"channel", channelId()}, {"peer", connection.peer.text()}});
 }
 
 RawMessage TcpListener::envelope(const Connection &connection) const
 {
     RawMessage message;
     message.form = m_settings.contentForm;
-    message.sourceMap = {{QStringLiteral("localAddress"), connection.local.host},
-                         {QStringLiteral("localPort"), qint32(connection.local.port)},
-                         {QStringLiteral("remoteAddress"), connection.peer.host},
-                         {QStringLiteral("remotePort"), qint32(connection.peer.port)}};
+    message.sourceMap = {{u"localAddress"_s, connection.local.host},
+                         {u"localPort"_s, qint32(connection.local.port)},
+                         {u"remoteAddress"_s, connection.peer.host},
+                         {u"remotePort"_s, qint32(connection.peer.port)}};
     return message;
 }
 
 TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray content)
 {
     RawMessage message = envelope(connection);
-    message.content = message.form == ContentForm::Binary ? std::move(content) : m_charset.toUtf8(content);
+    message.content = message.form == ContentForm::Binary ? std::move(content)
+                                                          : m_charset.toUtf8(content);
     const Result<DispatchResult> result = dispatch(std::move(message));
     if (!result) {
         // Close without replying, so that the peer cannot assume that the message was accepted.
-        failed(connection.peer.text(), QStringLiteral("the message was not taken (%1); connection closed").arg(result.error().message));
+        failed(connection.peer.text(),
+               u"the message was not taken (%1); connection closed"_s.arg(result.error().message));
         return Next::Close;
     }
     const Next next = deliver(connection, *result);
@@ -471,7 +507,9 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
     options.reply = [&](const DispatchResult &result) { next = deliver(connection, result); };
     const Result<DispatchResult> result = dispatchStream(envelope(connection), text, options);
     if (!result) {
-        failed(connection.peer.text(), QStringLiteral("the batch was not taken whole (%1); connection closed").arg(result.error().message));
+        failed(
+            connection.peer.text(),
+            u"the batch was not taken whole (%1); connection closed"_s.arg(result.error().message));
         return Next::Close;
     }
     return m_settings.keepConnectionOpen ? next : Next::Close;
@@ -487,7 +525,9 @@ TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchRes
         failed(connection.peer.text(), error);
     if (result.delivered)
         result.delivered(error);
-    return error.isEmpty() || m_settings.replyOn == TcpListenerSettings::ReplyOn::NewConnection ? Next::Read : Next::Close;
+    return error.isEmpty() || m_settings.replyOn == TcpListenerSettings::ReplyOn::NewConnection
+        ? Next::Read
+        : Next::Close;
 }
 
 // Returns an error message, or an empty string on success.
@@ -498,11 +538,14 @@ QString TcpListener::reply(Connection &connection, const QByteArray &message)
     return send(connection.socket, message, m_abort);
 }
 
-Delivery TcpListener::respondToRecovered(const Response &response, const ConnectorMessage &, std::stop_token halted)
+Delivery TcpListener::respondToRecovered(const Response &response, const ConnectorMessage &,
+                                         std::stop_token halted)
 {
     if (m_settings.replyOn == TcpListenerSettings::ReplyOn::SameConnection) {
-        return {false, QStringLiteral("The reply could not be sent: the message was recovered when the channel started, and its sender's connection is "
-                                      "gone. \"Respond on\" a new connection would send it.")};
+        return {false,
+                u"The reply could not be sent: the message was recovered when the "
+                "channel started, and its sender's connection is "
+                "gone. \"Respond on\" a new connection would send it."_s};
     }
     StopSignal abortSignal; // m_abort is valid only while the listener runs.
     const std::stop_callback whenHalted(halted, [&abortSignal] { abortSignal.raise(); });
@@ -514,10 +557,12 @@ Delivery TcpListener::respondToRecovered(const Response &response, const Connect
 
 QString TcpListener::replyOnNewConnection(const QByteArray &message, const StopSignal &abortSignal)
 {
-    Result<Socket> socket = Socket::connectTo(m_settings.replyHost, m_settings.replyPort, {}, 0, replyStall, abortSignal);
+    Result<Socket> socket = Socket::connectTo(m_settings.replyHost, m_settings.replyPort, {}, 0,
+                                              replyStall, abortSignal);
     if (!socket) {
-        return QStringLiteral("the reply could not be sent to %1: %2")
-            .arg(SocketAddress{m_settings.replyHost, m_settings.replyPort}.text(), socket.error().message);
+        return u"the reply could not be sent to %1: %2"_s.arg(
+            SocketAddress{m_settings.replyHost, m_settings.replyPort}.text(),
+            socket.error().message);
     }
     const QString error = send(*socket, message, abortSignal);
     socket->finishSending();
@@ -527,42 +572,46 @@ QString TcpListener::replyOnNewConnection(const QByteArray &message, const StopS
 QString TcpListener::send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal)
 {
     const bool isBinary = m_settings.contentForm == ContentForm::Binary;
-    const std::optional<QByteArray> content = isBinary ? bytesFromBase64(message) : m_charset.fromUtf8(message);
+    const std::optional<QByteArray> content = isBinary ? bytesFromBase64(message)
+                                                       : m_charset.fromUtf8(message);
     if (!content)
-        return QStringLiteral("the reply is not base64, as binary data has to be");
+        return u"the reply is not base64, as binary data has to be"_s;
     switch (socket.send(m_settings.frame.frame(*content), replyStall, abortSignal)) {
-    case SocketOutcome::Done:
-        return {};
-    case SocketOutcome::Stopped:
-        return QStringLiteral("the reply was cut off: the channel was halted");
+    case SocketOutcome::Done: return {};
+    case SocketOutcome::Stopped: return u"the reply was cut off: the channel was halted"_s;
     case SocketOutcome::TimedOut:
-        return QStringLiteral("the reply was not read by the peer within %1 ms").arg(replyStall.count());
+        return u"the reply was not read by the peer within %1 ms"_s.arg(replyStall.count());
     case SocketOutcome::Closed:
-    case SocketOutcome::Failed:
-        break;
+    case SocketOutcome::Failed: break;
     }
-    return QStringLiteral("the reply could not be sent: ") + socket.errorText();
+    return u"the reply could not be sent: "_s + socket.errorText();
 }
 
 void TcpListener::closed(Connection &connection, SocketOutcome outcome)
 {
     const FrameReader &reader = connection.reader;
     const QString peer = connection.peer.text();
-    const QString unfinished = QStringLiteral("in the middle of a frame, after %1 bytes").arg(reader.pendingBytes());
+    const QString unfinished = u"in the middle of a frame, after %1 bytes"_s.arg(
+        reader.pendingBytes());
     if (reader.isTooLong())
-        failed(peer, QStringLiteral("a frame of more than %1 bytes, the limit; connection closed, nothing stored").arg(m_settings.maxFrameBytes));
+        failed(peer,
+               u"a frame of more than %1 bytes, the limit; connection closed, nothing stored"_s.arg(
+                   m_settings.maxFrameBytes));
     else if (outcome == SocketOutcome::Failed)
         failed(peer, connection.socket.errorText());
     else if (outcome == SocketOutcome::TimedOut && reader.isInFrame())
-        failed(peer, QStringLiteral("no data received for %1 ms ").arg(m_settings.receiveTimeout.count()) + unfinished);
+        failed(peer,
+               u"no data received for %1 ms "_s.arg(m_settings.receiveTimeout.count())
+                   + unfinished);
     else if (outcome == SocketOutcome::Closed && reader.isInFrame())
-        failed(peer, QStringLiteral("the peer closed the connection ") + unfinished);
+        failed(peer, u"the peer closed the connection "_s + unfinished);
     connectionChanged(ConnectionState::Disconnected, peer);
 }
 
 void TcpListener::failed(const QString &peer, const QString &why)
 {
-    Log::warning(logger, QStringLiteral("Connection failure: ") + why, {{"channel", channelId()}, {"peer", peer}});
+    Log::warning(logger, u"Connection failure: "_s + why,
+                 {{"channel", channelId()}, {"peer", peer}});
     connectionChanged(ConnectionState::Failure, peer + QLatin1String(": ") + why);
     reportError(peer + QLatin1String(": ") + why);
 }

@@ -4,10 +4,10 @@
 #include "engine/base/worker_pool.h"
 #include "engine/channel/spi/external_resource.h"
 #include "engine/channel/spi/source_connector.h"
-#include "engine/text/charset.h"
 #include "engine/connectors/tcp/frame_codec.h"
-#include "engine/net/socket.h"
 #include "engine/model/property_spec.h"
+#include "engine/net/socket.h"
+#include "engine/text/charset.h"
 
 #include <atomic>
 #include <memory>
@@ -58,15 +58,19 @@ public:
     static std::vector<PropertySpec> propertySpecs();
     static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
     static QStringList sourceMapKeys();
-    static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel, ConnectorHost &host, qint64 maxFrameBytes);
+    static Result<std::unique_ptr<SourceConnector>> create(const ChannelConfig &channel,
+                                                           ConnectorHost &host,
+                                                           qint64 maxFrameBytes);
 
-    TcpListener(const ChannelConfig &channel, ConnectorHost &host, TcpListenerSettings settings, Charset charset);
+    TcpListener(const ChannelConfig &channel, ConnectorHost &host, TcpListenerSettings settings,
+                Charset charset);
     ~TcpListener() override;
 
     Result<void> start() override;
     void stop() override;
     void halt() override;
-    Delivery respondToRecovered(const Response &response, const ConnectorMessage &source, std::stop_token halted) override;
+    Delivery respondToRecovered(const Response &response, const ConnectorMessage &source,
+                                std::stop_token halted) override;
     QString endpoint() const override;
     int connectionCount() const override { return m_connections; }
 

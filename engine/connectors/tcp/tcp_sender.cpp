@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/tcp/tcp_sender.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/send_failure.h"
@@ -18,19 +19,23 @@ constexpr qint64 maxInt = std::numeric_limits<qint32>::max();
 
 QString transport()
 {
-    return QStringLiteral("TCP Sender");
+    return u"TCP Sender"_s;
 }
 
 // Converts a timeout to a deadline. Zero means no deadline.
 class Deadline
 {
 public:
-    explicit Deadline(Socket::Timeout timeout) : m_isSet(timeout.count() > 0), m_end(std::chrono::steady_clock::now() + timeout) {}
+    explicit Deadline(Socket::Timeout timeout)
+        : m_isSet(timeout.count() > 0), m_end(std::chrono::steady_clock::now() + timeout)
+    {}
     Socket::Timeout remaining() const
     {
         if (!m_isSet)
             return Socket::Timeout::zero();
-        return std::max(Socket::Timeout(1), std::chrono::ceil<Socket::Timeout>(m_end - std::chrono::steady_clock::now()));
+        return std::max(
+            Socket::Timeout(1),
+            std::chrono::ceil<Socket::Timeout>(m_end - std::chrono::steady_clock::now()));
     }
 
 private:
@@ -44,7 +49,7 @@ Result<ConnectionKey> readKey(const PropertyTree &properties)
     ConnectionKey key;
     key.remote.host = properties.trimmed("remoteAddress");
     if (key.remote.host.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("remoteAddress is empty")};
+        return Error{ErrorCode::Invalid, u"remoteAddress is empty"_s};
     const Result<quint16> port = readPort(properties, "remotePort");
     if (!port)
         return port.error();
@@ -60,16 +65,20 @@ Result<ConnectionKey> readKey(const PropertyTree &properties)
 
 } // namespace
 
-Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties, qint64 maxFrameBytes)
+Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties,
+                                                  qint64 maxFrameBytes)
 {
     if (properties.flag("serverMode", false))
-        return Error{ErrorCode::Invalid, QStringLiteral("serverMode is true, but only false (the sender connects to the peer) is supported")};
+        return Error{ErrorCode::Invalid,
+                     u"serverMode is true, but only false (the sender connects to "
+                     "the peer) is supported"_s};
     const Result<FrameFormat> frame = readFrameFormat(properties);
     if (!frame)
         return frame.error();
     const Result<qint64> bufferSize = readBufferSize(properties);
     const Result<qint64> sendTimeout = readNumber(properties, "sendTimeout", 5000, 0, maxInt);
-    const Result<qint64> responseTimeout = readNumber(properties, "responseTimeout", 5000, 0, maxInt);
+    const Result<qint64> responseTimeout = readNumber(properties, "responseTimeout", 5000, 0,
+                                                      maxInt);
     for (const Result<qint64> *each : {&bufferSize, &sendTimeout, &responseTimeout}) {
         if (!*each)
             return each->error();
@@ -95,35 +104,35 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
         {.key = "serverMode",
          .kind = PropertyKind::Choice,
          .defaultValue = "false",
-         .label = QStringLiteral("Mode"),
-         .help = QStringLiteral("The sender connects to the peer."),
-         .choices = {{"false", QStringLiteral("Client")}},
+         .label = u"Mode"_s,
+         .help = u"The sender connects to the peer."_s,
+         .choices = {{"false", u"Client"_s}},
          .rank = PropertyRank::Rare},
         {.key = "remoteAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "127.0.0.1",
-         .label = QStringLiteral("Remote address"),
-         .help = QStringLiteral("The host to send messages to."),
+         .label = u"Remote address"_s,
+         .help = u"The host to send messages to."_s,
          .use = PropertyUse::Template,
          .validate = notEmpty},
         {.key = "remotePort",
          .kind = PropertyKind::Port,
          .defaultValue = "6660",
-         .label = QStringLiteral("Remote port"),
-         .help = QStringLiteral("The port on that host."),
+         .label = u"Remote port"_s,
+         .help = u"The port on that host."_s,
          .use = PropertyUse::Template,
          .validate = portOrTemplate},
         {.key = "overrideLocalBinding",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Override local binding"),
-         .help = QStringLiteral("If off, the operating system chooses the local address and port."),
+         .label = u"Override local binding"_s,
+         .help = u"If off, the operating system chooses the local address and port."_s,
          .rank = PropertyRank::Rare},
         {.key = "localAddress",
          .kind = PropertyKind::HostName,
          .defaultValue = "0.0.0.0",
-         .label = QStringLiteral("Local address"),
-         .help = QStringLiteral("The local address to connect from."),
+         .label = u"Local address"_s,
+         .help = u"The local address to connect from."_s,
          .use = PropertyUse::Template,
          .shownWhenKey = "overrideLocalBinding",
          .shownWhenValues = {"true"},
@@ -131,8 +140,8 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
         {.key = "localPort",
          .kind = PropertyKind::Port,
          .defaultValue = "0",
-         .label = QStringLiteral("Local port"),
-         .help = QStringLiteral("The local port to connect from. 0 selects a free port."),
+         .label = u"Local port"_s,
+         .help = u"The local port to connect from. 0 selects a free port."_s,
          .use = PropertyUse::Template,
          .shownWhenKey = "overrideLocalBinding",
          .shownWhenValues = {"true"},
@@ -140,23 +149,24 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
         {.key = "sendTimeout",
          .kind = PropertyKind::Duration,
          .defaultValue = "5000",
-         .label = QStringLiteral("Send timeout"),
-         .help = QStringLiteral("Milliseconds that a connection stays open without a message; 0 never closes it."),
+         .label = u"Send timeout"_s,
+         .help =
+             u"Milliseconds that a connection stays open without a message; 0 never closes it."_s,
          .shownWhenKey = "keepConnectionOpen",
          .shownWhenValues = {"true"},
          .validate = numberBetween(0, maxInt)},
         {.key = "bufferSize",
          .kind = PropertyKind::Number,
          .defaultValue = "65536",
-         .label = QStringLiteral("Buffer size"),
-         .help = QStringLiteral("The maximum number of bytes read from a connection at a time."),
+         .label = u"Buffer size"_s,
+         .help = u"The maximum number of bytes read from a connection at a time."_s,
          .validate = numberBetween(1, 16 << 20),
          .rank = PropertyRank::Rare},
         {.key = "maxConnections",
          .kind = PropertyKind::Number,
          .defaultValue = "10",
-         .label = QStringLiteral("Max connections"),
-         .help = QStringLiteral("The maximum number of client connections in server mode."),
+         .label = u"Max connections"_s,
+         .help = u"The maximum number of client connections in server mode."_s,
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"true"},
          .validate = numberBetween(1, 100000),
@@ -164,45 +174,49 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
         {.key = "keepConnectionOpen",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Keep connection open"),
-         .help = QStringLiteral("If off, a new connection is opened for each message.")},
+         .label = u"Keep connection open"_s,
+         .help = u"If off, a new connection is opened for each message."_s},
         {.key = "checkRemoteHost",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Check remote host"),
-         .help = QStringLiteral("Millrace never reuses a connection that the remote host has closed, regardless of this setting."),
+         .label = u"Check remote host"_s,
+         .help = u"Millrace never reuses a connection that the remote host has "
+                 "closed, regardless of this setting."_s,
          .shownWhenKey = "keepConnectionOpen",
          .shownWhenValues = {"true"}},
         {.key = "responseTimeout",
          .kind = PropertyKind::Duration,
          .defaultValue = "5000",
-         .label = QStringLiteral("Response timeout"),
-         .help = QStringLiteral("The timeout in milliseconds for connecting, sending and receiving the response. 0 means no timeout."),
+         .label = u"Response timeout"_s,
+         .help = u"The timeout in milliseconds for connecting, sending and receiving "
+                 "the response. 0 means no timeout."_s,
          .validate = numberBetween(0, maxInt)},
         {.key = "ignoreResponse",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Ignore response"),
-         .help = QStringLiteral("Marks the message as sent once the remote host has received it, without waiting for a response.")},
+         .label = u"Ignore response"_s,
+         .help = u"Marks the message as sent once the remote host has received it, "
+                 "without waiting for a response."_s},
         {.key = "queueOnResponseTimeout",
          .kind = PropertyKind::Flag,
          .defaultValue = "true",
-         .label = QStringLiteral("Queue on response timeout"),
-         .help = QStringLiteral("If off, a response timeout is an error. If on, a message may be sent twice when only its response was lost."),
+         .label = u"Queue on response timeout"_s,
+         .help = u"If off, a response timeout is an error. If on, a message may be "
+                 "sent twice when only its response was lost."_s,
          .shownWhenKey = "ignoreResponse",
          .shownWhenValues = {"false"}},
         {.key = "dataTypeBinary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
-         .label = QStringLiteral("Binary data"),
-         .help = QStringLiteral("Decodes the template from Base64 before sending it."),
+         .label = u"Binary data"_s,
+         .help = u"Decodes the template from Base64 before sending it."_s,
          .rank = PropertyRank::Rare},
         charsetSpec(),
         {.key = "template",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "${message.encodedData}",
-         .label = QStringLiteral("Template"),
-         .help = QStringLiteral("The content to send between the start and end bytes."),
+         .label = u"Template"_s,
+         .help = u"The content to send between the start and end bytes."_s,
          .use = PropertyUse::Template},
     };
     return joinSpecs({destinationConnectorSpecs({.validateResponse = "true"}), frameSpecs(), own});
@@ -210,10 +224,13 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
 
 std::vector<ExternalResource> TcpSender::externalResources(const PropertyTree &properties)
 {
-    return {{ExternalResource::Kind::Connects, "remoteAddress", fixedText(properties, "remoteAddress"), fixedPort(properties, "remotePort")}};
+    return {{ExternalResource::Kind::Connects, "remoteAddress",
+             fixedText(properties, "remoteAddress"), fixedPort(properties, "remotePort")}};
 }
 
-Result<std::unique_ptr<DestinationConnector>> TcpSender::create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
+Result<std::unique_ptr<DestinationConnector>> TcpSender::create(const ChannelConfig &channel,
+                                                                const ConnectorConfig &config,
+                                                                ConnectorHost &host,
                                                                 qint64 maxFrameBytes)
 {
     Result<TcpSenderSettings> settings = TcpSenderSettings::from(config.properties, maxFrameBytes);
@@ -222,18 +239,22 @@ Result<std::unique_ptr<DestinationConnector>> TcpSender::create(const ChannelCon
     Result<Charset> charset = Charset::named(config.properties.string("charsetEncoding"));
     if (!charset)
         return charset.error();
-    return std::unique_ptr<DestinationConnector>(
-        std::make_unique<TcpSender>(channel, config, host, std::move(settings).value(), std::move(charset).value()));
+    return std::unique_ptr<DestinationConnector>(std::make_unique<TcpSender>(
+        channel, config, host, std::move(settings).value(), std::move(charset).value()));
 }
 
-TcpSender::TcpSender(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host, TcpSenderSettings settings, Charset charset)
-    : DestinationConnector(channel, config, host), m_settings(std::move(settings)), m_charset(std::move(charset))
+TcpSender::TcpSender(const ChannelConfig &channel, const ConnectorConfig &config,
+                     ConnectorHost &host, TcpSenderSettings settings, Charset charset)
+    : DestinationConnector(channel, config, host), m_settings(std::move(settings)),
+      m_charset(std::move(charset))
 {}
 
 Result<void> TcpSender::start()
 {
     if (m_settings.keepConnectionOpen)
-        m_connections.start(m_settings.sendTimeout, [this](const ConnectionKey &key) { connectionChanged(ConnectionState::Disconnected, key.remote.text()); });
+        m_connections.start(m_settings.sendTimeout, [this](const ConnectionKey &key) {
+            connectionChanged(ConnectionState::Disconnected, key.remote.text());
+        });
     return {};
 }
 
@@ -244,34 +265,42 @@ void TcpSender::stop()
 
 QString TcpSender::endpoint() const
 {
-    return properties().trimmed("remoteAddress") + QLatin1Char(':') + properties().trimmed("remotePort");
+    return properties().trimmed("remoteAddress") + QLatin1Char(':')
+        + properties().trimmed("remotePort");
 }
 
 Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
     const Result<ConnectionKey> key = readKey(*message.properties);
     if (!key)
-        return failure(MessageStatus::Queued, endpoint(), QStringLiteral("Error sending message"), key.error().message);
+        return failure(MessageStatus::Queued, endpoint(), u"Error sending message"_s,
+                       key.error().message);
     const QByteArray text = message.value("template");
-    const std::optional<QByteArray> content = m_settings.dataTypeBinary ? bytesFromBase64(text) : m_charset.fromUtf8(text);
+    const std::optional<QByteArray> content = m_settings.dataTypeBinary ? bytesFromBase64(text)
+                                                                        : m_charset.fromUtf8(text);
     if (!content)
-        return failure(MessageStatus::Error, key->remote.text(), QStringLiteral("Error sending message"), QStringLiteral("the template is not base64"));
+        return failure(MessageStatus::Error, key->remote.text(), u"Error sending message"_s,
+                       u"the template is not base64"_s);
 
     StopSignal stopSignal;
     const std::stop_callback wake(stop, [&stopSignal] { stopSignal.raise(); });
     std::optional<Socket> socket;
     if (m_settings.keepConnectionOpen)
-        socket = m_connections.take(*key, m_settings.severalQueueThreads ? ConnectionOwner::Own : ConnectionOwner::Any);
+        socket = m_connections.take(
+            *key, m_settings.severalQueueThreads ? ConnectionOwner::Own : ConnectionOwner::Any);
     if (!socket) {
         Result<Socket> connected = connect(*key, stopSignal);
         if (!connected)
-            return failure(MessageStatus::Queued, key->remote.text(), QStringLiteral("Error connecting to ") + key->remote.text(), connected.error().message);
+            return failure(MessageStatus::Queued, key->remote.text(),
+                           u"Error connecting to "_s + key->remote.text(),
+                           connected.error().message);
         socket = std::move(connected).value();
     }
 
     bool isReusable = false;
     Response response = exchange(*socket, m_settings.frame.frame(*content), stopSignal, isReusable);
-    if (response.status == MessageStatus::Sent && !m_settings.ignoreResponse && message.properties->flag("destinationConnectorProperties/validateResponse", true))
+    if (response.status == MessageStatus::Sent && !m_settings.ignoreResponse
+        && message.properties->flag("destinationConnectorProperties/validateResponse", true))
         response.check = ResponseCheck::Validate;
     if (isReusable && m_settings.keepConnectionOpen) {
         m_connections.put(*key, *std::move(socket));
@@ -284,23 +313,26 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
 
 Result<Socket> TcpSender::connect(const ConnectionKey &key, const StopSignal &stop)
 {
-    Result<Socket> socket = Socket::connectTo(key.remote.host, key.remote.port, key.local.host, key.local.port, m_settings.responseTimeout, stop);
+    Result<Socket> socket = Socket::connectTo(key.remote.host, key.remote.port, key.local.host,
+                                              key.local.port, m_settings.responseTimeout, stop);
     if (socket)
         connectionChanged(ConnectionState::Connected, key.remote.text());
     return socket;
 }
 
-Response TcpSender::exchange(Socket &socket, const QByteArray &frame, const StopSignal &stop, bool &isReusable)
+Response TcpSender::exchange(Socket &socket, const QByteArray &frame, const StopSignal &stop,
+                             bool &isReusable)
 {
-    const QString what = QStringLiteral("Error sending message");
+    const QString what = u"Error sending message"_s;
     const QString peer = socket.peerAddress().text();
     switch (socket.send(frame, m_settings.responseTimeout, stop)) {
-    case SocketOutcome::Done:
-        break;
+    case SocketOutcome::Done: break;
     case SocketOutcome::TimedOut:
-        return failure(MessageStatus::Queued, peer, what, QStringLiteral("the peer did not accept the data within %1 ms").arg(m_settings.responseTimeout.count()));
+        return failure(MessageStatus::Queued, peer, what,
+                       u"the peer did not accept the data within %1 ms"_s.arg(
+                           m_settings.responseTimeout.count()));
     case SocketOutcome::Stopped:
-        return failure(MessageStatus::Queued, peer, what, QStringLiteral("the channel was halted"));
+        return failure(MessageStatus::Queued, peer, what, u"the channel was halted"_s);
     case SocketOutcome::Closed:
     case SocketOutcome::Failed:
         return failure(MessageStatus::Queued, peer, what, socket.errorText());
@@ -309,60 +341,72 @@ Response TcpSender::exchange(Socket &socket, const QByteArray &frame, const Stop
         return receiveReply(socket, stop, isReusable);
     isReusable = true;
     Response response;
-    response.statusMessage = QStringLiteral("Message successfully sent.");
+    response.statusMessage = u"Message successfully sent."_s;
     return response;
 }
 
 Response TcpSender::receiveReply(Socket &socket, const StopSignal &stop, bool &isReusable)
 {
-    const QString what = QStringLiteral("Error receiving response");
+    const QString what = u"Error receiving response"_s;
     const QString peer = socket.peerAddress().text();
     FrameReader reader(m_settings.frame, m_settings.maxFrameBytes);
     QByteArray buffer(m_settings.bufferSize, Qt::Uninitialized);
     std::optional<QByteArray> content;
     SocketOutcome outcome = SocketOutcome::Done;
-    // A response has to begin within the timeout, whatever else the peer sends; once begun, only silence ends it.
+    // A response has to begin within the timeout, whatever else the peer sends; once begun, only
+    // silence ends it.
     const Deadline deadline(m_settings.responseTimeout);
     while (!content && !reader.isTooLong() && outcome == SocketOutcome::Done) {
         QByteArrayView received;
-        outcome = socket.receive(buffer, received, reader.isInFrame() ? m_settings.responseTimeout : deadline.remaining(), stop);
+        outcome = socket.receive(
+            buffer, received,
+            reader.isInFrame() ? m_settings.responseTimeout : deadline.remaining(), stop);
         reader.feed(received);
-        content = outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut ? reader.takeUnterminated() : reader.takeFrame();
+        content = outcome == SocketOutcome::Closed || outcome == SocketOutcome::TimedOut
+            ? reader.takeUnterminated()
+            : reader.takeFrame();
     }
     if (content) {
         isReusable = outcome != SocketOutcome::Closed;
         Response response;
         response.message = m_charset.toUtf8(*content);
-        response.statusMessage = QStringLiteral("Message successfully sent.");
+        response.statusMessage = u"Message successfully sent."_s;
         return response;
     }
     if (reader.isTooLong())
-        return failure(MessageStatus::Queued, peer, what, QStringLiteral("a frame of more than %1 bytes, the limit").arg(m_settings.maxFrameBytes));
+        return failure(MessageStatus::Queued, peer, what,
+                       u"a frame of more than %1 bytes, the limit"_s.arg(m_settings.maxFrameBytes));
     switch (outcome) {
     case SocketOutcome::TimedOut: {
-        const MessageStatus status = m_settings.queueOnResponseTimeout ? MessageStatus::Queued : MessageStatus::Error;
-        Response response = failure(status, peer, QStringLiteral("Timeout waiting for response"));
-        response.error += QStringLiteral(": no data received for %1 ms").arg(m_settings.responseTimeout.count());
+        const MessageStatus status = m_settings.queueOnResponseTimeout ? MessageStatus::Queued
+                                                                       : MessageStatus::Error;
+        Response response = failure(status, peer, u"Timeout waiting for response"_s);
+        response.error += u": no data received for %1 ms"_s.arg(m_settings.responseTimeout.count());
         return response;
     }
     case SocketOutcome::Stopped:
-        return failure(MessageStatus::Queued, peer, what, QStringLiteral("the channel was halted"));
+        return failure(MessageStatus::Queued, peer, what, u"the channel was halted"_s);
     case SocketOutcome::Closed:
         return failure(MessageStatus::Queued, peer, what,
-                       reader.isInFrame() ? QStringLiteral("the peer closed the connection in the middle of its response")
-                                          : QStringLiteral("the peer closed the connection without a response"));
+                       reader.isInFrame()
+                           ? u"the peer closed the connection in the middle of its response"_s
+                           : u"the peer closed the connection without a response"_s);
     case SocketOutcome::Done:
-    case SocketOutcome::Failed:
-        break;
+    case SocketOutcome::Failed: break;
     }
     return failure(MessageStatus::Queued, peer, what, socket.errorText());
 }
 
-Response TcpSender::failure(MessageStatus status, const QString &peer, const QString &what, const QString &detail)
+Response TcpSender::failure(MessageStatus status, const QString &peer, const QString &what,
+                            const QString &detail)
 {
     const Response response = sendFailure(status, transport(), what, detail);
-    Log::debug("connector.tcp", response.statusMessage, {{"channel", channelId()}, {"connector", QString::number(config().metaDataId)}, {"peer", peer}});
-    connectionChanged(ConnectionState::Failure, peer + QLatin1String(": ") + response.statusMessage);
+    Log::debug("connector.tcp", response.statusMessage,
+               {{"channel", channelId()},
+                {"connector", QString::number(config().metaDataId)},
+                {"peer", peer}});
+    connectionChanged(ConnectionState::Failure,
+                      peer + QLatin1String(": ") + response.statusMessage);
     return response;
 }
 

@@ -3,10 +3,10 @@
 
 #include "engine/channel/spi/destination_connector.h"
 #include "engine/channel/spi/external_resource.h"
-#include "engine/text/charset.h"
-#include "engine/net/connection_pool.h"
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/model/property_spec.h"
+#include "engine/net/connection_pool.h"
+#include "engine/text/charset.h"
 
 #include <memory>
 
@@ -40,10 +40,13 @@ class TcpSender : public DestinationConnector
 public:
     static std::vector<PropertySpec> propertySpecs();
     static std::vector<ExternalResource> externalResources(const PropertyTree &properties);
-    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
+    static Result<std::unique_ptr<DestinationConnector>> create(const ChannelConfig &channel,
+                                                                const ConnectorConfig &config,
+                                                                ConnectorHost &host,
                                                                 qint64 maxFrameBytes);
 
-    TcpSender(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host, TcpSenderSettings settings, Charset charset);
+    TcpSender(const ChannelConfig &channel, const ConnectorConfig &config, ConnectorHost &host,
+              TcpSenderSettings settings, Charset charset);
 
     Result<void> start() override;
     void stop() override;
@@ -52,9 +55,11 @@ public:
 
 private:
     Result<Socket> connect(const ConnectionKey &key, const StopSignal &stop);
-    Response exchange(Socket &socket, const QByteArray &frame, const StopSignal &stop, bool &isReusable);
+    Response exchange(Socket &socket, const QByteArray &frame, const StopSignal &stop,
+                      bool &isReusable);
     Response receiveReply(Socket &socket, const StopSignal &stop, bool &isReusable);
-    Response failure(MessageStatus status, const QString &peer, const QString &what, const QString &detail = {});
+    Response failure(MessageStatus status, const QString &peer, const QString &what,
+                     const QString &detail = {});
 
     const TcpSenderSettings m_settings;
     const Charset m_charset;

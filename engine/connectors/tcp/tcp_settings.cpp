@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/tcp/tcp_settings.h"
 
+#include "engine/base/literals.h"
 #include "engine/connectors/shared_properties.h"
 
 namespace millrace {
@@ -22,16 +23,18 @@ std::optional<QString> checkHex(const QByteArray &text)
 {
     if (bytesFromHex(text))
         return std::nullopt;
-    return QStringLiteral("This %1.").arg(QLatin1String(hexSentence));
+    return u"This %1."_s.arg(QLatin1String(hexSentence));
 }
 
-Result<QByteArray> readHex(const PropertyTree &properties, const QByteArray &key, const QByteArray &defaultValue)
+Result<QByteArray> readHex(const PropertyTree &properties, const QByteArray &key,
+                           const QByteArray &defaultValue)
 {
     const QByteArray text = properties.value(key, defaultValue);
     if (const std::optional<QByteArray> bytes = bytesFromHex(text))
         return *bytes;
-    return Error{ErrorCode::Invalid, QStringLiteral("%1 is \"%2\", but it %3")
-                                         .arg(QString::fromUtf8(key), QString::fromUtf8(text), QLatin1String(hexSentence))};
+    return Error{ErrorCode::Invalid,
+                 u"%1 is \"%2\", but it %3"_s.arg(QString::fromUtf8(key), QString::fromUtf8(text),
+                                                  QLatin1String(hexSentence))};
 }
 
 } // namespace
@@ -42,19 +45,20 @@ std::vector<PropertySpec> frameSpecs()
         {.key = "transmissionModeProperties/pluginPointName",
          .kind = PropertyKind::Choice,
          .defaultValue = "MLLP",
-         .label = QStringLiteral("Transmission mode"),
-         .help = QStringLiteral("How messages are delimited in the byte stream."),
-         .choices = {{"MLLP", QStringLiteral("MLLP")}, {"Basic", QStringLiteral("Basic TCP")}}},
+         .label = u"Transmission mode"_s,
+         .help = u"How messages are delimited in the byte stream."_s,
+         .choices = {{"MLLP", u"MLLP"_s}, {"Basic", u"Basic TCP"_s}}},
         {.key = "transmissionModeProperties/startOfMessageBytes",
          .defaultValue = "0B",
-         .label = QStringLiteral("Start bytes"),
-         .help = QStringLiteral("Bytes before each message, in hexadecimal. May be empty."),
+         .label = u"Start bytes"_s,
+         .help = u"Bytes before each message, in hexadecimal. May be empty."_s,
          .validate = checkHex,
          .rank = PropertyRank::Rare},
         {.key = "transmissionModeProperties/endOfMessageBytes",
          .defaultValue = "1C0D",
-         .label = QStringLiteral("End bytes"),
-         .help = QStringLiteral("Bytes after each message, in hexadecimal. If empty, a message ends when the connection closes or the receive timeout expires."),
+         .label = u"End bytes"_s,
+         .help = u"Bytes after each message, in hexadecimal. If empty, a message "
+                 "ends when the connection closes or the receive timeout expires."_s,
          .validate = checkHex,
          .rank = PropertyRank::Rare},
     };
@@ -62,15 +66,22 @@ std::vector<PropertySpec> frameSpecs()
 
 Result<FrameFormat> readFrameFormat(const PropertyTree &properties)
 {
-    const QString mode = properties.trimmed("transmissionModeProperties/pluginPointName", QStringLiteral("MLLP"));
+    const QString mode = properties.trimmed("transmissionModeProperties/pluginPointName",
+                                            u"MLLP"_s);
     if (mode != QLatin1String("MLLP") && mode != QLatin1String("Basic"))
-        return Error{ErrorCode::Invalid, QStringLiteral("transmissionModeProperties/pluginPointName is \"%1\", but only MLLP and Basic are known").arg(mode)};
+        return Error{ErrorCode::Invalid,
+                     u"transmissionModeProperties/pluginPointName is \"%1\", but "
+                     "only MLLP and Basic are known"_s.arg(mode)};
     if (properties.flag("transmissionModeProperties/useMLLPv2", false))
-        return Error{ErrorCode::Invalid, QStringLiteral("transmissionModeProperties/useMLLPv2 is true, but MLLP release 2 is not supported")};
-    const Result<QByteArray> start = readHex(properties, "transmissionModeProperties/startOfMessageBytes", "0B");
+        return Error{ErrorCode::Invalid,
+                     u"transmissionModeProperties/useMLLPv2 is true, but MLLP "
+                     "release 2 is not supported"_s};
+    const Result<QByteArray> start = readHex(
+        properties, "transmissionModeProperties/startOfMessageBytes", "0B");
     if (!start)
         return start.error();
-    const Result<QByteArray> end = readHex(properties, "transmissionModeProperties/endOfMessageBytes", "1C0D");
+    const Result<QByteArray> end = readHex(properties,
+                                           "transmissionModeProperties/endOfMessageBytes", "1C0D");
     if (!end)
         return end.error();
     return FrameFormat{*start, *end};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/delimited/delimited_batch.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/datatype/delimited/delimited_reader.h"
 #include "engine/datatype/delimiter.h"
@@ -13,7 +14,8 @@ namespace {
 
 Error propertyError(const char *key, const QString &problem)
 {
-    return Error{ErrorCode::Invalid, QStringLiteral("Delimited property batchProperties/%1: %2").arg(QLatin1String(key), problem)};
+    return Error{ErrorCode::Invalid,
+                 u"Delimited property batchProperties/%1: %2"_s.arg(QLatin1String(key), problem)};
 }
 
 // By name, else by the number at the end of a name such as column3; else it is the first.
@@ -22,12 +24,14 @@ qsizetype groupingColumnOf(const QByteArray &name, const QByteArrayList &columnN
     if (const qsizetype index = columnNames.indexOf(name); index >= 0)
         return index;
     qsizetype digits = 0;
-    while (digits < name.size() && name[name.size() - 1 - digits] >= '0' && name[name.size() - 1 - digits] <= '9')
+    while (digits < name.size() && name[name.size() - 1 - digits] >= '0'
+           && name[name.size() - 1 - digits] <= '9')
         ++digits;
     const int number = columnNames.isEmpty() ? name.last(digits).toInt() : 0;
     if (number > 0)
         return number - 1;
-    Log::warning("datatype", QStringLiteral("The grouping column was not found; batches are grouped by the first column"),
+    Log::warning("datatype",
+                 u"The grouping column was not found; batches are grouped by the first column"_s,
                  {{"column", QString::fromUtf8(name)}});
     return 0;
 }
@@ -36,10 +40,15 @@ ValueMap scriptVariables(const DelimitedReadOptions &reading, qint64 headerRecor
 {
     ValueMap variables;
     const DelimitedFormat &format = reading.format;
-    const auto put = [&](const char *name, Value value) { variables.insert(QLatin1String(name), std::move(value)); };
+    const auto put = [&](const char *name, Value value) {
+        variables.insert(QLatin1String(name), std::move(value));
+    };
     put("columnDelimiter", QString::fromUtf8(format.columnDelimiter));
     put("recordDelimiter", QString::fromUtf8(format.recordDelimiter));
-    put("columnWidths", format.columnWidths.empty() ? Value() : Value(ValueList(format.columnWidths.begin(), format.columnWidths.end())));
+    put("columnWidths",
+        format.columnWidths.empty()
+            ? Value()
+            : Value(ValueList(format.columnWidths.begin(), format.columnWidths.end())));
     put("quoteToken", QString::fromUtf8(format.quoteToken));
     put("escapeWithDoubleQuote", format.escapesWithDoubleQuote);
     put("quoteEscapeToken", QString::fromUtf8(format.quoteEscapeToken));
@@ -48,7 +57,8 @@ ValueMap scriptVariables(const DelimitedReadOptions &reading, qint64 headerRecor
     return variables;
 }
 
-Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QString &splitType, DelimitedReadOptions reading)
+Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QString &splitType,
+                                    DelimitedReadOptions reading)
 {
     DelimitedBatchRule rule;
     rule.reading = std::move(reading);
@@ -57,27 +67,31 @@ Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QStrin
         return rule;
     if (splitType == QLatin1String("Delimiter")) {
         rule.kind = DelimitedBatchRule::Kind::Delimiter;
-        rule.delimiter = unescapeDelimiter(properties.value("batchProperties/batchMessageDelimiter"));
-        rule.includesDelimiter = properties.flag("batchProperties/batchMessageDelimiterIncluded", false);
+        rule.delimiter = unescapeDelimiter(
+            properties.value("batchProperties/batchMessageDelimiter"));
+        rule.includesDelimiter = properties.flag("batchProperties/batchMessageDelimiterIncluded",
+                                                 false);
         if (rule.delimiter.isEmpty())
-            return propertyError("batchMessageDelimiter", QStringLiteral("no delimiter was set"));
+            return propertyError("batchMessageDelimiter", u"no delimiter was set"_s);
         return rule;
     }
     if (splitType == QLatin1String("Grouping_Column")) {
         rule.kind = DelimitedBatchRule::Kind::GroupingColumn;
         const QByteArray column = properties.value("batchProperties/batchGroupingColumn");
         if (column.isEmpty())
-            return propertyError("batchGroupingColumn", QStringLiteral("no column was set"));
+            return propertyError("batchGroupingColumn", u"no column was set"_s);
         rule.groupingColumn = groupingColumnOf(column, rule.reading.columnNames);
         return rule;
     }
-    return propertyError("splitType", QStringLiteral("\"%1\" is not known").arg(splitType));
+    return propertyError("splitType", u"\"%1\" is not known"_s.arg(splitType));
 }
 
 } // namespace
 
-DelimitedSplitter::DelimitedSplitter(const SplitterInput &input, std::shared_ptr<const DelimitedBatchRule> rule)
-    : m_input(input), m_rule(std::move(rule)), m_lookahead(std::max(delimitedLookahead(m_rule->reading.format), m_rule->delimiter.size()))
+DelimitedSplitter::DelimitedSplitter(const SplitterInput &input,
+                                     std::shared_ptr<const DelimitedBatchRule> rule)
+    : m_input(input), m_rule(std::move(rule)),
+      m_lookahead(std::max(delimitedLookahead(m_rule->reading.format), m_rule->delimiter.size()))
 {}
 
 // Reads until `size` bytes are available or the payload ends.
@@ -98,7 +112,9 @@ Result<void> DelimitedSplitter::readTo(qsizetype size)
 
 Error DelimitedSplitter::tooLong() const
 {
-    return Error{ErrorCode::Invalid, QStringLiteral("a message of the batch has more than %1 bytes, the limit").arg(m_input.maxMessageBytes)};
+    return Error{
+        ErrorCode::Invalid,
+        u"a message of the batch has more than %1 bytes, the limit"_s.arg(m_input.maxMessageBytes)};
 }
 
 Result<void> DelimitedSplitter::skipHeader()
@@ -130,7 +146,8 @@ DelimitedSplitter::BatchRecord DelimitedSplitter::parseRecord(QByteArrayView tex
     for (qsizetype column = 0; goesOn; ++column) {
         QByteArrayView value;
         goesOn = reader.nextColumn(value);
-        if (m_rule->kind == DelimitedBatchRule::Kind::GroupingColumn && column == m_rule->groupingColumn)
+        if (m_rule->kind == DelimitedBatchRule::Kind::GroupingColumn
+            && column == m_rule->groupingColumn)
             record.groupValue = value.toByteArray();
     }
     record.length = reader.position();
@@ -193,7 +210,7 @@ Result<BatchFormat> delimitedBatchFormat(const PropertyTree &properties)
     auto own = DelimitedProperties::from(properties);
     if (!own)
         return own.error();
-    const QString splitType = properties.trimmed("batchProperties/splitType", QStringLiteral("Record"));
+    const QString splitType = properties.trimmed("batchProperties/splitType", u"Record"_s);
     if (splitType == QLatin1String("JavaScript")) {
         auto format = scriptBatchFormat(properties);
         const qint64 headerRecords = properties.number("batchProperties/batchSkipRecords", 0);
@@ -208,7 +225,8 @@ Result<BatchFormat> delimitedBatchFormat(const PropertyTree &properties)
     if (!rule)
         return rule.error();
     BatchFormat format;
-    format.createSplitter = [rule = std::make_shared<const DelimitedBatchRule>(std::move(*rule))](const SplitterInput &input) {
+    format.createSplitter = [rule = std::make_shared<const DelimitedBatchRule>(std::move(*rule))](
+                                const SplitterInput &input) {
         return std::make_unique<DelimitedSplitter>(input, rule);
     };
     return format;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/delimited/delimited_data_type.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/delimited/delimited_batch.h"
 #include "engine/datatype/delimited/delimited_reader.h"
 
@@ -9,15 +10,17 @@ namespace millrace {
 DataTypeInfo DelimitedDataType::info()
 {
     DataTypeInfo info;
-    info.name = QStringLiteral("DELIMITED");
-    info.label = QStringLiteral("Delimited text");
-    info.propertiesClass = "com.mirth.connect.plugins.datatypes.delimited.DelimitedDataTypeProperties";
+    info.name = u"DELIMITED"_s;
+    info.label = u"Delimited text"_s;
+    info.propertiesClass =
+        "com.mirth.connect.plugins.datatypes.delimited.DelimitedDataTypeProperties";
     info.properties = DelimitedProperties::specs();
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
         Result<DelimitedProperties> properties = DelimitedProperties::from(tree);
         if (!properties)
             return properties.error();
-        return std::unique_ptr<DataType>(std::make_unique<DelimitedDataType>(*std::move(properties)));
+        return std::unique_ptr<DataType>(
+            std::make_unique<DelimitedDataType>(*std::move(properties)));
     };
     info.batchFormat = delimitedBatchFormat;
     return info;
@@ -36,8 +39,8 @@ Result<QByteArray> DelimitedDataType::deserialize(const QByteArray &serialized) 
 MessageMetaData DelimitedDataType::describe(const QByteArray &) const
 {
     MessageMetaData meta;
-    meta.type = QStringLiteral("delimited");
-    meta.version = QStringLiteral("");
+    meta.type = u"delimited"_s;
+    meta.version = u""_s;
     return meta;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/delimited/delimited_properties.h"
 
@@ -17,9 +18,10 @@ public:
     /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
-    explicit DelimitedDataType(DelimitedProperties properties) : m_properties(std::move(properties)) {}
+    explicit DelimitedDataType(DelimitedProperties properties) : m_properties(std::move(properties))
+    {}
 
-    QString name() const override { return QStringLiteral("DELIMITED"); }
+    QString name() const override { return u"DELIMITED"_s; }
     SerializationKind serializationKind() const override { return SerializationKind::Xml; }
     bool needsSerialization() const override { return m_properties.hasCustomReadOptions; }
     bool needsDeserialization() const override { return m_properties.hasCustomWriteOptions; }

@@ -84,7 +84,8 @@ bool DelimitedReader::takeEscaped()
     };
     if (m_format.escapesWithDoubleQuote)
         return take(m_format.quoteToken, m_format.quoteToken);
-    return take(m_format.quoteEscapeToken, m_format.quoteToken) || take(m_format.quoteEscapeToken, m_format.quoteEscapeToken);
+    return take(m_format.quoteEscapeToken, m_format.quoteToken)
+        || take(m_format.quoteEscapeToken, m_format.quoteEscapeToken);
 }
 
 // A record delimiter ends the record regardless of the widths. Text after the last column is
@@ -131,7 +132,8 @@ QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions 
     DelimitedReader reader(text, options.format);
     xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?><delimited>");
     for (qint64 record = 1; !reader.atEnd(); ++record) {
-        const QByteArray row = options.numbersRows ? "row" + QByteArray::number(record) : QByteArrayLiteral("row");
+        const QByteArray row = options.numbersRows ? "row" + QByteArray::number(record)
+                                                   : QByteArrayLiteral("row");
         xml.open(row);
         bool goesOn = true;
         for (qsizetype column = 0; goesOn; ++column) {

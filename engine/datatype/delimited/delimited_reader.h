@@ -17,7 +17,9 @@ class DelimitedReader
 {
 public:
     /// Both arguments must outlive the reader.
-    DelimitedReader(QByteArrayView text, const DelimitedFormat &format) : m_text(text), m_format(format) {}
+    DelimitedReader(QByteArrayView text, const DelimitedFormat &format)
+        : m_text(text), m_format(format)
+    {}
 
     /// Returns whether all records have been read. Valid only between records.
     bool atEnd() const { return m_at == m_text.size(); }
@@ -30,7 +32,10 @@ public:
 
 private:
     bool isAt(QByteArrayView token) const { return m_text.sliced(m_at).startsWith(token); }
-    bool isAtDelimiter() const { return isAt(m_format.recordDelimiter) || isAt(m_format.columnDelimiter); }
+    bool isAtDelimiter() const
+    {
+        return isAt(m_format.recordDelimiter) || isAt(m_format.columnDelimiter);
+    }
     bool endColumn();
     void skipToDelimiter();
     bool nextFixedColumn(QByteArrayView &value);
@@ -48,8 +53,9 @@ private:
 /// Returns how many bytes after a record can affect the way it is parsed.
 inline qsizetype delimitedLookahead(const DelimitedFormat &format)
 {
-    return std::max({format.columnDelimiter.size(), format.recordDelimiter.size(), 2 * format.quoteToken.size(),
-                     2 * format.quoteEscapeToken.size(), format.quoteEscapeToken.size() + format.quoteToken.size()});
+    return std::max({format.columnDelimiter.size(), format.recordDelimiter.size(),
+                     2 * format.quoteToken.size(), 2 * format.quoteEscapeToken.size(),
+                     format.quoteEscapeToken.size() + format.quoteToken.size()});
 }
 
 /// Returns `text` with all carriage returns removed.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/xml/xml_reader.h"
 #include "engine/datatype/byte_sink.h"
 #include "engine/datatype/delimited/delimited_reader.h"
 #include "engine/datatype/delimiter.h"
+#include "engine/xml/xml_reader.h"
 
 namespace millrace {
 
@@ -21,7 +21,9 @@ class DelimitedWriter
 public:
     DelimitedWriter(QByteArrayView xml, const DelimitedFormat &format)
         : m_xml(xml), m_format(format), m_out(xml.size() / 2),
-          m_escapedQuote((format.escapesWithDoubleQuote ? format.quoteToken : format.quoteEscapeToken) + format.quoteToken)
+          m_escapedQuote(
+              (format.escapesWithDoubleQuote ? format.quoteToken : format.quoteEscapeToken)
+              + format.quoteToken)
     {}
 
     Result<QByteArray> write();
@@ -89,7 +91,8 @@ void DelimitedWriter::endElement()
 
 void DelimitedWriter::writeValue()
 {
-    if (!m_value.contains(m_format.columnDelimiter) && !m_value.contains(m_format.recordDelimiter)) {
+    if (!m_value.contains(m_format.columnDelimiter)
+        && !m_value.contains(m_format.recordDelimiter)) {
         m_out.append(m_value);
         return;
     }
@@ -97,9 +100,12 @@ void DelimitedWriter::writeValue()
     for (QByteArrayView rest = m_value; !rest.isEmpty();) {
         const bool isQuote = rest.startsWith(m_format.quoteToken);
         const bool isEscape = !isQuote && rest.startsWith(m_format.quoteEscapeToken);
-        const qsizetype length = isQuote ? m_format.quoteToken.size() : isEscape ? m_format.quoteEscapeToken.size() : 1;
+        const qsizetype length = isQuote ? m_format.quoteToken.size()
+            : isEscape                   ? m_format.quoteEscapeToken.size()
+                                         : 1;
         if (isEscape)
-            m_out.append(m_format.quoteEscapeToken); // doubled, also where quotes are escaped by quotes
+            m_out.append(
+                m_format.quoteEscapeToken); // doubled, also where quotes are escaped by quotes
         m_out.append(isQuote ? QByteArrayView(m_escapedQuote) : rest.first(length));
         rest = rest.sliced(length);
     }

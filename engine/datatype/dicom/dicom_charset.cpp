@@ -54,7 +54,10 @@ constexpr DicomCodeSet codeSets[] = {
 constexpr char escape = '\x1b';
 constexpr QByteArrayView asciiEscape("\x1b(B"), romanEscape("\x1b(J");
 
-bool isRight(const DicomCodeSet &set) { return set.kind != CodeSetKind::LeftDouble; }
+bool isRight(const DicomCodeSet &set)
+{
+    return set.kind != CodeSetKind::LeftDouble;
+}
 
 bool isDelimiter(char c, DicomCharset::Delimiters delimiters)
 {
@@ -67,7 +70,8 @@ bool isDelimiter(char c, DicomCharset::Delimiters delimiters)
 
 bool isAscii(QByteArrayView bytes)
 {
-    return std::all_of(bytes.begin(), bytes.end(), [](char c) { return uchar(c) < 0x80 && c != escape; });
+    return std::all_of(bytes.begin(), bytes.end(),
+                       [](char c) { return uchar(c) < 0x80 && c != escape; });
 }
 
 QByteArrayView characterAt(QByteArrayView utf8, qsizetype at)
@@ -90,7 +94,8 @@ QByteArray withHighBits(QByteArrayView code, bool on)
 class Iconv
 {
 public:
-    Iconv(const char *from, const char *to) : m_from(from), m_to(to), m_handle(iconv_open(to, from)) {}
+    Iconv(const char *from, const char *to) : m_from(from), m_to(to), m_handle(iconv_open(to, from))
+    {}
     ~Iconv()
     {
         if (isOpen())
@@ -135,7 +140,9 @@ DicomCharset::DicomCharset(const QByteArray &terms)
             return;
         }
         const QByteArray number = term.mid(term.lastIndexOf(' ') + 1);
-        const auto found = std::find_if(std::begin(codeSets), std::end(codeSets), [&](const DicomCodeSet &set) { return number == set.number; });
+        const auto found = std::find_if(
+            std::begin(codeSets), std::end(codeSets),
+            [&](const DicomCodeSet &set) { return number == set.number; });
         if (found != std::end(codeSets))
             m_sets.push_back(&*found);
         m_isRoman |= i == 0 && number == "13";
@@ -170,7 +177,8 @@ std::optional<QByteArray> DicomCharset::encode(QByteArrayView utf8, Delimiters d
     switch (m_scheme) {
     case Scheme::Whole: return convert("UTF-8", m_wholeName, utf8);
     case Scheme::Shifted: return encodeShifted(utf8, delimiters);
-    case Scheme::Undeclared: case Scheme::Utf8: break;
+    case Scheme::Undeclared:
+    case Scheme::Utf8: break;
     }
     return utf8.toByteArray();
 }
@@ -178,7 +186,9 @@ std::optional<QByteArray> DicomCharset::encode(QByteArrayView utf8, Delimiters d
 // Returns the initial set for bytes with the high bit.
 const DicomCodeSet *DicomCharset::firstRight() const
 {
-    const bool isFirst = !m_sets.empty() && (m_sets[0]->kind == DicomCodeSet::Kind::Right || m_sets[0]->kind == DicomCodeSet::Kind::Katakana);
+    const bool isFirst = !m_sets.empty()
+        && (m_sets[0]->kind == DicomCodeSet::Kind::Right
+            || m_sets[0]->kind == DicomCodeSet::Kind::Katakana);
     return isFirst ? m_sets[0] : nullptr;
 }
 
@@ -196,7 +206,10 @@ std::optional<QByteArray> DicomCharset::decodeShifted(QByteArrayView bytes, Deli
                 i += asciiEscape.size();
                 continue;
             }
-            const auto set = std::find_if(std::begin(codeSets), std::end(codeSets), [rest](const DicomCodeSet &s) { return rest.startsWith(QByteArrayView(s.escape)); });
+            const auto set = std::find_if(std::begin(codeSets), std::end(codeSets),
+                                          [rest](const DicomCodeSet &s) {
+                                              return rest.startsWith(QByteArrayView(s.escape));
+                                          });
             if (set == std::end(codeSets))
                 return std::nullopt;
             (isRight(*set) ? right : left) = &*set;
@@ -214,7 +227,11 @@ std::optional<QByteArray> DicomCharset::decodeShifted(QByteArrayView bytes, Deli
             continue;
         }
         const DicomCodeSet *set = isHigh ? right : left;
-        const qsizetype size = set && (set->kind == DicomCodeSet::Kind::RightDouble || set->kind == DicomCodeSet::Kind::LeftDouble) ? 2 : 1;
+        const qsizetype size = set
+                && (set->kind == DicomCodeSet::Kind::RightDouble
+                    || set->kind == DicomCodeSet::Kind::LeftDouble)
+            ? 2
+            : 1;
         if (!set || rest.size() < size)
             return std::nullopt;
         const std::optional<QByteArray> character = toUtf8(*set, rest.first(size));
@@ -244,7 +261,8 @@ std::optional<QByteArray> DicomCharset::encodeShifted(QByteArrayView utf8, Delim
                 right = firstRight();
             continue;
         }
-        std::vector<const DicomCodeSet *> tried = {left, right}; // those in force need no escape sequence
+        std::vector<const DicomCodeSet *> tried = {left,
+                                                   right}; // those in force need no escape sequence
         tried.insert(tried.end(), m_sets.begin(), m_sets.end());
         bool isDone = false;
         for (const DicomCodeSet *set : tried) {
@@ -276,7 +294,8 @@ std::optional<QByteArray> DicomCharset::toUtf8(const DicomCodeSet &set, QByteArr
         return QString(QChar(0xff61 + uchar(code[0]) - 0xa1)).toUtf8();
     case DicomCodeSet::Kind::LeftDouble:
         return convert(set.encoding, "UTF-8", set.prefix + withHighBits(code, true));
-    case DicomCodeSet::Kind::Right: case DicomCodeSet::Kind::RightDouble: break;
+    case DicomCodeSet::Kind::Right:
+    case DicomCodeSet::Kind::RightDouble: break;
     }
     return convert(set.encoding, "UTF-8", code);
 }
@@ -286,7 +305,8 @@ std::optional<QByteArray> DicomCharset::fromUtf8(const DicomCodeSet &set, QByteA
     if (set.kind == DicomCodeSet::Kind::Katakana) {
         const QString text = QString::fromUtf8(character);
         const char16_t c = text.size() == 1 ? text[0].unicode() : 0;
-        return c >= 0xff61 && c <= 0xff9f ? std::optional(QByteArray(1, char(0xa1 + c - 0xff61))) : std::nullopt;
+        return c >= 0xff61 && c <= 0xff9f ? std::optional(QByteArray(1, char(0xa1 + c - 0xff61)))
+                                          : std::nullopt;
     }
     std::optional<QByteArray> code = convert("UTF-8", set.encoding, character);
     if (!code || !code->startsWith(set.prefix))
@@ -294,12 +314,14 @@ std::optional<QByteArray> DicomCharset::fromUtf8(const DicomCodeSet &set, QByteA
     code->remove(0, QByteArrayView(set.prefix).size());
     // The encoding has more characters than the set: ASCII, other lengths.
     const qsizetype size = set.kind == DicomCodeSet::Kind::Right ? 1 : 2;
-    if (code->size() != size || std::any_of(code->cbegin(), code->cend(), [](char c) { return uchar(c) < 0xa0; }))
+    if (code->size() != size
+        || std::any_of(code->cbegin(), code->cend(), [](char c) { return uchar(c) < 0xa0; }))
         return std::nullopt;
     return set.kind == DicomCodeSet::Kind::LeftDouble ? withHighBits(*code, false) : *code;
 }
 
-std::optional<QByteArray> DicomCharset::convert(const char *from, const char *to, QByteArrayView bytes)
+std::optional<QByteArray> DicomCharset::convert(const char *from, const char *to,
+                                                QByteArrayView bytes)
 {
     for (const auto &converter : m_converters) {
         if (converter->converts(from, to))

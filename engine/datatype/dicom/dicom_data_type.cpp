@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_data_type.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/dicom_xml.h"
@@ -10,8 +11,8 @@ namespace millrace {
 DataTypeInfo DicomDataType::info()
 {
     DataTypeInfo info;
-    info.name = QStringLiteral("DICOM");
-    info.label = QStringLiteral("DICOM");
+    info.name = u"DICOM"_s;
+    info.label = u"DICOM"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.dicom.DICOMDataTypeProperties";
     info.create = [](const PropertyTree &) -> Result<std::unique_ptr<DataType>> {
         return std::unique_ptr<DataType>(std::make_unique<DicomDataType>());
@@ -45,7 +46,7 @@ Result<QByteArray> DicomDataType::deserialize(const QByteArray &serialized) cons
 
 MessageMetaData DicomDataType::describe(const QByteArray &) const
 {
-    return {std::nullopt, QStringLiteral("DICOM"), QString()};
+    return {std::nullopt, u"DICOM"_s, QString()};
 }
 
 } // namespace millrace

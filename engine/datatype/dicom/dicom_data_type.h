@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 
 namespace millrace {
@@ -16,7 +17,7 @@ public:
     /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
-    QString name() const override { return QStringLiteral("DICOM"); }
+    QString name() const override { return u"DICOM"_s; }
     SerializationKind serializationKind() const override { return SerializationKind::Xml; }
     Result<QByteArray> serialize(const QByteArray &content) const override;
     Result<QByteArray> deserialize(const QByteArray &serialized) const override;

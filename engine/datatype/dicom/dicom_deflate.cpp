@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_deflate.h"
 
+#include "engine/base/literals.h"
+
 #include <zlib.h>
 
 #include <algorithm>
@@ -29,7 +31,7 @@ Result<QByteArray> inflateDicom(QByteArrayView deflated, qsizetype largest)
 {
     z_stream stream = {};
     if (inflateInit2(&stream, rawWindow) != Z_OK)
-        return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file can't be unpacked")};
+        return Error{ErrorCode::Invalid, u"The DICOM file can't be unpacked"_s};
     QByteArray whole, piece(1 << 16, Qt::Uninitialized);
     int status = Z_OK;
     while (status == Z_OK && whole.size() <= largest) {
@@ -41,16 +43,22 @@ Result<QByteArray> inflateDicom(QByteArrayView deflated, qsizetype largest)
     }
     inflateEnd(&stream);
     if (whole.size() > largest)
-        return Error{ErrorCode::Invalid, QStringLiteral("The deflated DICOM file is larger than %1 MB when unpacked").arg(largest >> 20)};
+        return Error{
+            ErrorCode::Invalid,
+            u"The deflated DICOM file is larger than %1 MB when unpacked"_s.arg(largest >> 20)};
     if (status != Z_STREAM_END)
-        return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file is broken: the deflated data is truncated or invalid at byte %1").arg(whole.size())};
+        return Error{
+            ErrorCode::Invalid,
+            u"The DICOM file is broken: the deflated data is truncated or invalid at byte %1"_s.arg(
+                whole.size())};
     return whole;
 }
 
 QByteArray deflateDicom(const QByteArray &data)
 {
     z_stream stream = {};
-    if (deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, rawWindow, 8, Z_DEFAULT_STRATEGY) != Z_OK)
+    if (deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, rawWindow, 8, Z_DEFAULT_STRATEGY)
+        != Z_OK)
         return {};
     QByteArrayView rest = data;
     QByteArray whole, piece(1 << 16, Qt::Uninitialized);

@@ -18,7 +18,40 @@ namespace millrace {
 
 /// The value representations (VRs) of PS3.5 section 6.2.
 enum class DicomVr : quint8 {
-    AE, AS, AT, CS, DA, DS, DT, FD, FL, IS, LO, LT, OB, OD, OF, OL, OV, OW, PN, SH, SL, SQ, SS, ST, SV, TM, UC, UI, UL, UN, UR, US, UT, UV
+    AE,
+    AS,
+    AT,
+    CS,
+    DA,
+    DS,
+    DT,
+    FD,
+    FL,
+    IS,
+    LO,
+    LT,
+    OB,
+    OD,
+    OF,
+    OL,
+    OV,
+    OW,
+    PN,
+    SH,
+    SL,
+    SQ,
+    SS,
+    ST,
+    SV,
+    TM,
+    UC,
+    UI,
+    UL,
+    UN,
+    UR,
+    US,
+    UT,
+    UV
 };
 
 /// Describes how values of a VR are encoded.
@@ -28,7 +61,10 @@ struct DicomVrTraits
         Plain, ///< ASCII text.
         Text, ///< In the data set's character set. Surrounding spaces are insignificant.
         FreeText, ///< Like Text, but leading spaces are significant.
-        Tags, Unsigned, Signed, Float,
+        Tags,
+        Unsigned,
+        Signed,
+        Float,
         Bytes,
         Unknown,
         Sequence,
@@ -40,7 +76,10 @@ struct DicomVrTraits
     bool isLong; ///< Whether the length field has 32 bits in explicit VR encodings.
     char padding; ///< The byte that pads a value to an even length.
 
-    bool isText() const { return kind == Kind::Plain || kind == Kind::Text || kind == Kind::FreeText; }
+    bool isText() const
+    {
+        return kind == Kind::Plain || kind == Kind::Text || kind == Kind::FreeText;
+    }
 };
 
 const DicomVrTraits &traitsOf(DicomVr vr);
@@ -93,8 +132,14 @@ inline constexpr quint32 sequenceEnd = 0xfffee0dd;
 /// The maximum nesting of sequences that is accepted in files and in XML.
 inline constexpr int maxDicomSequenceDepth = 64;
 
-constexpr quint16 dicomGroup(quint32 tag) { return quint16(tag >> 16); }
-constexpr bool isPrivateCreator(quint32 tag) { return (tag & 0x10000) && (tag & 0xffff) >= 0x10 && (tag & 0xffff) <= 0xff; }
+constexpr quint16 dicomGroup(quint32 tag)
+{
+    return quint16(tag >> 16);
+}
+constexpr bool isPrivateCreator(quint32 tag)
+{
+    return (tag & 0x10000) && (tag & 0xffff) >= 0x10 && (tag & 0xffff) <= 0xff;
+}
 
 /// Formats a tag as in "00100010".
 QByteArray dicomTagDigits(quint32 tag);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_file.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_deflate.h"
 #include "engine/datatype/dicom/dicom_scan.h"
 
@@ -33,9 +34,10 @@ constexpr E_TransferSyntax anyEncapsulated = EXS_JPEGProcess14SV1;
 Result<void> prepareDcmtk()
 {
     static std::once_flag once;
-    std::call_once(once, [] { OFLog::configure(OFLogger::OFF_LOG_LEVEL); }); // it would write to stderr
+    std::call_once(once,
+                   [] { OFLog::configure(OFLogger::OFF_LOG_LEVEL); }); // it would write to stderr
     if (!dcmDataDict.isDictionaryLoaded())
-        return Error{ErrorCode::Invalid, QStringLiteral("DCMTK's dictionary (dicom.dic) is not installed")};
+        return Error{ErrorCode::Invalid, u"DCMTK's dictionary (dicom.dic) is not installed"_s};
     return {};
 }
 
@@ -48,7 +50,11 @@ Error failure(const char *what, const OFCondition &condition)
 DicomVr vrOf(DcmEVR evr)
 {
     switch (evr) {
-    case EVR_ox: case EVR_px: case EVR_lt: case EVR_PixelData: case EVR_OverlayData: return DicomVr::OW;
+    case EVR_ox:
+    case EVR_px:
+    case EVR_lt:
+    case EVR_PixelData:
+    case EVR_OverlayData: return DicomVr::OW;
     case EVR_xs: return DicomVr::US;
     case EVR_up: return DicomVr::UL;
     default: return dicomVrNamed(DcmVR(evr).getValidVRName()).value_or(DicomVr::UN);
@@ -87,12 +93,15 @@ Result<std::unique_ptr<DcmDataset>> parsed(QByteArrayView bytes, E_TransferSynta
 class TreeReader
 {
 public:
-    TreeReader(E_TransferSyntax syntax, std::vector<qint64> itemOffsets) : m_syntax(syntax), m_offsets(std::move(itemOffsets)) {}
+    TreeReader(E_TransferSyntax syntax, std::vector<qint64> itemOffsets)
+        : m_syntax(syntax), m_offsets(std::move(itemOffsets))
+    {}
 
     bool elements(DcmItem &from, std::vector<DicomElement> &into)
     {
         into.reserve(from.card());
-        for (DcmObject *object = from.nextInContainer(nullptr); object; object = from.nextInContainer(object)) {
+        for (DcmObject *object = from.nextInContainer(nullptr); object;
+             object = from.nextInContainer(object)) {
             into.emplace_back();
             if (!element(*static_cast<DcmElement *>(object), into.back()))
                 return false;
@@ -118,7 +127,8 @@ private:
         }
         into.value.resize(qsizetype(length));
         if (length > 0)
-            m_status = from.getPartialValue(into.value.data(), 0, length, nullptr, EBO_LittleEndian);
+            m_status = from.getPartialValue(into.value.data(), 0, length, nullptr,
+                                            EBO_LittleEndian);
         if (into.vr == DicomVr::UN)
             findKind(into);
         else if (traitsOf(into.vr).padding == ' ')
@@ -130,7 +140,8 @@ private:
     {
         into.vr = DicomVr::SQ;
         into.items.reserve(from.card());
-        for (DcmObject *object = from.nextInContainer(nullptr); object; object = from.nextInContainer(object)) {
+        for (DcmObject *object = from.nextInContainer(nullptr); object;
+             object = from.nextInContainer(object)) {
             into.items.push_back(item(*object));
             if (!elements(*static_cast<DcmItem *>(object), into.items.back().elements))
                 return false;
@@ -145,12 +156,14 @@ private:
         m_status = from.getEncapsulatedRepresentation(m_syntax, nullptr, sequence);
         if (m_status.bad())
             return false;
-        for (DcmObject *object = sequence->nextInContainer(nullptr); object; object = sequence->nextInContainer(object)) {
+        for (DcmObject *object = sequence->nextInContainer(nullptr); object;
+             object = sequence->nextInContainer(object)) {
             into.items.push_back(item(*object));
             QByteArray &bytes = into.items.back().fragment;
             bytes.resize(qsizetype(object->getLengthField()));
             if (!bytes.isEmpty())
-                m_status = static_cast<DcmPixelItem *>(object)->getPartialValue(bytes.data(), 0, Uint32(bytes.size()), nullptr, EBO_LittleEndian);
+                m_status = static_cast<DcmPixelItem *>(object)->getPartialValue(
+                    bytes.data(), 0, Uint32(bytes.size()), nullptr, EBO_LittleEndian);
             if (m_status.bad())
                 return false;
         }
@@ -276,7 +289,8 @@ bool anyFragments(const std::vector<DicomElement> &elements)
 {
     return std::any_of(elements.begin(), elements.end(), [](const DicomElement &element) {
         return element.isFragmented
-            || std::any_of(element.items.begin(), element.items.end(), [](const DicomItem &item) { return anyFragments(item.elements); });
+            || std::any_of(element.items.begin(), element.items.end(),
+                           [](const DicomItem &item) { return anyFragments(item.elements); });
     });
 }
 
@@ -305,18 +319,27 @@ Result<QByteArray> written(DcmDataset &set, E_TransferSyntax syntax)
 QByteArray metaInformation(const std::vector<DicomElement> &meta)
 {
     std::vector<DicomElement> others;
-    std::copy_if(meta.begin(), meta.end(), std::back_inserter(others), [](const DicomElement &e) { return e.tag != DicomTag::metaGroupLength; });
+    std::copy_if(meta.begin(), meta.end(), std::back_inserter(others),
+                 [](const DicomElement &e) { return e.tag != DicomTag::metaGroupLength; });
     Encoder body;
     body.elements(others);
     const quint32 size = qToLittleEndian(quint32(body.bytes.size()));
     Encoder length;
-    length.elements({{DicomTag::metaGroupLength, DicomVr::UL, 4, QByteArray(reinterpret_cast<const char *>(&size), sizeof size), {}, false}});
+    length.elements({{DicomTag::metaGroupLength,
+                      DicomVr::UL,
+                      4,
+                      QByteArray(reinterpret_cast<const char *>(&size), sizeof size),
+                      {},
+                      false}});
     return QByteArray(128, '\0') + "DICM" + length.bytes + body.bytes;
 }
 
 bool isSequence(quint32 tag, const QByteArray &privateCreator)
 {
-    return DcmTag(dicomGroup(tag), quint16(tag), privateCreator.isEmpty() ? nullptr : privateCreator.constData()).getEVR() == EVR_SQ;
+    return DcmTag(dicomGroup(tag), quint16(tag),
+                  privateCreator.isEmpty() ? nullptr : privateCreator.constData())
+               .getEVR()
+        == EVR_SQ;
 }
 
 } // namespace
@@ -326,7 +349,7 @@ Result<DicomFile> readDicom(QByteArrayView file)
     if (const auto ready = prepareDcmtk(); !ready)
         return ready.error();
     if (file.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file is empty")};
+        return Error{ErrorCode::Invalid, u"The DICOM file is empty"_s};
     Result<DicomStart> start = readDicomStart(file);
     if (!start)
         return start.error();
@@ -359,19 +382,23 @@ Result<QByteArray> writeDicom(const DicomFile &file)
         return ready.error();
     const DicomSyntax syntax = dicomSyntaxOf(file.meta);
     if (!syntax.isEncapsulated && anyFragments(file.data)) {
-        return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file can't be written: its pixel data is in fragments, which its transfer syntax %1 doesn't have")
-                                             .arg(dicomTagText(DicomTag::transferSyntax))};
+        return Error{ErrorCode::Invalid,
+                     u"The DICOM file can't be written: its pixel data is in "
+                     "fragments, which its transfer syntax %1 doesn't have"_s.arg(
+                         dicomTagText(DicomTag::transferSyntax))};
     }
     Encoder encoder;
     encoder.elements(file.data);
     if (!encoder.fits())
-        return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file can't be written: a value is longer than 4 GB")};
+        return Error{ErrorCode::Invalid,
+                     u"The DICOM file can't be written: a value is longer than 4 GB"_s};
     // Check the data like external input, since it may have come from untrusted XML.
     DicomSyntax plain{.encoding = DicomEncoding::ExplicitLittle};
     plain.isEncapsulated = syntax.isEncapsulated;
     if (const auto checked = checkDicomData(encoder.bytes, plain, 0, isSequence); !checked)
         return checked.error();
-    const auto set = parsed(encoder.bytes, syntax.isEncapsulated ? anyEncapsulated : EXS_LittleEndianExplicit);
+    const auto set = parsed(encoder.bytes,
+                            syntax.isEncapsulated ? anyEncapsulated : EXS_LittleEndianExplicit);
     if (!set)
         return set.error();
     auto data = written(**set, dcmtkSyntax(syntax));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_file.h"
 
 #include <qendian.h>
@@ -15,7 +16,8 @@ namespace {
 DicomVr nativeVr(const std::vector<DicomElement> &data)
 {
     const DicomElement *bits = findDicomElement(data, DicomTag::bitsAllocated);
-    const bool areWords = bits && bits->value.size() >= 2 && qFromLittleEndian<quint16>(bits->value.constData()) > 8;
+    const bool areWords = bits && bits->value.size() >= 2
+        && qFromLittleEndian<quint16>(bits->value.constData()) > 8;
     return areWords ? DicomVr::OW : DicomVr::OB;
 }
 
@@ -26,7 +28,9 @@ Result<DicomParts> takePixelData(const QByteArray &file)
     auto read = readDicom(file);
     if (!read)
         return read.error();
-    const auto pixels = std::find_if(read->data.begin(), read->data.end(), [](const DicomElement &e) { return e.tag == DicomTag::pixelData; });
+    const auto pixels = std::find_if(
+        read->data.begin(), read->data.end(),
+        [](const DicomElement &e) { return e.tag == DicomTag::pixelData; });
     if (pixels == read->data.end())
         return DicomParts{file, {}, false};
     DicomParts parts;
@@ -58,13 +62,17 @@ Result<QByteArray> putPixelData(const QByteArray &header, std::vector<QByteArray
             pixels.items.push_back({-1, -1, {}, std::move(piece)});
     } else {
         if (pieces.size() > 1)
-            return Error{ErrorCode::Invalid, QStringLiteral("The transfer syntax of the DICOM file allows only one piece of pixel data, not %1").arg(pieces.size())};
+            return Error{ErrorCode::Invalid,
+                         u"The transfer syntax of the DICOM file allows only one "
+                         "piece of pixel data, not %1"_s.arg(pieces.size())};
         pixels.vr = nativeVr(file->data);
         if (!pieces.empty())
             pixels.value = std::move(pieces.front());
     }
     if (!pieces.empty()) {
-        const auto place = std::find_if(file->data.begin(), file->data.end(), [](const DicomElement &e) { return e.tag > DicomTag::pixelData; });
+        const auto place = std::find_if(
+            file->data.begin(), file->data.end(),
+            [](const DicomElement &e) { return e.tag > DicomTag::pixelData; });
         file->data.insert(place, std::move(pixels));
     }
     return writeDicom(*file);
@@ -85,9 +93,11 @@ Result<QByteArray> dicomFromBase64(const QByteArray &text)
 {
     QByteArray digits = text;
     digits.removeIf([](char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; });
-    auto decoded = QByteArray::fromBase64Encoding(std::move(digits), QByteArray::AbortOnBase64DecodingErrors);
+    auto decoded = QByteArray::fromBase64Encoding(std::move(digits),
+                                                  QByteArray::AbortOnBase64DecodingErrors);
     if (!decoded || decoded.decoded.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("Invalid DICOM message: expected a Base64-encoded DICOM file")};
+        return Error{ErrorCode::Invalid,
+                     u"Invalid DICOM message: expected a Base64-encoded DICOM file"_s};
     return std::move(decoded.decoded);
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_scan.h"
 
+#include "engine/base/literals.h"
+
 #include <qendian.h>
 
 #include <algorithm>
@@ -41,7 +43,9 @@ QByteArray creatorName(QByteArrayView value)
 class Scanner
 {
 public:
-    Scanner(QByteArrayView bytes, qint64 base, const DicomSequenceTest &isSequence) : m_bytes(bytes), m_base(base), m_isSequence(isSequence) {}
+    Scanner(QByteArrayView bytes, qint64 base, const DicomSequenceTest &isSequence)
+        : m_bytes(bytes), m_base(base), m_isSequence(isSequence)
+    {}
 
     enum class End { Fixed, Delimiter };
     // Elements up to `end`, or to the item's delimiter before it.
@@ -58,16 +62,21 @@ public:
 private:
     bool fail(quint32 tag, qsizetype at, const QString &problem)
     {
-        m_problem = QStringLiteral("The DICOM file is broken: %1 at byte %2 %3").arg(tag ? dicomTagText(tag) : QStringLiteral("the element")).arg(m_base + at).arg(problem);
+        m_problem = u"The DICOM file is broken: %1 at byte %2 %3"_s
+                        .arg(tag ? dicomTagText(tag) : u"the element"_s)
+                        .arg(m_base + at)
+                        .arg(problem);
         return false;
     }
-    bool value(const Head &head, qsizetype end, DicomEncoding encoding, int depth, const std::map<quint32, QByteArray> &creators);
+    bool value(const Head &head, qsizetype end, DicomEncoding encoding, int depth,
+               const std::map<quint32, QByteArray> &creators);
     bool sequence(const Head &of, qsizetype end, DicomEncoding encoding, int depth);
     bool fragments(const Head &of, qsizetype end, DicomEncoding encoding);
     bool checkOrder(std::vector<quint32> &tags);
     bool count(const Head &head)
     {
-        return ++m_count <= maxElements || fail(head.tag, head.start, QStringLiteral("exceeds the limit of %1 elements").arg(maxElements));
+        return ++m_count <= maxElements
+            || fail(head.tag, head.start, u"exceeds the limit of %1 elements"_s.arg(maxElements));
     }
 
     const QByteArrayView m_bytes;
@@ -87,13 +96,15 @@ bool Scanner::head(qsizetype end, DicomEncoding encoding, Head &head)
     head = {};
     head.start = m_at;
     if (end - m_at < 8)
-        return fail(0, m_at, QStringLiteral("has a truncated header"));
+        return fail(0, m_at, u"has a truncated header"_s);
     const char *bytes = m_bytes.data() + m_at;
     const auto number16 = [encoding](const char *from) {
-        return encoding == DicomEncoding::ExplicitBig ? qFromBigEndian<quint16>(from) : qFromLittleEndian<quint16>(from);
+        return encoding == DicomEncoding::ExplicitBig ? qFromBigEndian<quint16>(from)
+                                                      : qFromLittleEndian<quint16>(from);
     };
     const auto number32 = [encoding](const char *from) {
-        return encoding == DicomEncoding::ExplicitBig ? qFromBigEndian<quint32>(from) : qFromLittleEndian<quint32>(from);
+        return encoding == DicomEncoding::ExplicitBig ? qFromBigEndian<quint32>(from)
+                                                      : qFromLittleEndian<quint32>(from);
     };
     head.tag = quint32(number16(bytes)) << 16 | number16(bytes + 2);
     head.valueStart = m_at + 8;
@@ -102,18 +113,20 @@ bool Scanner::head(qsizetype end, DicomEncoding encoding, Head &head)
     } else {
         head.vr = dicomVrNamed(QByteArrayView(bytes + 4, 2));
         if (!head.vr)
-            return fail(head.tag, m_at, QStringLiteral("has an unknown value representation"));
+            return fail(head.tag, m_at, u"has an unknown value representation"_s);
         if (!traitsOf(*head.vr).isLong) {
             head.length = number16(bytes + 6);
         } else {
             if (end - m_at < 12)
-                return fail(head.tag, m_at, QStringLiteral("has a truncated header"));
+                return fail(head.tag, m_at, u"has a truncated header"_s);
             head.length = number32(bytes + 8);
             head.valueStart += 4;
         }
     }
     if (!head.isUndefined() && head.length > end - head.valueStart) {
-        return fail(head.tag, m_at, QStringLiteral("declares %1 bytes, but only %2 remain").arg(head.length).arg(end - head.valueStart));
+        return fail(
+            head.tag, m_at,
+            u"declares %1 bytes, but only %2 remain"_s.arg(head.length).arg(end - head.valueStart));
     }
     m_at = head.valueStart;
     return count(head);
@@ -130,12 +143,13 @@ bool Scanner::elements(qsizetype end, End how, DicomEncoding encoding, int depth
         if (dicomGroup(element.tag) == 0xfffe) {
             if (how == End::Delimiter && element.tag == DicomTag::itemEnd && element.length == 0)
                 return checkOrder(tags);
-            return fail(element.tag, element.start, QStringLiteral("is an unexpected delimiter"));
+            return fail(element.tag, element.start, u"is an unexpected delimiter"_s);
         }
         if (dicomGroup(element.tag) <= 2) // Commands and misplaced meta information.
-            return fail(element.tag, element.start, QStringLiteral("is not allowed in a data set"));
+            return fail(element.tag, element.start, u"is not allowed in a data set"_s);
         if (isPrivateCreator(element.tag) && !element.isUndefined())
-            creators[element.tag >> 16 << 8 | (element.tag & 0xff)] = creatorName(m_bytes.sliced(m_at, qsizetype(element.length)));
+            creators[element.tag >> 16 << 8 | (element.tag & 0xff)] = creatorName(
+                m_bytes.sliced(m_at, qsizetype(element.length)));
         tags.push_back(element.tag);
         if (!value(element, end, encoding, depth, creators))
             return false;
@@ -143,25 +157,30 @@ bool Scanner::elements(qsizetype end, End how, DicomEncoding encoding, int depth
     return checkOrder(tags);
 }
 
-bool Scanner::value(const Head &head, qsizetype end, DicomEncoding encoding, int depth, const std::map<quint32, QByteArray> &creators)
+bool Scanner::value(const Head &head, qsizetype end, DicomEncoding encoding, int depth,
+                    const std::map<quint32, QByteArray> &creators)
 {
     if (head.tag == DicomTag::pixelData && head.isUndefined()) {
         if (m_mayBeFragmented && (head.vr == DicomVr::OB || head.vr == DicomVr::OW))
             return fragments(head, end, encoding);
-        return fail(head.tag, head.start, QStringLiteral("comes in fragments, which its transfer syntax doesn't have"));
+        return fail(head.tag, head.start,
+                    u"comes in fragments, which its transfer syntax doesn't have"_s);
     }
     if (head.vr == DicomVr::SQ)
         return sequence(head, end, encoding, depth + 1);
-    if (head.vr == DicomVr::UN && head.isUndefined()) // PS3.5 6.2.2: a sequence whose VR was not known
+    if (head.vr == DicomVr::UN
+        && head.isUndefined()) // PS3.5 6.2.2: a sequence whose VR was not known
         return sequence(head, end, DicomEncoding::ImplicitLittle, depth + 1);
     if (!head.vr) {
         const bool isPrivate = head.tag & 0x10000;
-        const auto creator = isPrivate ? creators.find(head.tag >> 16 << 8 | (head.tag >> 8 & 0xff)) : creators.end();
-        if (head.isUndefined() || m_isSequence(head.tag, creator == creators.end() ? QByteArray() : creator->second))
+        const auto creator = isPrivate ? creators.find(head.tag >> 16 << 8 | (head.tag >> 8 & 0xff))
+                                       : creators.end();
+        if (head.isUndefined()
+            || m_isSequence(head.tag, creator == creators.end() ? QByteArray() : creator->second))
             return sequence(head, end, encoding, depth + 1);
     }
     if (head.isUndefined())
-        return fail(head.tag, head.start, QStringLiteral("has no length"));
+        return fail(head.tag, head.start, u"has no length"_s);
     m_at = head.valueStart + qsizetype(head.length);
     return true;
 }
@@ -169,7 +188,9 @@ bool Scanner::value(const Head &head, qsizetype end, DicomEncoding encoding, int
 bool Scanner::sequence(const Head &of, qsizetype end, DicomEncoding encoding, int depth)
 {
     if (depth > maxDicomSequenceDepth)
-        return fail(of.tag, of.start, QStringLiteral("is nested too deep: more than %1 levels are not read").arg(maxDicomSequenceDepth));
+        return fail(
+            of.tag, of.start,
+            u"is nested too deep: more than %1 levels are not read"_s.arg(maxDicomSequenceDepth));
     const qsizetype ownEnd = of.isUndefined() ? end : of.valueStart + qsizetype(of.length);
     while (of.isUndefined() || m_at < ownEnd) {
         Head item;
@@ -178,10 +199,12 @@ bool Scanner::sequence(const Head &of, qsizetype end, DicomEncoding encoding, in
         if (of.isUndefined() && item.tag == DicomTag::sequenceEnd && item.length == 0)
             return true;
         if (item.tag != DicomTag::item)
-            return fail(item.tag, item.start, QStringLiteral("was found instead of an item of %1").arg(dicomTagText(of.tag)));
+            return fail(item.tag, item.start,
+                        u"was found instead of an item of %1"_s.arg(dicomTagText(of.tag)));
         m_items.push_back(m_base + item.start);
         const bool isFixed = !item.isUndefined();
-        if (!elements(isFixed ? m_at + qsizetype(item.length) : ownEnd, isFixed ? End::Fixed : End::Delimiter, encoding, depth))
+        if (!elements(isFixed ? m_at + qsizetype(item.length) : ownEnd,
+                      isFixed ? End::Fixed : End::Delimiter, encoding, depth))
             return false;
     }
     return true;
@@ -196,7 +219,8 @@ bool Scanner::fragments(const Head &of, qsizetype end, DicomEncoding encoding)
         if (item.tag == DicomTag::sequenceEnd && item.length == 0)
             return true;
         if (item.tag != DicomTag::item || item.isUndefined())
-            return fail(item.tag, item.start, QStringLiteral("was found instead of a fragment of %1").arg(dicomTagText(of.tag)));
+            return fail(item.tag, item.start,
+                        u"was found instead of a fragment of %1"_s.arg(dicomTagText(of.tag)));
         m_items.push_back(m_base + item.start);
         m_at += qsizetype(item.length);
     }
@@ -210,7 +234,7 @@ bool Scanner::checkOrder(std::vector<quint32> &tags)
     m_isOrdered = false;
     std::sort(tags.begin(), tags.end());
     const auto twice = std::adjacent_find(tags.begin(), tags.end());
-    return twice == tags.end() || fail(*twice, m_at, QStringLiteral("occurs twice (this data set ends here)"));
+    return twice == tags.end() || fail(*twice, m_at, u"occurs twice (this data set ends here)"_s);
 }
 
 // Files from before PS3.10 begin with their first element.
@@ -218,7 +242,8 @@ DicomEncoding guessedEncoding(QByteArrayView data)
 {
     if (data.size() < 8 || !dicomVrNamed(data.sliced(4, 2)))
         return DicomEncoding::ImplicitLittle;
-    return data[0] == 0 && data[1] != 0 ? DicomEncoding::ExplicitBig : DicomEncoding::ExplicitLittle;
+    return data[0] == 0 && data[1] != 0 ? DicomEncoding::ExplicitBig
+                                        : DicomEncoding::ExplicitLittle;
 }
 
 } // namespace
@@ -228,7 +253,10 @@ Result<DicomStart> readDicomStart(QByteArrayView file)
     DicomStart start;
     if (file.size() >= preambleSize + 4 && file.sliced(preambleSize, 4) == QByteArrayView("DICM"))
         start.dataStart = preambleSize + 4;
-    const auto isMeta = [&] { return file.size() - start.dataStart >= 2 && file[start.dataStart] == 2 && file[start.dataStart + 1] == 0; };
+    const auto isMeta = [&] {
+        return file.size() - start.dataStart >= 2 && file[start.dataStart] == 2
+            && file[start.dataStart + 1] == 0;
+    };
     const DicomSequenceTest never = [](quint32, const QByteArray &) { return false; };
     Scanner scanner(file, 0, never);
     while (isMeta()) {
@@ -237,10 +265,18 @@ Result<DicomStart> readDicomStart(QByteArrayView file)
         if (!scanner.head(file.size(), DicomEncoding::ExplicitLittle, head))
             return scanner.error();
         if (head.isUndefined() || head.vr == DicomVr::SQ) {
-            return Error{ErrorCode::Invalid, QStringLiteral("The DICOM file is broken: %1 at byte %2 is not allowed in meta information")
-                                                 .arg(dicomTagText(head.tag)).arg(head.start)};
+            return Error{
+                ErrorCode::Invalid,
+                u"The DICOM file is broken: %1 at byte %2 is not allowed in meta information"_s
+                    .arg(dicomTagText(head.tag))
+                    .arg(head.start)};
         }
-        start.meta.push_back({head.tag, *head.vr, head.length, file.sliced(head.valueStart, qsizetype(head.length)).toByteArray(), {}, false});
+        start.meta.push_back({head.tag,
+                              *head.vr,
+                              head.length,
+                              file.sliced(head.valueStart, qsizetype(head.length)).toByteArray(),
+                              {},
+                              false});
         start.dataStart = head.valueStart + qsizetype(head.length);
     }
     start.syntax = dicomSyntaxOf(start.meta);
@@ -249,7 +285,8 @@ Result<DicomStart> readDicomStart(QByteArrayView file)
     return start;
 }
 
-Result<std::vector<qint64>> checkDicomData(QByteArrayView data, const DicomSyntax &syntax, qint64 base, const DicomSequenceTest &isSequence)
+Result<std::vector<qint64>> checkDicomData(QByteArrayView data, const DicomSyntax &syntax,
+                                           qint64 base, const DicomSequenceTest &isSequence)
 {
     Scanner scanner(data, base, isSequence);
     if (syntax.isEncapsulated)

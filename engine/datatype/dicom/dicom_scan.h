@@ -31,6 +31,7 @@ using DicomSequenceTest = std::function<bool(quint32 tag, const QByteArray &priv
 /// Checks that every length fits within its container. `base` is the offset of `data` in the file.
 /// Returns the file offsets of all items and fragments in order, or an empty list if elements are
 /// out of order. Fails with Invalid, saying where the data is malformed.
-Result<std::vector<qint64>> checkDicomData(QByteArrayView data, const DicomSyntax &syntax, qint64 base, const DicomSequenceTest &isSequence);
+Result<std::vector<qint64>> checkDicomData(QByteArrayView data, const DicomSyntax &syntax,
+                                           qint64 base, const DicomSequenceTest &isSequence);
 
 } // namespace millrace

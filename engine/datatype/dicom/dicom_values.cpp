@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_values.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/byte_sink.h"
 #include "engine/datatype/dicom/dicom_charset.h"
 
@@ -49,7 +50,10 @@ void appendFloat(ByteSink &out, Number number)
     const Number magnitude = std::fabs(number);
     const bool isPlain = magnitude == 0 || (magnitude >= Number(1e-3) && magnitude < Number(1e7));
     char digits[64];
-    const char *end = std::to_chars(digits, digits + sizeof digits, number, isPlain ? std::chars_format::fixed : std::chars_format::scientific).ptr;
+    const char *end = std::to_chars(digits, digits + sizeof digits, number,
+                                    isPlain ? std::chars_format::fixed
+                                            : std::chars_format::scientific)
+                          .ptr;
     const QByteArrayView text(digits, end - digits);
     const qsizetype e = isPlain ? text.size() : text.lastIndexOf('e');
     out.append(text.first(e));
@@ -65,7 +69,8 @@ template<typename Number>
 QByteArray numbersText(QByteArrayView value)
 {
     ByteSink out(value.size() * 3);
-    for (qsizetype i = 0; i + qsizetype(sizeof(Number)) <= value.size(); i += qsizetype(sizeof(Number))) {
+    for (qsizetype i = 0; i + qsizetype(sizeof(Number)) <= value.size();
+         i += qsizetype(sizeof(Number))) {
         if (i > 0)
             out.append('\\');
         const auto number = littleEndian<Number>(value.data() + i);
@@ -73,7 +78,8 @@ QByteArray numbersText(QByteArrayView value)
             appendFloat(out, number);
         } else {
             char digits[24];
-            out.append(QByteArrayView(digits, std::to_chars(digits, digits + sizeof digits, number).ptr - digits));
+            out.append(QByteArrayView(
+                digits, std::to_chars(digits, digits + sizeof digits, number).ptr - digits));
         }
     }
     return out.take();
@@ -122,7 +128,8 @@ QByteArray tagsText(QByteArrayView value)
     for (qsizetype i = 0; i + 4 <= value.size(); i += 4) {
         if (i > 0)
             out += '\\';
-        const quint32 tag = quint32(littleEndian<quint16>(value.data() + i)) << 16 | littleEndian<quint16>(value.data() + i + 2);
+        const quint32 tag = quint32(littleEndian<quint16>(value.data() + i)) << 16
+            | littleEndian<quint16>(value.data() + i + 2);
         out += dicomTagDigits(tag);
     }
     return out;
@@ -168,7 +175,8 @@ Result<QByteArray> unknownFrom(QByteArrayView text)
             ++i;
         } else {
             if (i + 2 >= text.size() || !appendHexByte(value, text.sliced(i + 1, 2)))
-                return Error{ErrorCode::Invalid, QStringLiteral("has a backslash that is not followed by two hexadecimal digits")};
+                return Error{ErrorCode::Invalid,
+                             u"has a backslash that is not followed by two hexadecimal digits"_s};
             i += 2;
         }
     }
@@ -183,8 +191,14 @@ AppendOne appendOneOf(const DicomVrTraits &traits)
     case Kind::Tags: return appendTag;
     case Kind::Bytes: return appendHexByte;
     case Kind::Float: return traits.unit == 4 ? appendNumber<float> : appendNumber<double>;
-    case Kind::Signed: return traits.unit == 2 ? appendNumber<qint16> : traits.unit == 4 ? appendNumber<qint32> : appendNumber<qint64>;
-    default: return traits.unit == 2 ? appendNumber<quint16> : traits.unit == 4 ? appendNumber<quint32> : appendNumber<quint64>;
+    case Kind::Signed:
+        return traits.unit == 2 ? appendNumber<qint16>
+            : traits.unit == 4  ? appendNumber<qint32>
+                                : appendNumber<qint64>;
+    default:
+        return traits.unit == 2 ? appendNumber<quint16>
+            : traits.unit == 4  ? appendNumber<quint32>
+                                : appendNumber<quint64>;
     }
 }
 
@@ -211,15 +225,23 @@ QByteArray dicomValueText(QByteArrayView value, DicomVr vr, DicomCharset &charse
 {
     const DicomVrTraits &traits = traitsOf(vr);
     switch (traits.kind) {
-    case Kind::Plain: case Kind::Text: case Kind::FreeText: return charset.decode(withoutPadding(value, traits.kind), delimitersOf(vr));
+    case Kind::Plain:
+    case Kind::Text:
+    case Kind::FreeText:
+        return charset.decode(withoutPadding(value, traits.kind), delimitersOf(vr));
     case Kind::Tags: return tagsText(value);
     case Kind::Bytes: return bytesText(value);
     case Kind::Unknown: return unknownText(value);
-    case Kind::Float: return traits.unit == 4 ? numbersText<float>(value) : numbersText<double>(value);
+    case Kind::Float:
+        return traits.unit == 4 ? numbersText<float>(value) : numbersText<double>(value);
     case Kind::Signed:
-        return traits.unit == 2 ? numbersText<qint16>(value) : traits.unit == 4 ? numbersText<qint32>(value) : numbersText<qint64>(value);
+        return traits.unit == 2 ? numbersText<qint16>(value)
+            : traits.unit == 4  ? numbersText<qint32>(value)
+                                : numbersText<qint64>(value);
     case Kind::Unsigned:
-        return traits.unit == 2 ? numbersText<quint16>(value) : traits.unit == 4 ? numbersText<quint32>(value) : numbersText<quint64>(value);
+        return traits.unit == 2 ? numbersText<quint16>(value)
+            : traits.unit == 4  ? numbersText<quint32>(value)
+                                : numbersText<quint64>(value);
     case Kind::Sequence: break;
     }
     return {};
@@ -231,7 +253,9 @@ Result<QByteArray> dicomValueFrom(QByteArrayView text, DicomVr vr, DicomCharset 
     if (traits.isText()) {
         auto value = charset.encode(text, delimitersOf(vr));
         if (!value)
-            return Error{ErrorCode::Invalid, QStringLiteral("has characters that are not in its character set (0008,0005): %1").arg(shown(text))};
+            return Error{ErrorCode::Invalid,
+                         u"has characters that are not in its character set (0008,0005): %1"_s.arg(
+                             shown(text))};
         return std::move(*value);
     }
     if (traits.kind == Kind::Unknown)
@@ -243,7 +267,9 @@ Result<QByteArray> dicomValueFrom(QByteArrayView text, DicomVr vr, DicomCharset 
         const qsizetype end = text.indexOf('\\');
         const QByteArrayView one = (end < 0 ? text : text.first(end)).trimmed();
         if (!appendOne(value, one))
-            return Error{ErrorCode::Invalid, QStringLiteral("(%1) can't have the value \"%2\"").arg(QLatin1String(traits.letters), shown(one))};
+            return Error{ErrorCode::Invalid,
+                         u"(%1) can't have the value \"%2\""_s.arg(QLatin1String(traits.letters),
+                                                                   shown(one))};
         text = end < 0 ? QByteArrayView() : text.sliced(end + 1);
     }
     return value;

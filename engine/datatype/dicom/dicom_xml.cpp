@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/dicom/dicom_xml.h"
 
-#include "engine/xml/xml_reader.h"
+#include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_charset.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_values.h"
 #include "engine/datatype/xml_text_writer.h"
+#include "engine/xml/xml_reader.h"
 
 #include <algorithm>
 #include <functional>
@@ -56,8 +57,11 @@ private:
     {
         const QByteArray digits = dicomTagDigits(element.tag);
         line(depth);
-        m_out.raw("<tag" + digits + " len=\"" + QByteArray::number(element.length) + "\" tag=\"" + digits + "\" vr=\"" + traitsOf(element.vr).letters + '"');
-        const QByteArray text = element.hasItems() ? QByteArray() : dicomValueText(element.value, element.vr, charset);
+        m_out.raw("<tag" + digits + " len=\"" + QByteArray::number(element.length) + "\" tag=\""
+                  + digits + "\" vr=\"" + traitsOf(element.vr).letters + '"');
+        const QByteArray text = element.hasItems()
+            ? QByteArray()
+            : dicomValueText(element.value, element.vr, charset);
         if (text.isEmpty() && element.items.empty()) {
             m_out.raw("/>");
             return;
@@ -74,7 +78,8 @@ private:
     void item(const DicomItem &item, const DicomElement &of, DicomCharset &charset, int depth)
     {
         line(depth);
-        m_out.raw("<item len=\"" + QByteArray::number(item.length) + "\" off=\"" + QByteArray::number(item.offset) + '"');
+        m_out.raw("<item len=\"" + QByteArray::number(item.length) + "\" off=\""
+                  + QByteArray::number(item.offset) + '"');
         if (item.elements.empty() && item.fragment.isEmpty()) {
             m_out.raw("/>");
             return;
@@ -122,9 +127,11 @@ public:
         const auto token = m_reader.next();
         if (token != XmlReader::Token::EndOfDocument)
             return failedToRead();
-        const auto firstOfData = std::find_if(all.begin(), all.end(), [](const DicomElement &e) { return dicomGroup(e.tag) > 2; });
+        const auto firstOfData = std::find_if(
+            all.begin(), all.end(), [](const DicomElement &e) { return dicomGroup(e.tag) > 2; });
         DicomFile file;
-        file.meta.assign(std::make_move_iterator(all.begin()), std::make_move_iterator(firstOfData));
+        file.meta.assign(std::make_move_iterator(all.begin()),
+                         std::make_move_iterator(firstOfData));
         file.data.assign(std::make_move_iterator(firstOfData), std::make_move_iterator(all.end()));
         return file;
     }
@@ -132,11 +139,14 @@ public:
 private:
     using Token = XmlReader::Token;
 
-    Error failedToRead() const { return m_reader.errorHere(QStringLiteral("Invalid DICOM XML"), QStringLiteral("an element <dicom> is expected")); }
+    Error failedToRead() const
+    {
+        return m_reader.errorHere(u"Invalid DICOM XML"_s, u"an element <dicom> is expected"_s);
+    }
 
     bool fail(const QString &problem)
     {
-        m_problem = m_reader.errorHere(QStringLiteral("The XML can't be converted to DICOM"), problem);
+        m_problem = m_reader.errorHere(u"The XML can't be converted to DICOM"_s, problem);
         return false;
     }
     bool failRead()
@@ -149,7 +159,7 @@ private:
     bool elements(std::vector<DicomElement> &into, int depth)
     {
         if (depth > maxDicomSequenceDepth)
-            return fail(QStringLiteral("sequences are nested too deep"));
+            return fail(u"sequences are nested too deep"_s);
         for (;;) {
             switch (m_reader.next()) {
             case Token::Start:
@@ -159,7 +169,7 @@ private:
                 break;
             case Token::Text:
                 if (!isBlank(m_reader.text()))
-                    return fail(QStringLiteral("there is text between elements"));
+                    return fail(u"there is text between elements"_s);
                 break;
             case Token::End: return true;
             default: return failRead();
@@ -177,15 +187,17 @@ private:
             case Token::Text: text += m_reader.text(); break;
             case Token::Start:
                 if (m_reader.name() != "item")
-                    return fail(QStringLiteral("<%1> is in %2, where only items are allowed").arg(QString::fromUtf8(m_reader.name()), dicomTagText(into.tag)));
+                    return fail(u"<%1> is in %2, where only items are allowed"_s.arg(
+                        QString::fromUtf8(m_reader.name()), dicomTagText(into.tag)));
                 into.isFragmented = into.vr != DicomVr::SQ;
                 into.items.emplace_back();
-                if (!(into.isFragmented ? fragment(into.items.back(), into) : elements(into.items.back().elements, depth + 1)))
+                if (!(into.isFragmented ? fragment(into.items.back(), into)
+                                        : elements(into.items.back().elements, depth + 1)))
                     return false;
                 break;
             case Token::End:
                 if (into.hasItems() && !isBlank(text))
-                    return fail(QStringLiteral("%1 has text beside its items").arg(dicomTagText(into.tag)));
+                    return fail(u"%1 has text beside its items"_s.arg(dicomTagText(into.tag)));
                 into.value = into.hasItems() ? QByteArray() : std::move(text);
                 return true;
             default: return failRead();
@@ -211,16 +223,20 @@ private:
         bool isHex = false;
         into.tag = digits.toUInt(&isHex, 16);
         if (!isHex || digits.size() != 8)
-            return fail(QStringLiteral("<%1> names no tag").arg(QString::fromUtf8(name)));
+            return fail(u"<%1> names no tag"_s.arg(QString::fromUtf8(name)));
         if (dicomGroup(into.tag) < 2 || dicomGroup(into.tag) == 0xfffe)
-            return fail(QStringLiteral("%1 is not allowed in a file").arg(dicomTagText(into.tag)));
-        const std::optional<DicomVr> vr = letters ? dicomVrNamed(*letters) : dicomDictionaryVr(into.tag);
+            return fail(u"%1 is not allowed in a file"_s.arg(dicomTagText(into.tag)));
+        const std::optional<DicomVr> vr = letters ? dicomVrNamed(*letters)
+                                                  : dicomDictionaryVr(into.tag);
         if (!vr) {
-            return fail(letters ? QStringLiteral("%1 has the unknown VR \"%2\"").arg(dicomTagText(into.tag), QString::fromUtf8(*letters))
-                                : QStringLiteral("%1 is in no dictionary and has no VR").arg(dicomTagText(into.tag)));
+            return fail(
+                letters ? u"%1 has the unknown VR \"%2\""_s.arg(dicomTagText(into.tag),
+                                                                QString::fromUtf8(*letters))
+                        : u"%1 is in no dictionary and has no VR"_s.arg(dicomTagText(into.tag)));
         }
         into.vr = *vr;
-        into.isFragmented = isUndefined && into.tag == DicomTag::pixelData && into.vr != DicomVr::SQ; // also without any fragment
+        into.isFragmented = isUndefined && into.tag == DicomTag::pixelData
+            && into.vr != DicomVr::SQ; // also without any fragment
         if (into.isFragmented && !mayBeFragmented(into))
             return failFragments(into);
         return true;
@@ -229,11 +245,14 @@ private:
     // DCMTK reads other VRs of undefined length as sequences, whatever is in the fragments.
     static bool mayBeFragmented(const DicomElement &element)
     {
-        return element.tag == DicomTag::pixelData && (element.vr == DicomVr::OB || element.vr == DicomVr::OW);
+        return element.tag == DicomTag::pixelData
+            && (element.vr == DicomVr::OB || element.vr == DicomVr::OW);
     }
     bool failFragments(const DicomElement &of)
     {
-        return fail(QStringLiteral("%1 has items, which only sequences and pixel data of the VRs OB and OW have").arg(dicomTagText(of.tag)));
+        return fail(
+            u"%1 has items, which only sequences and pixel data of the VRs OB and OW have"_s.arg(
+                dicomTagText(of.tag)));
     }
 
     bool fragment(DicomItem &item, const DicomElement &of)
@@ -244,7 +263,9 @@ private:
             switch (m_reader.next()) {
             case Token::Text: item.fragment += m_reader.text(); break;
             case Token::End: return true;
-            case Token::Start: return fail(QStringLiteral("<%1> is inside a fragment of pixel data").arg(QString::fromUtf8(m_reader.name())));
+            case Token::Start:
+                return fail(u"<%1> is inside a fragment of pixel data"_s.arg(
+                    QString::fromUtf8(m_reader.name())));
             default: return failRead();
             }
         }
@@ -253,14 +274,19 @@ private:
     // Encodes the values and sorts the elements.
     bool finish(std::vector<DicomElement> &all, DicomCharset &outer)
     {
-        std::stable_sort(all.begin(), all.end(), [](const DicomElement &a, const DicomElement &b) { return a.tag < b.tag; });
-        const auto twice = std::adjacent_find(all.begin(), all.end(), [](const DicomElement &a, const DicomElement &b) { return a.tag == b.tag; });
+        std::stable_sort(all.begin(), all.end(), [](const DicomElement &a, const DicomElement &b) {
+            return a.tag < b.tag;
+        });
+        const auto twice = std::adjacent_find(
+            all.begin(), all.end(),
+            [](const DicomElement &a, const DicomElement &b) { return a.tag == b.tag; });
         if (twice != all.end())
-            return failValue(twice->tag, QStringLiteral("occurs twice"));
+            return failValue(twice->tag, u"occurs twice"_s);
         CharsetOf charset(all, &outer);
         for (DicomElement &element : all) {
             for (DicomItem &item : element.items) {
-                if (!(element.isFragmented ? value(item.fragment, element, *charset.get()) : finish(item.elements, *charset.get())))
+                if (!(element.isFragmented ? value(item.fragment, element, *charset.get())
+                                           : finish(item.elements, *charset.get())))
                     return false;
             }
             if (!element.hasItems() && !value(element.value, element, *charset.get()))
@@ -280,7 +306,9 @@ private:
 
     bool failValue(quint32 tag, const QString &problem)
     {
-        m_problem = Error{ErrorCode::Invalid, QStringLiteral("The XML can't be converted to DICOM: %1 %2").arg(dicomTagText(tag), problem)};
+        m_problem = Error{
+            ErrorCode::Invalid,
+            u"The XML can't be converted to DICOM: %1 %2"_s.arg(dicomTagText(tag), problem)};
         return false;
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/edi/edi_data_type.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/property_specs.h"
 
@@ -11,22 +12,24 @@ namespace {
 std::vector<PropertySpec> specs()
 {
     const auto delimiterHelp = [](const char *what) {
-        return QStringLiteral("%1 Escapes such as \\n and 0x1E are supported.").arg(QLatin1String(what));
+        return u"%1 Escapes such as \\n and 0x1E are supported."_s.arg(QLatin1String(what));
     };
     return {
-        textSpec("serializationProperties/segmentDelimiter", "~", QStringLiteral("Segment delimiter"),
+        textSpec("serializationProperties/segmentDelimiter", "~", u"Segment delimiter"_s,
                  delimiterHelp("Each of these characters ends a segment.")),
-        textSpec("serializationProperties/elementDelimiter", "*", QStringLiteral("Element delimiter"), delimiterHelp("The characters that separate elements.")),
-        textSpec("serializationProperties/subelementDelimiter", ":", QStringLiteral("Subelement delimiter"),
+        textSpec("serializationProperties/elementDelimiter", "*", u"Element delimiter"_s,
+                 delimiterHelp("The characters that separate elements.")),
+        textSpec("serializationProperties/subelementDelimiter", ":", u"Subelement delimiter"_s,
                  delimiterHelp("The characters that separate subelements.")),
-        flagSpec("serializationProperties/inferX12Delimiters", "true", QStringLiteral("Infer X12 delimiters"),
-                 QStringLiteral("Reads the delimiters from the ISA segment if the message begins with one.")),
+        flagSpec("serializationProperties/inferX12Delimiters", "true", u"Infer X12 delimiters"_s,
+                 u"Reads the delimiters from the ISA segment if the message begins with one."_s),
         batchScriptSpec(),
     };
 }
 
 // The first subelement of the element with that number; null where the segment ends before.
-std::optional<QString> elementText(QByteArrayView segment, int number, const EdiDelimiters &delimiters)
+std::optional<QString> elementText(QByteArrayView segment, int number,
+                                   const EdiDelimiters &delimiters)
 {
     PieceReader elements(segment, delimiters.element);
     QByteArrayView element;
@@ -43,17 +46,21 @@ std::optional<QString> elementText(QByteArrayView segment, int number, const Edi
 DataTypeInfo EdiDataType::info()
 {
     DataTypeInfo info;
-    info.name = QStringLiteral("EDI/X12");
-    info.label = QStringLiteral("EDI / X12");
+    info.name = u"EDI/X12"_s;
+    info.label = u"EDI / X12"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.edi.EDIDataTypeProperties";
     info.properties = specs();
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
         EdiDelimiters delimiters;
-        delimiters.segment = unescapeDelimiter(tree.value("serializationProperties/segmentDelimiter", "~"));
-        delimiters.element = unescapeDelimiter(tree.value("serializationProperties/elementDelimiter", "*"));
-        delimiters.subelement = unescapeDelimiter(tree.value("serializationProperties/subelementDelimiter", ":"));
+        delimiters.segment = unescapeDelimiter(
+            tree.value("serializationProperties/segmentDelimiter", "~"));
+        delimiters.element = unescapeDelimiter(
+            tree.value("serializationProperties/elementDelimiter", "*"));
+        delimiters.subelement = unescapeDelimiter(
+            tree.value("serializationProperties/subelementDelimiter", ":"));
         const bool infers = tree.flag("serializationProperties/inferX12Delimiters", true);
-        return std::unique_ptr<DataType>(std::make_unique<EdiDataType>(delimiters, infers ? X12Delimiters::Infer : X12Delimiters::AsSet));
+        return std::unique_ptr<DataType>(std::make_unique<EdiDataType>(
+            delimiters, infers ? X12Delimiters::Infer : X12Delimiters::AsSet));
     };
     info.batchFormat = scriptBatchFormat;
     return info;
@@ -69,7 +76,8 @@ Result<QByteArray> EdiDataType::serialize(const QByteArray &content) const
     return ediToXml(content, delimitersOf(content));
 }
 
-// The sender of the interchange, else of the functional group; the group's version; the first transaction's type.
+// The sender of the interchange, else of the functional group; the group's version; the first
+// transaction's type.
 MessageMetaData EdiDataType::metaData(const QByteArray &content) const
 {
     MessageMetaData meta;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/edi/edi.h"
 
@@ -19,12 +20,17 @@ public:
     /// Selects whether a message's ISA header overrides the configured delimiters.
     enum class X12Delimiters { Infer, AsSet };
 
-    EdiDataType(EdiDelimiters delimiters, X12Delimiters x12) : m_delimiters(std::move(delimiters)), m_x12(x12) {}
+    EdiDataType(EdiDelimiters delimiters, X12Delimiters x12)
+        : m_delimiters(std::move(delimiters)), m_x12(x12)
+    {}
 
-    QString name() const override { return QStringLiteral("EDI/X12"); }
+    QString name() const override { return u"EDI/X12"_s; }
     SerializationKind serializationKind() const override { return SerializationKind::Xml; }
     Result<QByteArray> serialize(const QByteArray &content) const override;
-    Result<QByteArray> deserialize(const QByteArray &serialized) const override { return xmlToEdi(serialized); }
+    Result<QByteArray> deserialize(const QByteArray &serialized) const override
+    {
+        return xmlToEdi(serialized);
+    }
     MessageMetaData metaData(const QByteArray &content) const override;
 
 private:

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/edi/edi.h"
 #include "engine/datatype/numbered_names.h"
@@ -105,7 +106,8 @@ void EdiReader::readElement(QByteArrayView element)
 
 EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
 {
-    constexpr qsizetype headerLength = 106; // of an ISA segment, its delimiter included, in UTF-16 units
+    constexpr qsizetype headerLength =
+        106; // of an ISA segment, its delimiter included, in UTF-16 units
     if (!message.startsWith("ISA"))
         return *this;
     EdiDelimiters found;
@@ -131,10 +133,13 @@ EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
 Result<QByteArray> ediToXml(const QByteArray &message, const EdiDelimiters &delimiters)
 {
     // A carriage return is kept if it delimits segments, and is otherwise an ordinary line break.
-    const QByteArray lines = delimiters.segment.contains('\r') ? message : convertLineBreaks(message, "\n");
+    const QByteArray lines = delimiters.segment.contains('\r') ? message
+                                                               : convertLineBreaks(message, "\n");
     const QByteArrayView text = trimmed(lines);
     if (text.size() < shortestMessage * 3 && utf16Length(text) < shortestMessage)
-        return Error{ErrorCode::Invalid, QStringLiteral("Unable to parse message. It is NULL or too short. %1").arg(QString::fromUtf8(text))};
+        return Error{
+            ErrorCode::Invalid,
+            u"Unable to parse message. It is NULL or too short. %1"_s.arg(QString::fromUtf8(text))};
     return EdiReader(text, delimiters).read();
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/xml/xml_reader.h"
+#include "engine/base/literals.h"
 #include "engine/datatype/byte_sink.h"
 #include "engine/datatype/edi/edi.h"
 #include "engine/datatype/numbered_names.h"
+#include "engine/xml/xml_reader.h"
 
 #include <algorithm>
 
@@ -15,7 +16,10 @@ namespace {
 class EdiWriter
 {
 public:
-    explicit EdiWriter(QByteArrayView xml) : m_xml(xml), m_out(xml.size() / 2) { m_xml.dropWhiteSpaceAroundElements(); }
+    explicit EdiWriter(QByteArrayView xml) : m_xml(xml), m_out(xml.size() / 2)
+    {
+        m_xml.dropWhiteSpaceAroundElements();
+    }
 
     Result<QByteArray> write();
 
@@ -45,8 +49,10 @@ Result<QByteArray> EdiWriter::write()
         switch (m_xml.next()) {
         case Token::Start:
             if (!startElement(m_xml.name())) {
-                return m_xml.errorHere(QStringLiteral("The XML is not an EDI message"), QStringLiteral("the number of <%1> is larger than %2")
-                                           .arg(QString::fromUtf8(m_xml.name())).arg(PartName::maxNumber));
+                return m_xml.errorHere(
+                    u"The XML is not an EDI message"_s,
+                    u"the number of <%1> is larger than %2"_s.arg(QString::fromUtf8(m_xml.name()))
+                        .arg(PartName::maxNumber));
             }
             break;
         case Token::End:
@@ -76,9 +82,7 @@ void EdiWriter::adoptDelimiters()
 bool EdiWriter::startElement(QByteArrayView name)
 {
     switch (m_xml.depth()) {
-    case Root:
-        adoptDelimiters();
-        return true;
+    case Root: adoptDelimiters(); return true;
     case Segment:
         m_out.append(name);
         m_element = 0;
@@ -96,7 +100,8 @@ bool EdiWriter::startElement(QByteArrayView name)
     case Subelement: {
         const PartName part(name);
         const int number = part.dots == 2 && part.number > 0 ? part.number : m_subelement + 1;
-        separate(m_delimiters.subelement, std::max(0, number - m_subelement - 1) + (m_elementHasSubelement ? 1 : 0));
+        separate(m_delimiters.subelement,
+                 std::max(0, number - m_subelement - 1) + (m_elementHasSubelement ? 1 : 0));
         m_subelement = number;
         m_elementHasSubelement = true;
         return !part.isTooLarge;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/acknowledgement.h"
 
-#include "engine/text/java_date_format.h"
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/xml_text_writer.h"
+#include "engine/text/java_date_format.h"
 
 #include <QList>
 
@@ -41,24 +42,28 @@ QByteArrayView orElse(QByteArrayView text, QByteArrayView defaultValue)
 struct Reply
 {
     Reply(const Hl7v2Header &in, const AcknowledgementContent &content, QByteArray now)
-        : application(orElse(in.component(5, 1), "MIRTH")), facility(in.component(6, 1)), receiver(in.component(3, 1)),
-          receivingFacility(in.component(4, 1)), time(std::move(now)), event(in.component(9, 2)), processing(orElse(in.component(11, 1), "P")),
-          mode(in.component(11, 2)), version(orElse(in.component(12, 1), "2.4")), code(content.code.toUtf8()), controlId(orElse(in.component(10, 1), "1")),
+        : application(orElse(in.component(5, 1), "MIRTH")), facility(in.component(6, 1)),
+          receiver(in.component(3, 1)), receivingFacility(in.component(4, 1)), time(std::move(now)),
+          event(in.component(9, 2)), processing(orElse(in.component(11, 1), "P")),
+          mode(in.component(11, 2)), version(orElse(in.component(12, 1), "2.4")),
+          code(content.code.toUtf8()), controlId(orElse(in.component(10, 1), "1")),
           text(content.text.toUtf8()), error(content.error.toUtf8())
-    {
-    }
+    {}
 
     QByteArrayView application, facility, receiver, receivingFacility; // MSH-3 to MSH-6
-    QByteArray time;                                                   // MSH-7, and the control id
+    QByteArray time; // MSH-7, and the control id
     QByteArrayView event, processing, mode, version;
     QByteArray code;
     QByteArrayView controlId; // From the original message.
     QByteArray text, error;
 };
 
-QByteArray er7Acknowledgement(const Reply &reply, const Er7Delimiters &delimiters, const QByteArray &segmentDelimiter)
+QByteArray er7Acknowledgement(const Reply &reply, const Er7Delimiters &delimiters,
+                              const QByteArray &segmentDelimiter)
 {
-    const auto append = [](QByteArray &out, QByteArrayView text) { out.append(text.data(), text.size()); };
+    const auto append = [](QByteArray &out, QByteArrayView text) {
+        out.append(text.data(), text.size());
+    };
 
     QByteArray ack = "MSH";
     const auto field = [&](QByteArrayView text) {
@@ -106,7 +111,8 @@ QByteArray er7Acknowledgement(const Reply &reply, const Er7Delimiters &delimiter
     return ack;
 }
 
-// In HL7's own XML encoding, whose elements have the names of the components' types (those of versions 2.3.1 to 2.5).
+// In HL7's own XML encoding, whose elements have the names of the components' types (those of
+// versions 2.3.1 to 2.5).
 QByteArray xmlAcknowledgement(const Reply &reply)
 {
     XmlTextWriter out(1024);
@@ -131,7 +137,8 @@ QByteArray xmlAcknowledgement(const Reply &reply)
         out.raw("\n");
     };
     const auto field = [&](QByteArrayView name, const Components &components) {
-        if (std::all_of(components.begin(), components.end(), [](const auto &component) { return component.second.isEmpty(); }))
+        if (std::all_of(components.begin(), components.end(),
+                        [](const auto &component) { return component.second.isEmpty(); }))
             return;
         open("        ", name);
         for (const auto &[component, text] : components)
@@ -175,15 +182,19 @@ Result<QByteArray> makeAcknowledgement(const QByteArray &message, const Er7ReadO
                                        const AcknowledgementContent &content, Timestamp now)
 {
     if (utf16Length(message) < minAcknowledgedLength) {
-        return Error{ErrorCode::Invalid, QStringLiteral("Error generating HL7v2 ACK. Unable to parse, message is null or too short: %1")
-                                             .arg(QString::fromUtf8(message))};
+        return Error{
+            ErrorCode::Invalid,
+            u"Error generating HL7v2 ACK. Unable to parse, message is null or too short: %1"_s.arg(
+                QString::fromUtf8(message))};
     }
     const Result<QString> time = formatJavaDate(content.dateFormat, now);
     if (!time)
-        return Error{ErrorCode::Invalid, QStringLiteral("Error generating HL7v2 ACK. %1").arg(time.error().message)};
+        return Error{ErrorCode::Invalid,
+                     u"Error generating HL7v2 ACK. %1"_s.arg(time.error().message)};
     if (!looksLikeXml(message)) {
         const Hl7v2Header header = readHeader(message, reading);
-        return er7Acknowledgement(Reply(header, content, time->toUtf8()), header.delimiters, content.segmentDelimiter);
+        return er7Acknowledgement(Reply(header, content, time->toUtf8()), header.delimiters,
+                                  content.segmentDelimiter);
     }
     const QByteArray header = headerOfXml(message); // the reply's parts are views into it
     Er7ReadOptions own;

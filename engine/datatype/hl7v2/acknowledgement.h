@@ -6,6 +6,7 @@
 /// functions are thread-safe.
 
 #include "engine/base/ids.h"
+#include "engine/base/literals.h"
 #include "engine/datatype/hl7v2/er7.h"
 
 namespace millrace {
@@ -17,7 +18,7 @@ struct AcknowledgementContent
     QString text; ///< MSA-3. Omitted if empty.
     QString error; ///< ERR-1. The ERR segment is omitted if empty.
     /// The Java date pattern for MSH-7.
-    QString dateFormat = QStringLiteral("yyyyMMddHHmmss");
+    QString dateFormat = u"yyyyMMddHHmmss"_s;
     QByteArray segmentDelimiter = "\r";
 };
 
@@ -32,6 +33,7 @@ enum class Outcome { Success, Failure };
 
 /// Returns whether MSH-15 (AL, NE, ER or SU, in any case) asks for an acknowledgment of `outcome`.
 /// Any other value means always.
-bool wantsAcknowledgement(const QByteArray &message, const Er7ReadOptions &reading, Outcome outcome);
+bool wantsAcknowledgement(const QByteArray &message, const Er7ReadOptions &reading,
+                          Outcome outcome);
 
 } // namespace millrace

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/er7.h"
 #include "engine/datatype/numbered_names.h"
@@ -17,7 +18,8 @@ class Er7Reader
 {
 public:
     Er7Reader(QByteArrayView message, const Er7ReadOptions &options)
-        : m_message(message), m_delimiters(Er7Delimiters::of(message)), m_options(options), m_xml(message.size() * 6 + 256)
+        : m_message(message), m_delimiters(Er7Delimiters::of(message)), m_options(options),
+          m_xml(message.size() * 6 + 256)
     {
         if (!options.handleRepetitions)
             m_delimiters.repetition = {};
@@ -43,9 +45,11 @@ Result<QByteArray> Er7Reader::read()
 {
     m_xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?><HL7Message>");
     for (qsizetype begin = 0; begin < m_message.size();) {
-        const qsizetype end = begin + findAnyOf(m_message.sliced(begin), m_options.segmentDelimiter);
+        const qsizetype end = begin
+            + findAnyOf(m_message.sliced(begin), m_options.segmentDelimiter);
         if (end > begin && !readSegment(m_message.sliced(begin, end - begin)))
-            return Error{ErrorCode::Invalid, QStringLiteral("Unable to parse message. A segment consists of separators only.")};
+            return Error{ErrorCode::Invalid,
+                         u"Unable to parse message. A segment consists of separators only."_s};
         begin = end + characterAt(m_message, end).size();
     }
     m_xml.raw("</HL7Message>");
@@ -58,7 +62,8 @@ bool Er7Reader::readSegment(QByteArrayView segment)
     QByteArrayView field;
     fields.next(field);
     const QByteArrayView id = trimmed(field);
-    if (id.isEmpty() && segment.toByteArray().replace(m_delimiters.field.toByteArray(), "").isEmpty())
+    if (id.isEmpty()
+        && segment.toByteArray().replace(m_delimiters.field.toByteArray(), "").isEmpty())
         return false;
     m_path.begin(id);
     m_xml.open(m_path);
@@ -84,7 +89,8 @@ void Er7Reader::writeHeaderFields()
     const Er7Delimiters declared = Er7Delimiters::of(m_message); // also with repetitions off
     const ElementPath::Child child(m_path, 2);
     m_xml.open(m_path);
-    for (const QByteArrayView delimiter : {declared.component, declared.repetition, declared.escape, declared.subcomponent})
+    for (const QByteArrayView delimiter :
+         {declared.component, declared.repetition, declared.escape, declared.subcomponent})
         m_xml.text(delimiter);
     m_xml.close(m_path);
 }
@@ -108,7 +114,8 @@ void Er7Reader::readComponents(QByteArrayView repetition)
     for (QByteArrayView component; components.next(component);) {
         const ElementPath::Child child(m_path, ++number);
         m_xml.open(m_path);
-        if (m_options.handleSubcomponents && findDelimiter(component, m_delimiters.subcomponent) >= 0)
+        if (m_options.handleSubcomponents
+            && findDelimiter(component, m_delimiters.subcomponent) >= 0)
             readSubcomponents(component);
         else
             m_xml.text(component);
@@ -151,7 +158,8 @@ Er7Delimiters Er7Delimiters::assumingHeader(QByteArrayView message)
     const qsizetype first = characterAt(encoding, 0).size();
     if (const qsizetype end = findDelimiter(encoding.sliced(first), delimiters.field); end >= 0)
         encoding = encoding.first(first + end);
-    for (QByteArrayView *delimiter : {&delimiters.component, &delimiters.repetition, &delimiters.escape, &delimiters.subcomponent}) {
+    for (QByteArrayView *delimiter : {&delimiters.component, &delimiters.repetition,
+                                      &delimiters.escape, &delimiters.subcomponent}) {
         if (encoding.isEmpty())
             break;
         *delimiter = characterAt(encoding, 0);
@@ -162,7 +170,8 @@ Er7Delimiters Er7Delimiters::assumingHeader(QByteArrayView message)
 
 Er7Delimiters Er7Delimiters::of(QByteArrayView message)
 {
-    const QByteArray start = message.first(std::min<qsizetype>(3, message.size())).toByteArray().toUpper();
+    const QByteArray start =
+        message.first(std::min<qsizetype>(3, message.size())).toByteArray().toUpper();
     if (!isHeaderSegment(start))
         return {};
     Er7Delimiters delimiters = assumingHeader(message);
@@ -176,10 +185,14 @@ Er7Delimiters Er7Delimiters::of(QByteArrayView message)
 
 Result<QByteArray> er7ToXml(const QByteArray &message, const Er7ReadOptions &options)
 {
-    const QByteArray converted = options.convertLineBreaks ? convertLineBreaks(message, options.segmentDelimiter) : message;
+    const QByteArray converted = options.convertLineBreaks
+        ? convertLineBreaks(message, options.segmentDelimiter)
+        : message;
     const QByteArrayView text = trimmed(converted);
     if (text.size() < shortestMessage * 3 && utf16Length(text) < shortestMessage)
-        return Error{ErrorCode::Invalid, QStringLiteral("Unable to parse message. It is NULL or too short. %1").arg(QString::fromUtf8(text))};
+        return Error{
+            ErrorCode::Invalid,
+            u"Unable to parse message. It is NULL or too short. %1"_s.arg(QString::fromUtf8(text))};
     return Er7Reader(text, options).read();
 }
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/xml/xml_reader.h"
+#include "engine/base/literals.h"
 #include "engine/datatype/byte_sink.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/er7.h"
 #include "engine/datatype/numbered_names.h"
+#include "engine/xml/xml_reader.h"
 
 #include <algorithm>
 #include <optional>
@@ -67,12 +68,12 @@ private:
     bool m_wholeMessage = false; // the root is HL7Message: segments end with their delimiter
     int m_openSegments = 0;
     bool m_fieldWritten = false; // in this segment
-    QByteArrayView m_fieldName;  // of the last field in this segment
-    int m_field = 0;             // numbers of the last parts, 0 before the first
+    QByteArrayView m_fieldName; // of the last field in this segment
+    int m_field = 0; // numbers of the last parts, 0 before the first
     int m_component = 0;
     int m_subcomponent = 0;
     std::optional<qsizetype> m_encodingStart; // in MSH.2: where its text begins in m_out
-    bool m_inSeparatorField = false;          // in MSH.1
+    bool m_inSeparatorField = false; // in MSH.1
 };
 
 Result<QByteArray> Er7Writer::write()
@@ -82,8 +83,10 @@ Result<QByteArray> Er7Writer::write()
         switch (m_xml.next()) {
         case Token::Start:
             if (!startElement(m_xml.name())) {
-                return m_xml.errorHere(QStringLiteral("The XML is not an HL7 message"), QStringLiteral("<%1> has no number from 0 to %2 after its last dot")
-                                           .arg(QString::fromUtf8(m_xml.name())).arg(PartName::maxNumber));
+                return m_xml.errorHere(u"The XML is not an HL7 message"_s,
+                                       u"<%1> has no number from 0 to %2 after its last dot"_s
+                                           .arg(QString::fromUtf8(m_xml.name()))
+                                           .arg(PartName::maxNumber));
             }
             break;
         case Token::End: endElement(m_xml.name()); break;

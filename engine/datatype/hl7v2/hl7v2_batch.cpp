@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/hl7v2_batch.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/hl7v2_properties.h"
 
@@ -69,13 +70,16 @@ std::optional<Error> Hl7v2Splitter::readPiece()
         return more.error();
     m_ended = !*more;
     const auto isDropped = [](char c) { return c == '\x0b' || c == '\x1c'; };
-    m_buffer.erase(std::remove_if(m_buffer.begin() + before, m_buffer.end(), isDropped), m_buffer.end());
+    m_buffer.erase(std::remove_if(m_buffer.begin() + before, m_buffer.end(), isDropped),
+                   m_buffer.end());
     return std::nullopt;
 }
 
 Error Hl7v2Splitter::tooLong() const
 {
-    return Error{ErrorCode::Invalid, QStringLiteral("a message of the batch has more than %1 bytes, the limit").arg(m_input.maxMessageBytes)};
+    return Error{
+        ErrorCode::Invalid,
+        u"a message of the batch has more than %1 bytes, the limit"_s.arg(m_input.maxMessageBytes)};
 }
 
 // A line without its end and the blanks around it.
@@ -124,16 +128,20 @@ Result<std::optional<QByteArray>> Hl7v2Splitter::next()
 
 Result<BatchFormat> hl7v2BatchFormat(const PropertyTree &properties)
 {
-    const QString splitType = properties.trimmed("batchProperties/splitType", QStringLiteral("MSH_Segment"));
+    const QString splitType = properties.trimmed("batchProperties/splitType", u"MSH_Segment"_s);
     if (splitType == QLatin1String("JavaScript"))
         return scriptBatchFormat(properties);
     if (splitType != QLatin1String("MSH_Segment"))
-        return Error{ErrorCode::Invalid, QStringLiteral("HL7 v2 property batchProperties/splitType: \"%1\" is not known").arg(splitType)};
+        return Error{
+            ErrorCode::Invalid,
+            u"HL7 v2 property batchProperties/splitType: \"%1\" is not known"_s.arg(splitType)};
     auto own = Hl7v2Properties::from(properties);
     if (!own)
         return own.error();
     BatchFormat format;
-    format.createSplitter = [reading = own->reading](const SplitterInput &input) { return std::make_unique<Hl7v2Splitter>(input, reading); };
+    format.createSplitter = [reading = own->reading](const SplitterInput &input) {
+        return std::make_unique<Hl7v2Splitter>(input, reading);
+    };
     format.splitsConnections = true;
     return format;
 }

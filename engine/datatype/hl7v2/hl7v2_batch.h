@@ -29,7 +29,10 @@ public:
 
 private:
     QByteArrayView rest() const { return QByteArrayView(m_buffer).sliced(m_at); }
-    bool isTooLong(qsizetype bytes) const { return m_input.maxMessageBytes > 0 && bytes > m_input.maxMessageBytes; }
+    bool isTooLong(qsizetype bytes) const
+    {
+        return m_input.maxMessageBytes > 0 && bytes > m_input.maxMessageBytes;
+    }
     Error tooLong() const;
     qsizetype lineLength() const;
     std::optional<Error> readPiece();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/hl7v2_data_type.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
 #include "engine/datatype/hl7v2/hl7v2_batch.h"
@@ -31,8 +32,8 @@ QByteArrayView firstPiece(QByteArrayView text, QByteArrayView delimiter)
 DataTypeInfo Hl7v2DataType::info()
 {
     DataTypeInfo info;
-    info.name = QStringLiteral("HL7V2");
-    info.label = QStringLiteral("HL7 v2.x");
+    info.name = u"HL7V2"_s;
+    info.label = u"HL7 v2.x"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.hl7v2.HL7v2DataTypeProperties";
     info.properties = Hl7v2Properties::specs();
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
@@ -55,7 +56,8 @@ Result<QByteArray> Hl7v2DataType::deserialize(const QByteArray &serialized) cons
     return xmlToEr7(serialized, m_properties.writtenDelimiter);
 }
 
-std::optional<QByteArray> Hl7v2DataType::adjustWithoutSerializing(const QByteArray &content, const DataType &outbound) const
+std::optional<QByteArray> Hl7v2DataType::adjustWithoutSerializing(const QByteArray &content,
+                                                                  const DataType &outbound) const
 {
     const auto *writer = dynamic_cast<const Hl7v2DataType *>(&outbound);
     const QByteArray &read = m_properties.reading.segmentDelimiter;
@@ -65,7 +67,8 @@ std::optional<QByteArray> Hl7v2DataType::adjustWithoutSerializing(const QByteArr
         return convertLineBreaks(content, written);
     if (!m_properties.reading.convertLineBreaks && read == written)
         return std::nullopt;
-    QByteArray adjusted = m_properties.reading.convertLineBreaks ? convertLineBreaks(content, read) : content;
+    QByteArray adjusted = m_properties.reading.convertLineBreaks ? convertLineBreaks(content, read)
+                                                                 : content;
     if (read != written && !read.isEmpty())
         adjusted.replace(read, written);
     return adjusted;
@@ -90,14 +93,17 @@ MessageMetaData Hl7v2DataType::metaData(const QByteArray &content) const
         meta.source = first(4);
     if (header.has(9)) {
         const QByteArrayView event = header.component(9, 2);
-        meta.type = event.isEmpty() ? first(9) : first(9) + QLatin1Char('-') + QString::fromUtf8(event);
+        meta.type = event.isEmpty() ? first(9)
+                                    : first(9) + QLatin1Char('-') + QString::fromUtf8(event);
     }
     if (header.has(12) && header.id == "MSH")
         meta.version = first(12);
     return meta;
 }
 
-Result<std::optional<Response>> Hl7v2DataType::acknowledge(const QByteArray &content, MessageStatus status, const TemplateReplacer &replace) const
+Result<std::optional<Response>> Hl7v2DataType::acknowledge(const QByteArray &content,
+                                                           MessageStatus status,
+                                                           const TemplateReplacer &replace) const
 {
     const Hl7v2AckProperties &properties = m_properties.acknowledgement;
     const bool failed = status == MessageStatus::Error;
@@ -107,8 +113,12 @@ Result<std::optional<Response>> Hl7v2DataType::acknowledge(const QByteArray &con
         return std::optional<Response>();
 
     AcknowledgementContent ack;
-    ack.code = replace(failed ? properties.errorCode : rejected ? properties.rejectedCode : properties.successCode);
-    ack.text = replace(failed ? properties.errorText : rejected ? properties.rejectedText : properties.successText);
+    ack.code = replace(failed         ? properties.errorCode
+                           : rejected ? properties.rejectedCode
+                                      : properties.successCode);
+    ack.text = replace(failed         ? properties.errorText
+                           : rejected ? properties.rejectedText
+                                      : properties.successText);
     ack.dateFormat = properties.dateFormat;
     ack.segmentDelimiter = properties.segmentDelimiter;
     Result<QByteArray> message = makeAcknowledgement(content, m_properties.reading, ack, now());
@@ -117,12 +127,13 @@ Result<std::optional<Response>> Hl7v2DataType::acknowledge(const QByteArray &con
     Response response;
     response.status = status;
     response.message = *std::move(message);
-    response.statusMessage = outcome == Outcome::Success ? QStringLiteral("HL7v2 ACK successfully generated.")
-                                                         : QStringLiteral("HL7v2 NACK successfully generated.");
+    response.statusMessage = outcome == Outcome::Success ? u"HL7v2 ACK successfully generated."_s
+                                                         : u"HL7v2 NACK successfully generated."_s;
     return std::optional(std::move(response));
 }
 
-Response Hl7v2DataType::validateResponse(Response response, const QByteArray &encoded, const std::function<Value(const QString &)> &mapValue,
+Response Hl7v2DataType::validateResponse(Response response, const QByteArray &encoded,
+                                         const std::function<Value(const QString &)> &mapValue,
                                          const TemplateReplacer &replace) const
 {
     const Hl7v2ValidationProperties &properties = m_properties.validation;
@@ -134,7 +145,8 @@ Response Hl7v2DataType::validateResponse(Response response, const QByteArray &en
         const QByteArray header = looksLikeXml(encoded) ? headerOfXml(encoded) : encoded;
         return QString::fromUtf8(readHeader(header, m_properties.reading).field(10));
     };
-    return validateHl7v2Response(std::move(response), m_properties.reading, properties, controlId, replace);
+    return validateHl7v2Response(std::move(response), m_properties.reading, properties, controlId,
+                                 replace);
 }
 
 } // namespace millrace

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 
-#include "engine/xml/xml_reader.h"
 #include "engine/datatype/delimiter.h"
+#include "engine/xml/xml_reader.h"
 
 #include <algorithm>
 #include <array>
@@ -24,11 +24,14 @@ Hl7v2Header readHeader(QByteArrayView message, const Er7ReadOptions &options)
 {
     message = trimmed(message);
     const QByteArray lineBreaks = options.convertLineBreaks ? "\r\n" : "";
-    const QByteArrayView segment = message.first(findAnyOf(message, options.segmentDelimiter + lineBreaks));
+    const QByteArrayView segment = message.first(
+        findAnyOf(message, options.segmentDelimiter + lineBreaks));
 
     Hl7v2Header header;
-    const bool isHeader = isHeaderSegment(segment.first(std::min<qsizetype>(3, segment.size())).toByteArray().toUpper());
-    header.delimiters = isHeader ? Er7Delimiters::of(segment) : Er7Delimiters::assumingHeader(segment);
+    const bool isHeader = isHeaderSegment(
+        segment.first(std::min<qsizetype>(3, segment.size())).toByteArray().toUpper());
+    header.delimiters = isHeader ? Er7Delimiters::of(segment)
+                                 : Er7Delimiters::assumingHeader(segment);
     PieceReader pieces(segment, header.delimiters.field);
     pieces.next(header.id);
     header.fields.push_back(header.delimiters.field);
@@ -54,7 +57,8 @@ QByteArray headerOfXml(QByteArrayView xml)
     while (inHeader) {
         switch (reader.next()) {
         case XmlReader::Token::Start: {
-            const int number = reader.name().sliced(reader.name().lastIndexOf('.') + 1).toByteArray().toInt();
+            const int number =
+                reader.name().sliced(reader.name().lastIndexOf('.') + 1).toByteArray().toInt();
             if (reader.name().startsWith("MSH.") && reader.name().count('.') == 1) {
                 field = number <= lastField ? number : 0;
                 component = 1;
@@ -64,18 +68,18 @@ QByteArray headerOfXml(QByteArrayView xml)
             break;
         }
         case XmlReader::Token::Text:
-            if (field > 2 && (component == 1 || component == 2) && parts[size_t(field)][size_t(component - 1)].isEmpty())
+            if (field > 2 && (component == 1 || component == 2)
+                && parts[size_t(field)][size_t(component - 1)].isEmpty())
                 parts[size_t(field)][size_t(component - 1)] = reader.text().toByteArray();
             break;
-        case XmlReader::Token::End:
-            inHeader = reader.name() != "MSH";
-            break;
+        case XmlReader::Token::End: inHeader = reader.name() != "MSH"; break;
         default: inHeader = false;
         }
     }
     QByteArray header = "MSH|^~\\&";
     for (size_t number = 3; number < parts.size(); ++number)
-        header += '|' + parts[number][0] + (parts[number][1].isEmpty() ? QByteArray() : '^' + parts[number][1]);
+        header += '|' + parts[number][0]
+            + (parts[number][1].isEmpty() ? QByteArray() : '^' + parts[number][1]);
     return header;
 }
 
@@ -84,12 +88,14 @@ QByteArray xmlValue(QByteArrayView xml, QByteArrayView elementName)
     using Token = XmlReader::Token;
     XmlReader reader(xml);
     reader.dropWhiteSpaceAroundElements();
-    for (Token token = reader.next(); token != Token::EndOfDocument && token != Token::Bad; token = reader.next()) {
+    for (Token token = reader.next(); token != Token::EndOfDocument && token != Token::Bad;
+         token = reader.next()) {
         if (token != Token::Start || reader.name() != elementName)
             continue;
         QByteArray value;
         const qsizetype depth = reader.depth();
-        for (token = reader.next(); reader.depth() >= depth && token != Token::Bad; token = reader.next()) {
+        for (token = reader.next(); reader.depth() >= depth && token != Token::Bad;
+             token = reader.next()) {
             if (token == Token::Text)
                 value += reader.text();
         }

@@ -20,7 +20,10 @@ struct Hl7v2Header
     std::vector<QByteArrayView> fields; ///< fields[0] is MSH-1.
 
     bool has(int number) const { return number <= int(fields.size()); }
-    QByteArrayView field(int number) const { return has(number) ? fields[size_t(number - 1)] : QByteArrayView(); }
+    QByteArrayView field(int number) const
+    {
+        return has(number) ? fields[size_t(number - 1)] : QByteArrayView();
+    }
     QByteArrayView component(int number, int component) const;
 };
 

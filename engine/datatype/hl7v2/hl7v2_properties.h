@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/datatype/hl7v2/er7.h"
 #include "engine/model/property_spec.h"
 #include "engine/model/property_tree.h"
@@ -13,14 +14,14 @@ namespace millrace {
 struct Hl7v2AckProperties
 {
     QByteArray segmentDelimiter = "\r";
-    QString successCode = QStringLiteral("AA");
+    QString successCode = u"AA"_s;
     QString successText;
-    QString errorCode = QStringLiteral("AE");
-    QString errorText = QStringLiteral("An Error Occurred Processing Message.");
-    QString rejectedCode = QStringLiteral("AR");
-    QString rejectedText = QStringLiteral("Message Rejected.");
+    QString errorCode = u"AE"_s;
+    QString errorText = u"An Error Occurred Processing Message."_s;
+    QString rejectedCode = u"AR"_s;
+    QString rejectedText = u"Message Rejected."_s;
     bool obeysMsh15 = false;
-    QString dateFormat = QStringLiteral("yyyyMMddHHmmss.SSS");
+    QString dateFormat = u"yyyyMMddHHmmss.SSS"_s;
 };
 
 /// Selects where the original control ID comes from when a response is validated.
@@ -30,9 +31,9 @@ enum class ControlIdOrigin { DestinationEncoded, MapVariable };
 /// comma-separated.
 struct Hl7v2ValidationProperties
 {
-    QString successCodes = QStringLiteral("AA,CA");
-    QString errorCodes = QStringLiteral("AE,CE");
-    QString rejectedCodes = QStringLiteral("AR,CR");
+    QString successCodes = u"AA,CA"_s;
+    QString errorCodes = u"AE,CE"_s;
+    QString rejectedCodes = u"AR,CR"_s;
     bool checksControlId = true;
     ControlIdOrigin controlIdOrigin = ControlIdOrigin::DestinationEncoded;
     QString controlIdVariable;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/hl7v2/response_validator.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 
@@ -12,19 +13,21 @@ namespace {
 
 struct Acknowledgement
 {
-    QByteArray code;      // MSA-1
+    QByteArray code; // MSA-1
     QByteArray controlId; // MSA-2
-    QByteArray text;      // MSA-3
-    QByteArray error;     // ERR-1
+    QByteArray text; // MSA-3
+    QByteArray error; // ERR-1
 };
 
 Acknowledgement readXml(const QByteArray &message)
 {
-    return {xmlValue(message, "MSA.1"), xmlValue(message, "MSA.2"), xmlValue(message, "MSA.3"), xmlValue(message, "ERR.1")};
+    return {xmlValue(message, "MSA.1"), xmlValue(message, "MSA.2"), xmlValue(message, "MSA.3"),
+            xmlValue(message, "ERR.1")};
 }
 
 // Returns the fields after the segment name `id`, which may be at the very start of the response.
-QList<QByteArray> segmentFields(const QByteArray &message, const QByteArray &delimiter, const QByteArray &id)
+QList<QByteArray> segmentFields(const QByteArray &message, const QByteArray &delimiter,
+                                const QByteArray &id)
 {
     qsizetype begin = message.startsWith(id) ? 0 : message.indexOf(delimiter + id);
     if (begin < 0)
@@ -42,7 +45,9 @@ QList<QByteArray> segmentFields(const QByteArray &message, const QByteArray &del
 
 Acknowledgement readEr7(const QByteArray &reply, const Er7ReadOptions &reading)
 {
-    const QByteArray message = reading.convertLineBreaks ? convertLineBreaks(reply, reading.segmentDelimiter) : reply;
+    const QByteArray message = reading.convertLineBreaks
+        ? convertLineBreaks(reply, reading.segmentDelimiter)
+        : reply;
     const QList<QByteArray> msa = segmentFields(message, reading.segmentDelimiter, "MSA");
     const QList<QByteArray> err = segmentFields(message, reading.segmentDelimiter, "ERR");
     return {msa.value(0), msa.value(1), msa.value(2), err.value(0)};
@@ -52,29 +57,35 @@ Acknowledgement readEr7(const QByteArray &reply, const Er7ReadOptions &reading)
 bool matches(const QByteArray &code, const QString &codes, const TemplateReplacer &replace)
 {
     const QStringList allowed = replace(codes).split(QLatin1Char(','), Qt::SkipEmptyParts);
-    return std::any_of(allowed.begin(), allowed.end(), [&](const QString &prefix) { return code.startsWith(prefix.toUtf8()); });
+    return std::any_of(allowed.begin(), allowed.end(),
+                       [&](const QString &prefix) { return code.startsWith(prefix.toUtf8()); });
 }
 
 Response refused(Response response, MessageStatus status, const QString &statusMessage)
 {
     response.status = status;
     response.statusMessage = statusMessage;
-    response.error = statusMessage + QStringLiteral("\n\n") + QString::fromUtf8(response.message);
+    response.error = statusMessage + u"\n\n"_s + QString::fromUtf8(response.message);
     return response;
 }
 
 } // namespace
 
-Response validateHl7v2Response(Response response, const Er7ReadOptions &reading, const Hl7v2ValidationProperties &properties,
-                               const std::function<QString()> &controlId, const TemplateReplacer &replace)
+Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
+                               const Hl7v2ValidationProperties &properties,
+                               const std::function<QString()> &controlId,
+                               const TemplateReplacer &replace)
 {
     if (trimmed(response.message).isEmpty())
-        return refused(std::move(response), MessageStatus::Queued, QStringLiteral("Empty or blank response received."));
+        return refused(std::move(response), MessageStatus::Queued,
+                       u"Empty or blank response received."_s);
 
-    const Acknowledgement ack = looksLikeXml(response.message) ? readXml(response.message) : readEr7(response.message, reading);
+    const Acknowledgement ack = looksLikeXml(response.message) ? readXml(response.message)
+                                                               : readEr7(response.message, reading);
     const bool rejected = matches(ack.code, properties.rejectedCodes, replace);
     if (rejected || matches(ack.code, properties.errorCodes, replace)) {
-        QString told = rejected ? QStringLiteral("NACK sent from receiver. (Rejected)") : QStringLiteral("NACK sent from receiver. (Error)");
+        QString told = rejected ? u"NACK sent from receiver. (Rejected)"_s
+                                : u"NACK sent from receiver. (Error)"_s;
         for (const QByteArray &detail : {ack.text, ack.error}) {
             if (!detail.isEmpty())
                 told += QLatin1Char('\n') + QString::fromUtf8(detail);
@@ -82,15 +93,17 @@ Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
         return refused(std::move(response), MessageStatus::Error, told);
     }
     if (!matches(ack.code, properties.successCodes, replace))
-        return refused(std::move(response), MessageStatus::Queued, QStringLiteral("Invalid HL7 v2.x acknowledgement received."));
+        return refused(std::move(response), MessageStatus::Queued,
+                       u"Invalid HL7 v2.x acknowledgement received."_s);
     if (!properties.checksControlId)
         return response;
     const QString expected = controlId();
     const QString actual = QString::fromUtf8(ack.controlId);
     if (expected == actual)
         return response;
-    return refused(std::move(response), MessageStatus::Error,
-                   QStringLiteral("Message control Ids do not match. Expected: %1 Actual: %2").arg(expected, actual));
+    return refused(
+        std::move(response), MessageStatus::Error,
+        u"Message control Ids do not match. Expected: %1 Actual: %2"_s.arg(expected, actual));
 }
 
 } // namespace millrace

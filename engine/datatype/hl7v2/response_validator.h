@@ -12,7 +12,9 @@ namespace millrace {
 ///
 /// `controlId` returns the control ID of the sent message and is called only if needed.
 /// Thread-safe.
-Response validateHl7v2Response(Response response, const Er7ReadOptions &reading, const Hl7v2ValidationProperties &properties,
-                               const std::function<QString()> &controlId, const TemplateReplacer &replace);
+Response validateHl7v2Response(Response response, const Er7ReadOptions &reading,
+                               const Hl7v2ValidationProperties &properties,
+                               const std::function<QString()> &controlId,
+                               const TemplateReplacer &replace);
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/datatype/xml/xml_data_type.h"
 
 namespace millrace {
@@ -15,7 +16,7 @@ public:
 
     using XmlDataType::XmlDataType;
 
-    QString name() const override { return QStringLiteral("HL7V3"); }
+    QString name() const override { return u"HL7V3"_s; }
     MessageMetaData describe(const QByteArray &content) const override;
 };
 

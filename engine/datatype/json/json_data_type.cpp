@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/json/json_data_type.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/property_specs.h"
 
 namespace millrace {
@@ -8,8 +9,8 @@ namespace millrace {
 DataTypeInfo JsonDataType::info()
 {
     DataTypeInfo info;
-    info.name = QStringLiteral("JSON");
-    info.label = QStringLiteral("JSON");
+    info.name = u"JSON"_s;
+    info.label = u"JSON"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.json.JSONDataTypeProperties";
     info.properties = {batchScriptSpec()};
     info.create = [](const PropertyTree &) -> Result<std::unique_ptr<DataType>> {
@@ -22,7 +23,7 @@ DataTypeInfo JsonDataType::info()
 MessageMetaData JsonDataType::describe(const QByteArray &) const
 {
     MessageMetaData meta;
-    meta.type = QStringLiteral("JSON");
+    meta.type = u"JSON"_s;
     return meta;
 }
 

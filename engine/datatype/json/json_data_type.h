@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 
 namespace millrace {
@@ -13,10 +14,13 @@ public:
     /// Returns the entry for DataTypeRegistry.
     static DataTypeInfo info();
 
-    QString name() const override { return QStringLiteral("JSON"); }
+    QString name() const override { return u"JSON"_s; }
     SerializationKind serializationKind() const override { return SerializationKind::Json; }
     Result<QByteArray> serialize(const QByteArray &content) const override { return content; }
-    Result<QByteArray> deserialize(const QByteArray &serialized) const override { return serialized; }
+    Result<QByteArray> deserialize(const QByteArray &serialized) const override
+    {
+        return serialized;
+    }
     MessageMetaData describe(const QByteArray &content) const override;
 };
 

@@ -38,13 +38,25 @@ Result<QByteArray> xmlToNcpdp(const QByteArray &xml, const NcpdpDelimiters &deli
 
 /// The fields of a request header, in order.
 constexpr NcpdpHeaderField ncpdpRequestHeader[] = {
-    {"BinNumber", 6}, {"VersionReleaseNumber", 2}, {"TransactionCode", 2}, {"ProcessorControlNumber", 10}, {"TransactionCount", 1},
-    {"ServiceProviderIdQualifier", 2}, {"ServiceProviderId", 15}, {"DateOfService", 8}, {"SoftwareVendorCertificationId", 10},
+    {"BinNumber", 6},
+    {"VersionReleaseNumber", 2},
+    {"TransactionCode", 2},
+    {"ProcessorControlNumber", 10},
+    {"TransactionCount", 1},
+    {"ServiceProviderIdQualifier", 2},
+    {"ServiceProviderId", 15},
+    {"DateOfService", 8},
+    {"SoftwareVendorCertificationId", 10},
 };
 /// The fields of a response header, in order.
 constexpr NcpdpHeaderField ncpdpResponseHeader[] = {
-    {"VersionReleaseNumber", 2}, {"TransactionCode", 2}, {"TransactionCount", 1}, {"HeaderResponseStatus", 1},
-    {"ServiceProviderIdQualifier", 2}, {"ServiceProviderId", 15}, {"DateOfService", 8},
+    {"VersionReleaseNumber", 2},
+    {"TransactionCode", 2},
+    {"TransactionCount", 1},
+    {"HeaderResponseStatus", 1},
+    {"ServiceProviderIdQualifier", 2},
+    {"ServiceProviderId", 15},
+    {"DateOfService", 8},
 };
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/ncpdp/ncpdp_data_type.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/ncpdp/ncpdp_vocabulary.h"
 #include "engine/datatype/property_specs.h"
@@ -12,9 +13,12 @@ namespace {
 std::vector<PropertySpec> delimiterSpecs(const QByteArray &group)
 {
     return {
-        textSpec(group + "segmentDelimiter", "0x1E", QStringLiteral("Segment delimiter"), QStringLiteral("The characters that precede a segment.")),
-        textSpec(group + "groupDelimiter", "0x1D", QStringLiteral("Group delimiter"), QStringLiteral("The characters that precede a transaction.")),
-        textSpec(group + "fieldDelimiter", "0x1C", QStringLiteral("Field delimiter"), QStringLiteral("The characters that precede a field.")),
+        textSpec(group + "segmentDelimiter", "0x1E", u"Segment delimiter"_s,
+                 u"The characters that precede a segment."_s),
+        textSpec(group + "groupDelimiter", "0x1D", u"Group delimiter"_s,
+                 u"The characters that precede a transaction."_s),
+        textSpec(group + "fieldDelimiter", "0x1C", u"Field delimiter"_s,
+                 u"The characters that precede a field."_s),
     };
 }
 
@@ -23,8 +27,9 @@ std::vector<PropertySpec> specs()
     std::vector<PropertySpec> specs = delimiterSpecs("serializationProperties/");
     for (const PropertySpec &spec : delimiterSpecs("deserializationProperties/"))
         specs.push_back(spec);
-    specs.push_back(flagSpec("deserializationProperties/useStrictValidation", "false", QStringLiteral("Use strict validation"),
-                             QStringLiteral("Not supported. A channel that requires this setting can't be deployed.")));
+    specs.push_back(flagSpec(
+        "deserializationProperties/useStrictValidation", "false", u"Use strict validation"_s,
+        u"Not supported. A channel that requires this setting can't be deployed."_s));
     specs.push_back(batchScriptSpec());
     return specs;
 }
@@ -36,7 +41,8 @@ Result<NcpdpDelimiters> delimitersFrom(const PropertyTree &tree, const QByteArra
     delimiters.group = unescapeDelimiter(tree.value(group + "/groupDelimiter", "0x1D"));
     delimiters.field = unescapeDelimiter(tree.value(group + "/fieldDelimiter", "0x1C"));
     if (delimiters.segment.isEmpty() || delimiters.group.isEmpty() || delimiters.field.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("NCPDP properties %1: a delimiter is empty").arg(QString::fromUtf8(group))};
+        return Error{ErrorCode::Invalid,
+                     u"NCPDP properties %1: a delimiter is empty"_s.arg(QString::fromUtf8(group))};
     return delimiters;
 }
 
@@ -45,13 +51,15 @@ Result<NcpdpDelimiters> delimitersFrom(const PropertyTree &tree, const QByteArra
 DataTypeInfo NcpdpDataType::info()
 {
     DataTypeInfo info;
-    info.name = QStringLiteral("NCPDP");
-    info.label = QStringLiteral("NCPDP");
+    info.name = u"NCPDP"_s;
+    info.label = u"NCPDP"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.ncpdp.NCPDPDataTypeProperties";
     info.properties = specs();
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
         if (tree.flag("deserializationProperties/useStrictValidation", false)) {
-            return Error{ErrorCode::Invalid, QStringLiteral("NCPDP property deserializationProperties/useStrictValidation: schema validation is not supported; turn it off to deploy this channel")};
+            return Error{ErrorCode::Invalid,
+                         u"NCPDP property deserializationProperties/useStrictValidation: schema "
+                         "validation is not supported; turn it off to deploy this channel"_s};
         }
         auto read = delimitersFrom(tree, "serializationProperties");
         if (!read)
@@ -59,13 +67,15 @@ DataTypeInfo NcpdpDataType::info()
         auto written = delimitersFrom(tree, "deserializationProperties");
         if (!written)
             return written.error();
-        return std::unique_ptr<DataType>(std::make_unique<NcpdpDataType>(std::move(*read), std::move(*written)));
+        return std::unique_ptr<DataType>(
+            std::make_unique<NcpdpDataType>(std::move(*read), std::move(*written)));
     };
     info.batchFormat = scriptBatchFormat;
     return info;
 }
 
-std::optional<QByteArray> NcpdpDataType::adjustWithoutSerializing(const QByteArray &content, const DataType &outbound) const
+std::optional<QByteArray> NcpdpDataType::adjustWithoutSerializing(const QByteArray &content,
+                                                                  const DataType &outbound) const
 {
     const auto *writer = dynamic_cast<const NcpdpDataType *>(&outbound);
     if (!writer)
@@ -92,7 +102,9 @@ MessageMetaData NcpdpDataType::metaData(const QByteArray &content) const
     const qsizetype segment = content.indexOf(m_read.segment);
     if (segment < 0)
         return meta;
-    const bool isRequest = utf16Length(QByteArrayView(content).first(std::min(segment, headerBytes))) > ncpdpLongestResponseHeader;
+    const bool isRequest = utf16Length(
+                               QByteArrayView(content).first(std::min(segment, headerBytes)))
+        > ncpdpLongestResponseHeader;
     const QString header = QString::fromUtf8(content.first(std::min(content.size(), headerBytes)));
     const auto part = [&header](qsizetype at, qsizetype length) {
         return at + length <= header.size() ? std::optional(header.mid(at, length)) : std::nullopt;
@@ -108,7 +120,7 @@ MessageMetaData NcpdpDataType::describe(const QByteArray &content) const
 {
     MessageMetaData meta = metaData(content);
     if (!meta.version)
-        meta.version = QStringLiteral("5.1");
+        meta.version = u"5.1"_s;
     return meta;
 }
 

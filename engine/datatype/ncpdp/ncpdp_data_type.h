@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/ncpdp/ncpdp.h"
 
@@ -17,13 +18,22 @@ public:
     static DataTypeInfo info();
 
     /// Uses the delimiters `read` for inbound and `written` for outbound messages.
-    NcpdpDataType(NcpdpDelimiters read, NcpdpDelimiters written) : m_read(std::move(read)), m_written(std::move(written)) {}
+    NcpdpDataType(NcpdpDelimiters read, NcpdpDelimiters written)
+        : m_read(std::move(read)), m_written(std::move(written))
+    {}
 
-    QString name() const override { return QStringLiteral("NCPDP"); }
+    QString name() const override { return u"NCPDP"_s; }
     SerializationKind serializationKind() const override { return SerializationKind::Xml; }
-    Result<QByteArray> serialize(const QByteArray &content) const override { return ncpdpToXml(content, m_read); }
-    Result<QByteArray> deserialize(const QByteArray &serialized) const override { return xmlToNcpdp(serialized, m_written); }
-    std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content, const DataType &outbound) const override;
+    Result<QByteArray> serialize(const QByteArray &content) const override
+    {
+        return ncpdpToXml(content, m_read);
+    }
+    Result<QByteArray> deserialize(const QByteArray &serialized) const override
+    {
+        return xmlToNcpdp(serialized, m_written);
+    }
+    std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content,
+                                                       const DataType &outbound) const override;
     MessageMetaData metaData(const QByteArray &content) const override;
     MessageMetaData describe(const QByteArray &content) const override;
 

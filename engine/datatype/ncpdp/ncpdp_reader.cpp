@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/ncpdp/ncpdp.h"
 #include "engine/datatype/ncpdp/ncpdp_vocabulary.h"
@@ -13,7 +14,7 @@ namespace {
 
 Error invalid(const QString &problem)
 {
-    return Error{ErrorCode::Invalid, QStringLiteral("The NCPDP message can't be read: %1").arg(problem)};
+    return Error{ErrorCode::Invalid, u"The NCPDP message can't be read: %1"_s.arg(problem)};
 }
 
 // Returns the size in bytes of the first `count` characters, or -1 if there are fewer.
@@ -53,7 +54,8 @@ private:
     QByteArray m_root;
     NcpdpVersion m_version = NcpdpVersion::V51;
     int m_groups = 0;
-    std::vector<QByteArray> m_openFields; // ...Count and ...Counter fields of this segment, which hold others
+    std::vector<QByteArray>
+        m_openFields; // ...Count and ...Counter fields of this segment, which hold others
     bool m_inCounter = false;
     bool m_inCount = false;
 };
@@ -62,7 +64,7 @@ Result<QByteArray> NcpdpReader::read()
 {
     const qsizetype end = findDelimiter(m_message, m_delimiters.segment);
     if (end < 0)
-        return invalid(QStringLiteral("it has no segment"));
+        return invalid(u"it has no segment"_s);
     m_xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
     // The first group may begin before the first segment does.
     const qsizetype group = findDelimiter(m_message.first(end), m_delimiters.group);
@@ -82,14 +84,15 @@ Result<QByteArray> NcpdpReader::read()
 Result<void> NcpdpReader::readHeader(QByteArrayView header)
 {
     const bool isRequest = utf16Length(header) > ncpdpLongestResponseHeader;
-    const std::span<const NcpdpHeaderField> fields = isRequest ? std::span<const NcpdpHeaderField>(ncpdpRequestHeader)
-                                                               : std::span<const NcpdpHeaderField>(ncpdpResponseHeader);
+    const std::span<const NcpdpHeaderField> fields = isRequest
+        ? std::span<const NcpdpHeaderField>(ncpdpRequestHeader)
+        : std::span<const NcpdpHeaderField>(ncpdpResponseHeader);
     const QByteArray kind = isRequest ? "Request" : "Response";
     std::vector<QByteArrayView> values;
     for (const NcpdpHeaderField &field : fields) {
         const qsizetype size = sizeOfCharacters(header, field.width);
         if (size < 0)
-            return invalid(QStringLiteral("its header ends before %1").arg(QLatin1String(field.name)));
+            return invalid(u"its header ends before %1"_s.arg(QLatin1String(field.name)));
         // Excess characters are added to the last field so that nothing is lost.
         values.push_back(&field == &fields.back() ? header : header.first(size));
         header = header.sliced(size);
@@ -97,7 +100,8 @@ Result<void> NcpdpReader::readHeader(QByteArrayView header)
     const QByteArrayView version = values[isRequest ? 1 : 0];
     const QByteArrayView code = values[isRequest ? 2 : 1];
     m_version = version == "D0" ? NcpdpVersion::D0 : NcpdpVersion::V51;
-    m_root = "NCPDP_" + version.toByteArray() + '_' + ncpdpTransactionName(code).toByteArray() + '_' + kind;
+    m_root = "NCPDP_" + version.toByteArray() + '_' + ncpdpTransactionName(code).toByteArray() + '_'
+        + kind;
     m_xml.open(m_root);
     m_xml.open("TransactionHeader" + kind);
     for (size_t i = 0; i < fields.size(); ++i) {
@@ -168,7 +172,7 @@ Result<void> NcpdpReader::readField(QByteArrayView field)
 {
     const qsizetype idSize = sizeOfCharacters(field, 2);
     if (idSize < 0)
-        return invalid(QStringLiteral("a field has no id of two characters"));
+        return invalid(u"a field has no id of two characters"_s);
     const QByteArray name = ncpdpFieldName(field.first(idSize), m_version);
     const QByteArrayView value = field.sliced(idSize);
     const bool isCount = name.endsWith("Count");
@@ -194,7 +198,8 @@ Result<void> NcpdpReader::readField(QByteArrayView field)
     return {};
 }
 
-void NcpdpReader::openWithAttribute(const QByteArray &name, QByteArrayView attribute, QByteArrayView value)
+void NcpdpReader::openWithAttribute(const QByteArray &name, QByteArrayView attribute,
+                                    QByteArrayView value)
 {
     m_xml.raw("<");
     m_xml.raw(name);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/xml/xml_reader.h"
 #include "engine/datatype/byte_sink.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/ncpdp/ncpdp.h"
 #include "engine/datatype/ncpdp/ncpdp_vocabulary.h"
+#include "engine/xml/xml_reader.h"
 
 #include <vector>
 
@@ -84,7 +84,8 @@ NcpdpWriter::Part NcpdpWriter::partOf(QByteArrayView name) const
     case Part::Group: return Part::Segment;
     case Part::Header: return Part::HeaderField;
     case Part::Segment:
-    case Part::Counter: return name.endsWith("Counter") || name.endsWith("Count") ? Part::Counter : Part::Field;
+    case Part::Counter:
+        return name.endsWith("Counter") || name.endsWith("Count") ? Part::Counter : Part::Field;
     default: return Part::Inner;
     }
 }
@@ -103,7 +104,11 @@ void NcpdpWriter::start(Part part)
         for (const auto &[name, value] : attributes)
             writeField(name, value);
         break;
-    case Part::Counter: writeField(m_xml.name(), attributes.empty() ? QByteArrayView() : QByteArrayView(attributes.front().second)); break;
+    case Part::Counter:
+        writeField(m_xml.name(),
+                   attributes.empty() ? QByteArrayView()
+                                      : QByteArrayView(attributes.front().second));
+        break;
     case Part::Field:
         writeField(m_xml.name(), {});
         for (const auto &[name, value] : attributes)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/raw/raw_data_type.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/property_specs.h"
 
 namespace millrace {
@@ -8,8 +9,8 @@ namespace millrace {
 DataTypeInfo RawDataType::info()
 {
     DataTypeInfo info;
-    info.name = QStringLiteral("RAW");
-    info.label = QStringLiteral("Raw");
+    info.name = u"RAW"_s;
+    info.label = u"Raw"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.raw.RawDataTypeProperties";
     info.properties = {batchScriptSpec()};
     info.create = [](const PropertyTree &) -> Result<std::unique_ptr<DataType>> {

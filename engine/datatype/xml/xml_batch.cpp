@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/xml/xml_batch.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace {
 
 namespace {
 
 Error propertyError(const char *key, const QString &problem)
 {
-    return Error{ErrorCode::Invalid, QStringLiteral("XML property batchProperties/%1: %2").arg(QLatin1String(key), problem)};
+    return Error{ErrorCode::Invalid,
+                 u"XML property batchProperties/%1: %2"_s.arg(QLatin1String(key), problem)};
 }
 
 Result<XmlBatchRule> ruleFrom(const PropertyTree &properties, const QString &splitType)
@@ -16,14 +19,15 @@ Result<XmlBatchRule> ruleFrom(const PropertyTree &properties, const QString &spl
     if (splitType == QLatin1String("Element_Name")) {
         rule.elementName = properties.trimmed("batchProperties/elementName");
         if (rule.elementName.isEmpty())
-            return propertyError("elementName", QStringLiteral("no element name was set"));
+            return propertyError("elementName", u"no element name was set"_s);
         return rule;
     }
     if (splitType == QLatin1String("Level")) {
         rule.kind = XmlBatchRule::Kind::Level;
         rule.level = int(properties.number("batchProperties/level", 1));
         if (rule.level < 0 || rule.level >= XmlTreeReader::maxDepth)
-            return propertyError("level", QStringLiteral("it must be from 0 to %1").arg(XmlTreeReader::maxDepth - 1));
+            return propertyError("level",
+                                 u"it must be from 0 to %1"_s.arg(XmlTreeReader::maxDepth - 1));
         return rule;
     }
     if (splitType == QLatin1String("XPath_Query")) {
@@ -34,7 +38,7 @@ Result<XmlBatchRule> ruleFrom(const PropertyTree &properties, const QString &spl
         rule.query = std::make_shared<const XPathQuery>(std::move(*query));
         return rule;
     }
-    return propertyError("splitType", QStringLiteral("\"%1\" is not known").arg(splitType));
+    return propertyError("splitType", u"\"%1\" is not known"_s.arg(splitType));
 }
 
 } // namespace
@@ -94,7 +98,8 @@ Result<bool> XmlSplitter::findParts()
 
 bool XmlSplitter::isPart(QStringView localName, int depth) const
 {
-    return m_rule.kind == XmlBatchRule::Kind::Level ? depth == m_rule.level : localName == m_rule.elementName;
+    return m_rule.kind == XmlBatchRule::Kind::Level ? depth == m_rule.level
+                                                    : localName == m_rule.elementName;
 }
 
 // An element of the name within another is a part of its own as well.
@@ -112,14 +117,16 @@ void XmlSplitter::collect(const XmlNode &element)
 
 Result<BatchFormat> xmlBatchFormat(const PropertyTree &properties)
 {
-    const QString splitType = properties.trimmed("batchProperties/splitType", QStringLiteral("Element_Name"));
+    const QString splitType = properties.trimmed("batchProperties/splitType", u"Element_Name"_s);
     if (splitType == QLatin1String("JavaScript"))
         return scriptBatchFormat(properties);
     auto rule = ruleFrom(properties, splitType);
     if (!rule)
         return rule.error();
     BatchFormat format;
-    format.createSplitter = [rule = std::move(*rule)](const SplitterInput &input) { return std::make_unique<XmlSplitter>(input, rule); };
+    format.createSplitter = [rule = std::move(*rule)](const SplitterInput &input) {
+        return std::make_unique<XmlSplitter>(input, rule);
+    };
     return format;
 }
 

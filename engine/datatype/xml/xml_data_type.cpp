@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/xml/xml_data_type.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/property_specs.h"
 #include "engine/datatype/xml/xml_batch.h"
@@ -11,21 +12,31 @@ namespace {
 
 std::vector<PropertySpec> specs()
 {
-    PropertySpec split{.key = "batchProperties/splitType", .kind = PropertyKind::Choice, .defaultValue = "Element_Name",
-                       .label = QStringLiteral("Split batch by"), .help = QStringLiteral("How a batch is split into messages.")};
-    split.choices = {{"Element_Name", QStringLiteral("Element name")}, {"Level", QStringLiteral("Level")},
-                     {"XPath_Query", QStringLiteral("XPath query")}, {"JavaScript", QStringLiteral("JavaScript")}};
-    PropertySpec level{.key = "batchProperties/level", .kind = PropertyKind::Number, .defaultValue = "1", .label = QStringLiteral("Level"),
-                       .help = QStringLiteral("Each element at this depth becomes a message; the root element is level 0.")};
+    PropertySpec split{.key = "batchProperties/splitType",
+                       .kind = PropertyKind::Choice,
+                       .defaultValue = "Element_Name",
+                       .label = u"Split batch by"_s,
+                       .help = u"How a batch is split into messages."_s};
+    split.choices = {{"Element_Name", u"Element name"_s},
+                     {"Level", u"Level"_s},
+                     {"XPath_Query", u"XPath query"_s},
+                     {"JavaScript", u"JavaScript"_s}};
+    PropertySpec level{
+        .key = "batchProperties/level",
+        .kind = PropertyKind::Number,
+        .defaultValue = "1",
+        .label = u"Level"_s,
+        .help = u"Each element at this depth becomes a message; the root element is level 0."_s};
     return {
         stripNamespacesSpec(),
         split,
-        shownForSplitType(textSpec("batchProperties/elementName", "", QStringLiteral("Element name"),
-                                   QStringLiteral("Each element of this name, in any namespace, becomes a message.")),
-                          "Element_Name"),
+        shownForSplitType(
+            textSpec("batchProperties/elementName", "", u"Element name"_s,
+                     u"Each element of this name, in any namespace, becomes a message."_s),
+            "Element_Name"),
         shownForSplitType(level, "Level"),
-        shownForSplitType(textSpec("batchProperties/query", "", QStringLiteral("XPath query"),
-                                   QStringLiteral("Each node that this query finds becomes a message.")),
+        shownForSplitType(textSpec("batchProperties/query", "", u"XPath query"_s,
+                                   u"Each node that this query finds becomes a message."_s),
                           "XPath_Query"),
         shownForSplitType(batchScriptSpec(), "JavaScript"),
     };
@@ -36,8 +47,8 @@ std::vector<PropertySpec> specs()
 DataTypeInfo XmlDataType::info()
 {
     DataTypeInfo info;
-    info.name = QStringLiteral("XML");
-    info.label = QStringLiteral("XML");
+    info.name = u"XML"_s;
+    info.label = u"XML"_s;
     info.propertiesClass = "com.mirth.connect.plugins.datatypes.xml.XMLDataTypeProperties";
     info.properties = specs();
     info.create = [](const PropertyTree &tree) -> Result<std::unique_ptr<DataType>> {
@@ -49,12 +60,14 @@ DataTypeInfo XmlDataType::info()
 
 Result<QByteArray> XmlDataType::serialize(const QByteArray &content) const
 {
-    const QByteArray stripped = m_namespaces == Namespaces::Strip ? stripNamespaces(content) : content;
+    const QByteArray stripped = m_namespaces == Namespaces::Strip ? stripNamespaces(content)
+                                                                  : content;
     const QByteArrayView text = trimmed(stripped);
     return text.size() == stripped.size() ? stripped : text.toByteArray();
 }
 
-std::optional<QByteArray> XmlDataType::adjustWithoutSerializing(const QByteArray &content, const DataType &) const
+std::optional<QByteArray> XmlDataType::adjustWithoutSerializing(const QByteArray &content,
+                                                                const DataType &) const
 {
     if (m_namespaces == Namespaces::Keep)
         return std::nullopt;
@@ -64,20 +77,22 @@ std::optional<QByteArray> XmlDataType::adjustWithoutSerializing(const QByteArray
 MessageMetaData XmlDataType::describe(const QByteArray &) const
 {
     MessageMetaData meta;
-    meta.type = QStringLiteral("XML-Message");
-    meta.version = QStringLiteral("1.0");
+    meta.type = u"XML-Message"_s;
+    meta.version = u"1.0"_s;
     return meta;
 }
 
 PropertySpec stripNamespacesSpec()
 {
-    return flagSpec("serializationProperties/stripNamespaces", "false", QStringLiteral("Strip namespaces"),
-                    QStringLiteral("Removes namespace declarations from an inbound message. Prefixes are kept."));
+    return flagSpec(
+        "serializationProperties/stripNamespaces", "false", u"Strip namespaces"_s,
+        u"Removes namespace declarations from an inbound message. Prefixes are kept."_s);
 }
 
 Namespaces namespacesFrom(const PropertyTree &properties)
 {
-    return properties.flag("serializationProperties/stripNamespaces", false) ? Namespaces::Strip : Namespaces::Keep;
+    return properties.flag("serializationProperties/stripNamespaces", false) ? Namespaces::Strip
+                                                                             : Namespaces::Keep;
 }
 
 QByteArray stripNamespaces(const QByteArray &xml)
@@ -94,7 +109,8 @@ QByteArray stripNamespaces(const QByteArray &xml)
             out += QByteArrayView(xml).sliced(kept, at - kept);
             kept = end + 1;
         }
-        at = xml.indexOf("xmlns", end >= 0 ? kept : equals + 1); // what lies between has the same '='
+        at = xml.indexOf("xmlns",
+                         end >= 0 ? kept : equals + 1); // what lies between has the same '='
     }
     return kept == 0 ? xml : out + QByteArrayView(xml).sliced(kept).toByteArray();
 }

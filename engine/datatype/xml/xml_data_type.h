@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 
 namespace millrace {
@@ -19,11 +20,15 @@ public:
 
     explicit XmlDataType(Namespaces namespaces) : m_namespaces(namespaces) {}
 
-    QString name() const override { return QStringLiteral("XML"); }
+    QString name() const override { return u"XML"_s; }
     SerializationKind serializationKind() const override { return SerializationKind::Xml; }
     Result<QByteArray> serialize(const QByteArray &content) const override;
-    Result<QByteArray> deserialize(const QByteArray &serialized) const override { return serialized; }
-    std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content, const DataType &outbound) const override;
+    Result<QByteArray> deserialize(const QByteArray &serialized) const override
+    {
+        return serialized;
+    }
+    std::optional<QByteArray> adjustWithoutSerializing(const QByteArray &content,
+                                                       const DataType &outbound) const override;
     MessageMetaData describe(const QByteArray &content) const override;
 
 private:

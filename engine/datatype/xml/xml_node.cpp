@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/xml/xml_node.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 
 #include <algorithm>
@@ -17,7 +18,8 @@ XmlNode &XmlNode::append(std::unique_ptr<XmlNode> child)
 
 XmlTreeReader::XmlTreeReader(ByteSource &source) : m_source(source)
 {
-    m_reader.addData(QString()); // text, not bytes: it then takes UTF-8, whatever the XML declaration says
+    m_reader.addData(
+        QString()); // text, not bytes: it then takes UTF-8, whatever the XML declaration says
 }
 
 Result<QXmlStreamReader::TokenType> XmlTreeReader::nextToken()
@@ -25,27 +27,33 @@ Result<QXmlStreamReader::TokenType> XmlTreeReader::nextToken()
     while (m_reader.tokenType() != QXmlStreamReader::EndDocument) {
         const QXmlStreamReader::TokenType token = m_reader.readNext();
         if (token == QXmlStreamReader::DTD)
-            return Error{ErrorCode::Invalid, QStringLiteral("The XML of the batch has a DOCTYPE, which is not allowed")};
+            return Error{ErrorCode::Invalid,
+                         u"The XML of the batch has a DOCTYPE, which is not allowed"_s};
         if (token != QXmlStreamReader::Invalid)
             return token == QXmlStreamReader::EndDocument ? endDocument() : token;
         if (m_reader.error() != QXmlStreamReader::PrematureEndOfDocumentError || m_ended) {
             if (m_ended && m_blank)
                 return QXmlStreamReader::EndDocument;
-            return Error{ErrorCode::Invalid, QStringLiteral("The XML of the batch is not well formed at line %1, column %2: %3")
-                                                 .arg(m_reader.lineNumber()).arg(m_reader.columnNumber()).arg(m_reader.errorString())};
+            return Error{ErrorCode::Invalid,
+                         u"The XML of the batch is not well formed at line %1, column %2: %3"_s
+                             .arg(m_reader.lineNumber())
+                             .arg(m_reader.columnNumber())
+                             .arg(m_reader.errorString())};
         }
         QByteArray piece;
         const Result<bool> more = readMore(m_source, piece);
         if (!more)
             return more.error();
         m_ended = !*more;
-        m_blank = m_blank && std::all_of(piece.cbegin(), piece.cend(), [](char c) { return uchar(c) <= 0x20; });
+        m_blank = m_blank
+            && std::all_of(piece.cbegin(), piece.cend(), [](char c) { return uchar(c) <= 0x20; });
         m_reader.addData(piece);
     }
     return QXmlStreamReader::EndDocument;
 }
 
-// Qt's reader takes the end of a piece behind the root for that of the document. Comments and instructions may follow.
+// Qt's reader takes the end of a piece behind the root for that of the document. Comments and
+// instructions may follow.
 Result<QXmlStreamReader::TokenType> XmlTreeReader::endDocument()
 {
     constexpr qsizetype longestOpening = 4; // "<!--"
@@ -58,7 +66,9 @@ Result<QXmlStreamReader::TokenType> XmlTreeReader::endDocument()
         rest = trimmed(rest).toByteArray();
     }
     if (!rest.isEmpty() && !rest.startsWith("<!--") && !rest.startsWith("<?"))
-        return Error{ErrorCode::Invalid, QStringLiteral("The XML of the batch is not well formed: there is content after its root element")};
+        return Error{ErrorCode::Invalid,
+                     u"The XML of the batch is not well formed: there is content "
+                     "after its root element"_s};
     return QXmlStreamReader::EndDocument;
 }
 
@@ -66,7 +76,8 @@ Result<QXmlStreamReader::TokenType> XmlTreeReader::next()
 {
     for (;;) {
         const auto token = nextToken();
-        if (!token || *token == QXmlStreamReader::StartElement || *token == QXmlStreamReader::EndElement || *token == QXmlStreamReader::EndDocument)
+        if (!token || *token == QXmlStreamReader::StartElement
+            || *token == QXmlStreamReader::EndElement || *token == QXmlStreamReader::EndDocument)
             return token;
     }
 }
@@ -77,7 +88,8 @@ std::unique_ptr<XmlNode> XmlTreeReader::startedElement() const
     element->name = m_reader.qualifiedName().toString();
     element->namespaceUri = m_reader.namespaceUri().toString();
     for (const QXmlStreamNamespaceDeclaration &declared : m_reader.namespaceDeclarations())
-        element->namespaces.emplace_back(declared.prefix().toString(), declared.namespaceUri().toString());
+        element->namespaces.emplace_back(declared.prefix().toString(),
+                                         declared.namespaceUri().toString());
     std::sort(element->namespaces.begin(), element->namespaces.end());
     for (const QXmlStreamAttribute &attribute : m_reader.attributes()) {
         auto node = std::make_unique<XmlNode>();
@@ -88,7 +100,8 @@ std::unique_ptr<XmlNode> XmlTreeReader::startedElement() const
         node->parent = element.get();
         element->attributes.push_back(std::move(node));
     }
-    std::sort(element->attributes.begin(), element->attributes.end(), [](const auto &a, const auto &b) { return a->name < b->name; });
+    std::sort(element->attributes.begin(), element->attributes.end(),
+              [](const auto &a, const auto &b) { return a->name < b->name; });
     for (size_t i = 0; i < element->attributes.size(); ++i)
         element->attributes[i]->position = i;
     return element;
@@ -127,7 +140,9 @@ Result<std::unique_ptr<XmlNode>> XmlTreeReader::takeElement()
             return token.error();
         if (*token == QXmlStreamReader::StartElement) {
             if (++depth > maxDepth)
-                return Error{ErrorCode::Invalid, QStringLiteral("The XML of the batch is nested deeper than %1 elements").arg(maxDepth)};
+                return Error{
+                    ErrorCode::Invalid,
+                    u"The XML of the batch is nested deeper than %1 elements"_s.arg(maxDepth)};
             open = &open->append(startedElement());
         } else if (*token == QXmlStreamReader::EndElement) {
             --depth;
@@ -158,13 +173,19 @@ public:
         case XmlNode::Kind::Text: escape(node.value, In::Text); break;
         case XmlNode::Kind::CData: m_out += "<![CDATA[" + node.value.toUtf8() + "]]>"; break;
         case XmlNode::Kind::Comment: m_out += "<!--" + node.value.toUtf8() + "-->"; break;
-        case XmlNode::Kind::Instruction: m_out += "<?" + node.name.toUtf8() + (node.value.isEmpty() ? "" : " ") + node.value.toUtf8() + "?>"; break;
+        case XmlNode::Kind::Instruction:
+            m_out += "<?" + node.name.toUtf8() + (node.value.isEmpty() ? "" : " ")
+                + node.value.toUtf8() + "?>";
+            break;
         }
     }
     void newLine(int depth) { m_out += '\n' + QByteArray(depth * 4, ' '); }
 
 private:
-    static bool isBlank(const XmlNode &node) { return node.kind == XmlNode::Kind::Text && QStringView(node.value).trimmed().isEmpty(); }
+    static bool isBlank(const XmlNode &node)
+    {
+        return node.kind == XmlNode::Kind::Text && QStringView(node.value).trimmed().isEmpty();
+    }
 
     void writeElement(const XmlNode &node, int depth)
     {
@@ -193,8 +214,11 @@ private:
     void writeChildren(const XmlNode &node, int depth)
     {
         const auto &children = node.children;
-        const bool hasText = std::any_of(children.begin(), children.end(), [](const auto &child) { return child->isText() && !isBlank(*child); });
-        const bool isLeaf = std::all_of(children.begin(), children.end(), [](const auto &child) { return child->isText(); });
+        const bool hasText = std::any_of(children.begin(), children.end(), [](const auto &child) {
+            return child->isText() && !isBlank(*child);
+        });
+        const bool isLeaf = std::all_of(children.begin(), children.end(),
+                                        [](const auto &child) { return child->isText(); });
         for (const auto &child : children) {
             if (hasText || isLeaf) {
                 write(*child, depth + 1);
@@ -207,14 +231,19 @@ private:
             newLine(depth);
     }
 
-    static QString prefixOf(const QString &name) { return name.left(std::max<qsizetype>(0, name.indexOf(QLatin1Char(':')))); }
+    static QString prefixOf(const QString &name)
+    {
+        return name.left(std::max<qsizetype>(0, name.indexOf(QLatin1Char(':'))));
+    }
 
     // Writes the declaration, unless it is in effect here.
     void declare(const QString &prefix, const QString &uri)
     {
         if (prefix == QLatin1String("xml"))
             return;
-        const auto found = std::find_if(m_scope.rbegin(), m_scope.rend(), [&prefix](const auto &known) { return known.first == prefix; });
+        const auto found = std::find_if(
+            m_scope.rbegin(), m_scope.rend(),
+            [&prefix](const auto &known) { return known.first == prefix; });
         const QString inEffect = found == m_scope.rend() ? QString() : found->second;
         if (inEffect == uri)
             return;
@@ -243,7 +272,8 @@ private:
     }
 
     QByteArray m_out;
-    std::vector<std::pair<QString, QString>> m_scope; // declared so far: prefix and URI, innermost last
+    std::vector<std::pair<QString, QString>>
+        m_scope; // declared so far: prefix and URI, innermost last
 };
 
 } // namespace

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A small XML tree for splitting batches: read from a stream, searched, written again. Plain values; one thread at a time.
+// A small XML tree for splitting batches: read from a stream, searched, written again. Plain
+// values; one thread at a time.
 
 #include "engine/base/byte_source.h"
 
@@ -22,9 +23,11 @@ struct XmlNode
     QString namespaceUri;
     QString value; // not of documents and elements
     XmlNode *parent = nullptr;
-    size_t position = 0;                                // among the parent's children, or its attributes
-    std::vector<std::unique_ptr<XmlNode>> attributes;   // in the order of their names, without declarations
-    std::vector<std::pair<QString, QString>> namespaces; // declared here: prefix and URI, in the order of their names
+    size_t position = 0; // among the parent's children, or its attributes
+    std::vector<std::unique_ptr<XmlNode>>
+        attributes; // in the order of their names, without declarations
+    std::vector<std::pair<QString, QString>>
+        namespaces; // declared here: prefix and URI, in the order of their names
     std::vector<std::unique_ptr<XmlNode>> children;
 
     bool isElement() const { return kind == Kind::Element; }
@@ -33,8 +36,8 @@ struct XmlNode
     XmlNode &append(std::unique_ptr<XmlNode> child);
 };
 
-// Reads XML as it comes: passes over elements, or takes them as trees. DOCTYPE is refused. What the document says of its own
-// encoding is ignored, the bytes are UTF-8 by now.
+// Reads XML as it comes: passes over elements, or takes them as trees. DOCTYPE is refused. What the
+// document says of its own encoding is ignored, the bytes are UTF-8 by now.
 class XmlTreeReader
 {
 public:
@@ -43,8 +46,8 @@ public:
 
     explicit XmlTreeReader(ByteSource &source);
 
-    // Goes to the next start or end of an element. EndDocument: there is none; also for a document of white space. Error:
-    // Invalid with line and column, or the source's.
+    // Goes to the next start or end of an element. EndDocument: there is none; also for a document
+    // of white space. Error: Invalid with line and column, or the source's.
     Result<QXmlStreamReader::TokenType> next();
     // After a start.
     QStringView elementName() const { return m_reader.name(); }
@@ -60,12 +63,13 @@ private:
     ByteSource &m_source;
     QXmlStreamReader m_reader;
     bool m_ended = false; // the source has
-    bool m_blank = true;  // nothing but white space so far
+    bool m_blank = true; // nothing but white space so far
 };
 
-// A part of a batch as the reference writes it: no declaration, indented by four blanks where an element has no text of its
-// own, a line feed at the end; namespaces that are in use are declared where they first are. spec/engine.md 25.22; the case
-// xml_batch_level. White space between elements is left out, where the reference's keeps it as blank lines.
+// A part of a batch as the reference writes it: no declaration, indented by four blanks where an
+// element has no text of its own, a line feed at the end; namespaces that are in use are declared
+// where they first are. spec/engine.md 25.22; the case xml_batch_level. White space between
+// elements is left out, where the reference's keeps it as blank lines.
 QByteArray writeXmlPart(const XmlNode &node);
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/xml/xpath.h"
 
+#include "engine/base/literals.h"
 #include "engine/datatype/xml/xpath_expression.h"
 
 #include <algorithm>
@@ -42,10 +43,12 @@ double toNumber(const XPathValue &value);
 QString numberText(double number)
 {
     if (std::isnan(number))
-        return QStringLiteral("NaN");
+        return u"NaN"_s;
     if (std::isinf(number))
-        return number < 0 ? QStringLiteral("-Infinity") : QStringLiteral("Infinity");
-    return number == std::trunc(number) && std::abs(number) < 1e15 ? QString::number(qint64(number)) : QString::number(number, 'g', 15);
+        return number < 0 ? u"-Infinity"_s : u"Infinity"_s;
+    return number == std::trunc(number) && std::abs(number) < 1e15
+        ? QString::number(qint64(number))
+        : QString::number(number, 'g', 15);
 }
 
 QString toText(const XPathValue &value)
@@ -53,7 +56,7 @@ QString toText(const XPathValue &value)
     if (const auto *nodes = std::get_if<Nodes>(&value))
         return nodes->empty() ? QString() : textOf(*nodes->front());
     if (const auto *flag = std::get_if<bool>(&value))
-        return *flag ? QStringLiteral("true") : QStringLiteral("false");
+        return *flag ? u"true"_s : u"false"_s;
     if (const auto *number = std::get_if<double>(&value))
         return numberText(*number);
     return std::get<QString>(value);
@@ -173,7 +176,8 @@ Nodes nodesOnAxis(const XmlNode &node, Axis axis)
 
 bool passes(const XmlNode &node, const XPathExpression::Step &step)
 {
-    const bool isNamed = node.kind == (step.axis == Axis::Attribute ? XmlNode::Kind::Attribute : XmlNode::Kind::Element);
+    const bool isNamed = node.kind
+        == (step.axis == Axis::Attribute ? XmlNode::Kind::Attribute : XmlNode::Kind::Element);
     switch (step.test) {
     case Test::AnyNode: return true;
     case Test::AnyName: return isNamed;
@@ -223,7 +227,7 @@ public:
     {
         if (const Nodes *nodes = asNodes(value))
             return *nodes;
-        problem = QStringLiteral("nodes are needed where there are none");
+        problem = u"nodes are needed where there are none"_s;
         return {};
     }
 
@@ -291,7 +295,9 @@ private:
     static bool compare(Kind kind, const XPathValue &a, const XPathValue &b)
     {
         const auto oneFits = [&](const Nodes &nodes, const auto &fits) {
-            return std::any_of(nodes.begin(), nodes.end(), [&](const XmlNode *node) { return fits(XPathValue(textOf(*node))); });
+            return std::any_of(nodes.begin(), nodes.end(), [&](const XmlNode *node) {
+                return fits(XPathValue(textOf(*node)));
+            });
         };
         const bool hasFlag = std::holds_alternative<bool>(a) || std::holds_alternative<bool>(b);
         if (const Nodes *nodes = asNodes(a); nodes && !hasFlag)
@@ -320,8 +326,10 @@ private:
         if (name == QLatin1String("true") || name == QLatin1String("false"))
             return name == QLatin1String("true");
         // The others work on the node at hand where they have no argument.
-        const XPathValue first = arguments.empty() ? XPathValue(Nodes{focus.node}) : arguments.front();
-        if (name == QLatin1String("count") || name == QLatin1String("sum") || name.endsWith(QLatin1String("name")) || name == QLatin1String("namespace-uri"))
+        const XPathValue first = arguments.empty() ? XPathValue(Nodes{focus.node})
+                                                   : arguments.front();
+        if (name == QLatin1String("count") || name == QLatin1String("sum")
+            || name.endsWith(QLatin1String("name")) || name == QLatin1String("namespace-uri"))
             return callOnNodes(name, needNodes(first));
         if (name == QLatin1String("boolean") || name == QLatin1String("not"))
             return toFlag(first) == (name == QLatin1String("boolean"));
@@ -349,10 +357,13 @@ private:
         if (nodes.empty())
             return QString();
         const XmlNode &node = *nodes.front();
-        return name == QLatin1String("name") ? node.name : name == QLatin1String("local-name") ? node.localName() : node.namespaceUri;
+        return name == QLatin1String("name")      ? node.name
+            : name == QLatin1String("local-name") ? node.localName()
+                                                  : node.namespaceUri;
     }
 
-    static XPathValue callOnText(const QString &name, const QString &text, const std::vector<XPathValue> &arguments)
+    static XPathValue callOnText(const QString &name, const QString &text,
+                                 const std::vector<XPathValue> &arguments)
     {
         const QString second = arguments.size() > 1 ? toText(arguments[1]) : QString();
         if (name == QLatin1String("string"))
@@ -368,9 +379,12 @@ private:
         if (name == QLatin1String("substring-before"))
             return text.left(std::max<qsizetype>(0, text.indexOf(second)));
         if (name == QLatin1String("substring-after"))
-            return text.contains(second) ? text.mid(text.indexOf(second) + second.size()) : QString();
+            return text.contains(second) ? text.mid(text.indexOf(second) + second.size())
+                                         : QString();
         if (name == QLatin1String("substring"))
-            return substring(text, toNumber(arguments[1]), arguments.size() > 2 ? toNumber(arguments[2]) : std::numeric_limits<double>::infinity());
+            return substring(text, toNumber(arguments[1]),
+                             arguments.size() > 2 ? toNumber(arguments[2])
+                                                  : std::numeric_limits<double>::infinity());
         if (name == QLatin1String("translate"))
             return translate(text, second, toText(arguments[2]));
         QString joined; // concat
@@ -407,7 +421,9 @@ private:
 
 } // namespace
 
-XPathQuery::XPathQuery(std::unique_ptr<const XPathExpression> expression) : m_expression(std::move(expression)) {}
+XPathQuery::XPathQuery(std::unique_ptr<const XPathExpression> expression)
+    : m_expression(std::move(expression))
+{}
 XPathQuery::XPathQuery(XPathQuery &&) noexcept = default;
 XPathQuery::~XPathQuery() = default;
 
@@ -425,7 +441,8 @@ Result<std::vector<const XmlNode *>> XPathQuery::select(const XmlNode &document)
     const XPathValue value = evaluator.evaluate(*m_expression, {&document});
     Nodes nodes = evaluator.needNodes(value);
     if (!evaluator.problem.isEmpty())
-        return Error{ErrorCode::Invalid, QStringLiteral("The XPath query cannot be evaluated: ") + evaluator.problem};
+        return Error{ErrorCode::Invalid,
+                     u"The XPath query cannot be evaluated: "_s + evaluator.problem};
     return nodes;
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// XPath 1.0 over XmlNode trees, for splitting batches. All of the language but variables, id(), lang() and the axes
-// "namespace", "following" and "preceding"; names have no prefixes, as the reference gives the query no namespaces (write
+// XPath 1.0 over XmlNode trees, for splitting batches. All of the language but variables, id(),
+// lang() and the axes "namespace", "following" and "preceding"; names have no prefixes, as the
+// reference gives the query no namespaces (write
 // *[local-name()='x'] for an element of one). Const after parse(): any thread.
 
 #include "engine/base/result.h"
@@ -24,7 +25,8 @@ public:
     XPathQuery(XPathQuery &&) noexcept;
     ~XPathQuery();
 
-    // The nodes it finds from the document on, in document order. Error: Invalid, where it gives no nodes.
+    // The nodes it finds from the document on, in document order. Error: Invalid, where it gives no
+    // nodes.
     Result<std::vector<const XmlNode *>> select(const XmlNode &document) const;
 
 private:

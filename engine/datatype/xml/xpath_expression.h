@@ -14,9 +14,39 @@ namespace millrace {
 
 struct XPathExpression
 {
-    enum class Kind { Or, And, Equal, NotEqual, Less, LessOrEqual, Greater, GreaterOrEqual, Add, Subtract, Multiply, Divide, Modulo,
-                      Negate, Union, Literal, Number, Function, Path };
-    enum class Axis { Child, Descendant, DescendantOrSelf, Self, Parent, Ancestor, AncestorOrSelf, FollowingSibling, PrecedingSibling, Attribute };
+    enum class Kind {
+        Or,
+        And,
+        Equal,
+        NotEqual,
+        Less,
+        LessOrEqual,
+        Greater,
+        GreaterOrEqual,
+        Add,
+        Subtract,
+        Multiply,
+        Divide,
+        Modulo,
+        Negate,
+        Union,
+        Literal,
+        Number,
+        Function,
+        Path
+    };
+    enum class Axis {
+        Child,
+        Descendant,
+        DescendantOrSelf,
+        Self,
+        Parent,
+        Ancestor,
+        AncestorOrSelf,
+        FollowingSibling,
+        PrecedingSibling,
+        Attribute
+    };
     enum class Test { Name, AnyName, AnyNode, Text, Comment, Instruction };
     using Pointer = std::unique_ptr<XPathExpression>;
 
@@ -29,10 +59,11 @@ struct XPathExpression
     };
 
     Kind kind = Kind::Literal;
-    QString text;      // Literal; Function: its name
+    QString text; // Literal; Function: its name
     double number = 0; // Number
     std::vector<Pointer> operands; // also a function's arguments
-    // Path: from the root, from `start` with its predicates, or from the node at hand; then the steps.
+    // Path: from the root, from `start` with its predicates, or from the node at hand; then the
+    // steps.
     bool fromRoot = false;
     Pointer start;
     std::vector<Pointer> startPredicates;

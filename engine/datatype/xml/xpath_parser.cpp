@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/datatype/xml/xpath_expression.h"
 
 #include <limits>
@@ -16,11 +17,31 @@ using Pointer = XPathExpression::Pointer;
 
 constexpr int most = std::numeric_limits<int>::max();
 constexpr XPathArity functions[] = {
-    {"last", 0, 0}, {"position", 0, 0}, {"count", 1, 1}, {"local-name", 0, 1}, {"name", 0, 1}, {"namespace-uri", 0, 1},
-    {"string", 0, 1}, {"concat", 2, most}, {"starts-with", 2, 2}, {"contains", 2, 2}, {"substring-before", 2, 2},
-    {"substring-after", 2, 2}, {"substring", 2, 3}, {"string-length", 0, 1}, {"normalize-space", 0, 1}, {"translate", 3, 3},
-    {"boolean", 1, 1}, {"not", 1, 1}, {"true", 0, 0}, {"false", 0, 0}, {"number", 0, 1}, {"sum", 1, 1}, {"floor", 1, 1},
-    {"ceiling", 1, 1}, {"round", 1, 1},
+    {"last", 0, 0},
+    {"position", 0, 0},
+    {"count", 1, 1},
+    {"local-name", 0, 1},
+    {"name", 0, 1},
+    {"namespace-uri", 0, 1},
+    {"string", 0, 1},
+    {"concat", 2, most},
+    {"starts-with", 2, 2},
+    {"contains", 2, 2},
+    {"substring-before", 2, 2},
+    {"substring-after", 2, 2},
+    {"substring", 2, 3},
+    {"string-length", 0, 1},
+    {"normalize-space", 0, 1},
+    {"translate", 3, 3},
+    {"boolean", 1, 1},
+    {"not", 1, 1},
+    {"true", 0, 0},
+    {"false", 0, 0},
+    {"number", 0, 1},
+    {"sum", 1, 1},
+    {"floor", 1, 1},
+    {"ceiling", 1, 1},
+    {"round", 1, 1},
 };
 
 struct AxisName
@@ -29,9 +50,16 @@ struct AxisName
     Axis axis;
 };
 constexpr AxisName axes[] = {
-    {"child", Axis::Child}, {"descendant", Axis::Descendant}, {"descendant-or-self", Axis::DescendantOrSelf}, {"self", Axis::Self},
-    {"parent", Axis::Parent}, {"ancestor", Axis::Ancestor}, {"ancestor-or-self", Axis::AncestorOrSelf},
-    {"following-sibling", Axis::FollowingSibling}, {"preceding-sibling", Axis::PrecedingSibling}, {"attribute", Axis::Attribute},
+    {"child", Axis::Child},
+    {"descendant", Axis::Descendant},
+    {"descendant-or-self", Axis::DescendantOrSelf},
+    {"self", Axis::Self},
+    {"parent", Axis::Parent},
+    {"ancestor", Axis::Ancestor},
+    {"ancestor-or-self", Axis::AncestorOrSelf},
+    {"following-sibling", Axis::FollowingSibling},
+    {"preceding-sibling", Axis::PrecedingSibling},
+    {"attribute", Axis::Attribute},
 };
 
 struct NodeTypeName
@@ -40,7 +68,10 @@ struct NodeTypeName
     Test test;
 };
 constexpr NodeTypeName nodeTypes[] = {
-    {"node", Test::AnyNode}, {"text", Test::Text}, {"comment", Test::Comment}, {"processing-instruction", Test::Instruction},
+    {"node", Test::AnyNode},
+    {"text", Test::Text},
+    {"comment", Test::Comment},
+    {"processing-instruction", Test::Instruction},
 };
 
 struct Operator
@@ -53,7 +84,10 @@ const std::vector<std::vector<Operator>> levels = {
     {{"or", Kind::Or}},
     {{"and", Kind::And}},
     {{"!=", Kind::NotEqual}, {"=", Kind::Equal}},
-    {{"<=", Kind::LessOrEqual}, {">=", Kind::GreaterOrEqual}, {"<", Kind::Less}, {">", Kind::Greater}},
+    {{"<=", Kind::LessOrEqual},
+     {">=", Kind::GreaterOrEqual},
+     {"<", Kind::Less},
+     {">", Kind::Greater}},
     {{"+", Kind::Add}, {"-", Kind::Subtract}},
     {{"*", Kind::Multiply}, {"div", Kind::Divide}, {"mod", Kind::Modulo}},
 };
@@ -65,7 +99,8 @@ bool isNameStart(QChar c)
 
 bool isNameChar(QChar c)
 {
-    return c.isLetterOrNumber() || c == QLatin1Char('_') || c == QLatin1Char('-') || c == QLatin1Char('.');
+    return c.isLetterOrNumber() || c == QLatin1Char('_') || c == QLatin1Char('-')
+        || c == QLatin1Char('.');
 }
 
 class Parser
@@ -78,9 +113,11 @@ public:
         Pointer expression = binary(0);
         skipBlanks();
         if (expression && m_at < m_query.size())
-            expression = fail(QStringLiteral("this was not expected"));
+            expression = fail(u"this was not expected"_s);
         if (!expression)
-            return Error{ErrorCode::Invalid, QStringLiteral("%1, at character %2 of \"%3\"").arg(m_problem).arg(m_at + 1).arg(m_query)};
+            return Error{
+                ErrorCode::Invalid,
+                u"%1, at character %2 of \"%3\""_s.arg(m_problem).arg(m_at + 1).arg(m_query)};
         return expression;
     }
 
@@ -105,14 +142,18 @@ private:
         while (m_at < m_query.size() && m_query[m_at].isSpace())
             ++m_at;
     }
-    QChar peek(qsizetype ahead = 0) const { return m_at + ahead < m_query.size() ? m_query[m_at + ahead] : QChar(); }
+    QChar peek(qsizetype ahead = 0) const
+    {
+        return m_at + ahead < m_query.size() ? m_query[m_at + ahead] : QChar();
+    }
     bool take(const char *text)
     {
         skipBlanks();
         const QLatin1String wanted(text);
         if (!QStringView(m_query).sliced(m_at).startsWith(wanted))
             return false;
-        if (isNameStart(wanted[0]) && isNameChar(peek(wanted.size()))) // "or" is not the beginning of "order"
+        if (isNameStart(wanted[0])
+            && isNameChar(peek(wanted.size()))) // "or" is not the beginning of "order"
             return false;
         m_at += wanted.size();
         return true;
@@ -160,7 +201,7 @@ private:
     Pointer unary()
     {
         if (++m_depth > 200)
-            return fail(QStringLiteral("it is nested too deeply"));
+            return fail(u"it is nested too deeply"_s);
         Pointer result;
         if (take("-")) {
             Pointer operand = unary();
@@ -239,14 +280,16 @@ private:
     bool startsStep() const
     {
         const QChar c = peek();
-        return isNameStart(c) || c == QLatin1Char('*') || c == QLatin1Char('@') || c == QLatin1Char('.');
+        return isNameStart(c) || c == QLatin1Char('*') || c == QLatin1Char('@')
+            || c == QLatin1Char('.');
     }
 
     // A literal, a number, a bracket or a call; the names of node types are not calls.
     bool startsPrimary()
     {
         const QChar c = peek();
-        if (c == QLatin1Char('"') || c == QLatin1Char('\'') || c == QLatin1Char('(') || c == QLatin1Char('$') || c.isDigit()
+        if (c == QLatin1Char('"') || c == QLatin1Char('\'') || c == QLatin1Char('(')
+            || c == QLatin1Char('$') || c.isDigit()
             || (c == QLatin1Char('.') && peek(1).isDigit())) {
             return true;
         }
@@ -268,12 +311,12 @@ private:
     {
         const QChar c = peek();
         if (c == QLatin1Char('$'))
-            return fail(QStringLiteral("there are no variables"));
+            return fail(u"there are no variables"_s);
         if (c == QLatin1Char('"') || c == QLatin1Char('\''))
             return literal(c);
         if (take("(")) {
             Pointer inner = binary(0);
-            return inner && !take(")") ? fail(QStringLiteral("a ) is missing")) : std::move(inner);
+            return inner && !take(")") ? fail(u"a ) is missing"_s) : std::move(inner);
         }
         if (c.isDigit() || c == QLatin1Char('.')) {
             const qsizetype from = m_at;
@@ -282,7 +325,7 @@ private:
             Pointer number = make(Kind::Number);
             bool ok = false;
             number->number = QStringView(m_query).sliced(from, m_at - from).toDouble(&ok);
-            return ok ? std::move(number) : fail(QStringLiteral("this is no number"));
+            return ok ? std::move(number) : fail(u"this is no number"_s);
         }
         return call();
     }
@@ -291,7 +334,7 @@ private:
     {
         const qsizetype end = m_query.indexOf(quote, m_at + 1);
         if (end < 0)
-            return fail(QStringLiteral("the end of a text is missing"));
+            return fail(u"the end of a text is missing"_s);
         Pointer text = make(Kind::Literal);
         text->text = m_query.mid(m_at + 1, end - m_at - 1);
         m_at = end + 1;
@@ -304,11 +347,11 @@ private:
         made->text = takeName();
         const XPathArity *function = xpathFunction(made->text);
         if (!function)
-            return fail(QStringLiteral("the function %1() is not known").arg(made->text));
+            return fail(u"the function %1() is not known"_s.arg(made->text));
         (void)take("(");
         while (!take(")")) {
             if (!made->operands.empty() && !take(","))
-                return fail(QStringLiteral("a ) is missing"));
+                return fail(u"a ) is missing"_s);
             Pointer argument = binary(0);
             if (!argument)
                 return nullptr;
@@ -316,7 +359,7 @@ private:
         }
         const int count = int(made->operands.size());
         if (count < function->least || count > function->most)
-            return fail(QStringLiteral("%1() has the wrong number of arguments").arg(made->text));
+            return fail(u"%1() has the wrong number of arguments"_s.arg(made->text));
         return made;
     }
 
@@ -356,7 +399,7 @@ private:
                 return true;
             }
         }
-        return fail(QStringLiteral("the axis %1 is not known").arg(name)) != nullptr;
+        return fail(u"the axis %1 is not known"_s.arg(name)) != nullptr;
     }
 
     bool testOf(XPathExpression::Step &step)
@@ -367,18 +410,18 @@ private:
         }
         step.name = takeName();
         if (step.name.isEmpty())
-            return fail(QStringLiteral("a name is missing")) != nullptr;
+            return fail(u"a name is missing"_s) != nullptr;
         if (peek() == QLatin1Char(':'))
-            return fail(QStringLiteral("prefixes have no meaning here; use local-name()")) != nullptr;
+            return fail(u"prefixes have no meaning here; use local-name()"_s) != nullptr;
         if (!take("("))
             return true;
         for (const NodeTypeName &type : nodeTypes) {
             if (step.name != QLatin1String(type.name))
                 continue;
             step.test = type.test;
-            return take(")") || fail(QStringLiteral("a ) is missing")) != nullptr;
+            return take(")") || fail(u"a ) is missing"_s) != nullptr;
         }
-        return fail(QStringLiteral("the node type %1() is not known").arg(step.name)) != nullptr;
+        return fail(u"the node type %1() is not known"_s.arg(step.name)) != nullptr;
     }
 
     bool predicates(std::vector<Pointer> &into)
@@ -388,7 +431,7 @@ private:
             if (!predicate)
                 return false;
             if (!take("]"))
-                return fail(QStringLiteral("a ] is missing")) != nullptr;
+                return fail(u"a ] is missing"_s) != nullptr;
             into.push_back(std::move(predicate));
         }
         return true;

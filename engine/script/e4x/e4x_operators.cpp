@@ -54,7 +54,8 @@ bool sameText(JSContext *ctx, const XmlNode &node, JSValueConst other)
     return text == *otherText;
 }
 
-// XML or a list against anything. A list of one is its item; an empty one equals undefined and other empty ones.
+// XML or a list against anything. A list of one is its item; an empty one equals undefined and
+// other empty ones.
 bool equalsXml(JSContext *ctx, JSValueConst xml, JSValueConst other)
 {
     XmlList *list = listOf(xml);
@@ -155,13 +156,15 @@ JSValue qualified(JSContext *ctx, std::string prefix, JSValueConst ns, JSValueCo
         uri = resolved->uri.text();
     }
     const XmlName *qname = qnameOf(name);
-    const std::optional<std::string> local = qname ? std::string(qname->local.text()) : toText(ctx, name);
+    const std::optional<std::string> local = qname ? std::string(qname->local.text())
+                                                   : toText(ctx, name);
     return local ? jsString(ctx, prefix + uri + "::" + *local) : JS_EXCEPTION;
 }
 
 JSValue key(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
 {
-    return argc < 2 ? throwType(ctx, "__e4x.key needs a namespace and a name") : qualified(ctx, {}, argv[0], argv[1]);
+    return argc < 2 ? throwType(ctx, "__e4x.key needs a namespace and a name")
+                    : qualified(ctx, {}, argv[0], argv[1]);
 }
 
 JSValue attributeKey(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
@@ -170,7 +173,8 @@ JSValue attributeKey(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
         return qualified(ctx, "@", argv[0], argv[1]);
     if (const XmlName *name = argc ? qnameOf(argv[0]) : nullptr) {
         const std::string uri = name->uri ? std::string(name->uri.text()) : "*";
-        return jsString(ctx, "@" + uri + "::" + std::string(name->local ? name->local.text() : "*"));
+        return jsString(ctx,
+                        "@" + uri + "::" + std::string(name->local ? name->local.text() : "*"));
     }
     const std::optional<std::string> name = toText(ctx, argc ? argv[0] : JS_UNDEFINED);
     return name ? jsString(ctx, name->starts_with('@') ? *name : "@" + *name) : JS_EXCEPTION;
@@ -380,11 +384,14 @@ JSValue evaluated(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
         return JS_EXCEPTION;
     if (text->size() > longestEvaluated)
         return JS_DupValue(ctx, argv[0]);
-    const RewrittenScript script = rewriteScript(QByteArray(text->data(), qsizetype(text->size())), XmlValues::Possible);
+    const RewrittenScript script = rewriteScript(QByteArray(text->data(), qsizetype(text->size())),
+                                                 XmlValues::Possible);
     if (script.problem && script.usesE4x)
-        return JS_ThrowSyntaxError(ctx, "line %d: %s", script.problem->line, script.problem->message.toUtf8().constData());
+        return JS_ThrowSyntaxError(ctx, "line %d: %s", script.problem->line,
+                                   script.problem->message.toUtf8().constData());
     E4xState &state = E4xState::of(ctx);
-    if (script.source != QByteArrayView(text->data(), qsizetype(text->size())) && state.evaluatedBytes < keptEvaluated) {
+    if (script.source != QByteArrayView(text->data(), qsizetype(text->size()))
+        && state.evaluatedBytes < keptEvaluated) {
         state.evaluatedBytes += 3 * script.source.size(); // An estimate.
         state.functions.insert(script.functions);
         state.functions.insert(script.source, QByteArray(text->data(), qsizetype(text->size())));
@@ -409,14 +416,19 @@ JSValue functionText(JSContext *ctx, JSValueConst self, int, JSValueConst *)
     std::string_view changed = *text;
     if (changed.starts_with("function anonymous(") && changed.ends_with(bodyEnd)) {
         changed.remove_suffix(bodyEnd.size());
-        changed.remove_prefix(std::min(changed.find(bodyStart), changed.size() - bodyStart.size()) + bodyStart.size());
+        changed.remove_prefix(std::min(changed.find(bodyStart), changed.size() - bodyStart.size())
+                              + bodyStart.size());
     }
-    const auto original = state.functions.constFind(QByteArray::fromRawData(changed.data(), qsizetype(changed.size())));
+    const auto original = state.functions.constFind(
+        QByteArray::fromRawData(changed.data(), qsizetype(changed.size())));
     if (original == state.functions.constEnd())
         return shown;
     JS_FreeValue(ctx, shown);
     const size_t start = size_t(changed.data() - text->data());
-    return jsString(ctx, text->substr(0, start) + std::string(original->constData(), size_t(original->size())) + text->substr(start + changed.size()));
+    return jsString(ctx,
+                    text->substr(0, start)
+                        + std::string(original->constData(), size_t(original->size()))
+                        + text->substr(start + changed.size()));
 }
 
 JSValue nameAlone(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
@@ -463,14 +475,19 @@ void defineOperators(JSContext *ctx, JSValueConst global)
 {
     const JSValue object = JS_NewObjectProto(ctx, JS_NULL);
     for (const OperatorRow &row : operators)
-        JS_DefinePropertyValueStr(ctx, object, row.name, JS_NewCFunction(ctx, row.function, row.name, row.length), 0);
+        JS_DefinePropertyValueStr(ctx, object, row.name,
+                                  JS_NewCFunction(ctx, row.function, row.name, row.length), 0);
     JS_PreventExtensions(ctx, object);
-    JS_DefinePropertyValueStr(ctx, global, "__e4x", object, JS_PROP_CONFIGURABLE); // the host moves it with all built-ins
-    JS_DefinePropertyValueStr(ctx, global, "isXMLName", JS_NewCFunction(ctx, isXmlNameFunction, "isXMLName", 1),
+    JS_DefinePropertyValueStr(ctx, global, "__e4x", object,
+                              JS_PROP_CONFIGURABLE); // the host moves it with all built-ins
+    JS_DefinePropertyValueStr(ctx, global, "isXMLName",
+                              JS_NewCFunction(ctx, isXmlNameFunction, "isXMLName", 1),
                               JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     const JSValue functions = JS_GetPropertyStr(ctx, global, "Function");
     const JSValue prototype = JS_GetPropertyStr(ctx, functions, "prototype");
-    JS_DefinePropertyValueStr(ctx, prototype, "toString", JS_NewCFunction(ctx, functionText, "toString", 0), JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
+    JS_DefinePropertyValueStr(ctx, prototype, "toString",
+                              JS_NewCFunction(ctx, functionText, "toString", 0),
+                              JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     JS_FreeValue(ctx, prototype);
     JS_FreeValue(ctx, functions);
 }

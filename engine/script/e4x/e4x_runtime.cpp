@@ -66,10 +66,12 @@ public:
     {
         XmlKind kind;
         std::string attributeName; // as a property name, with '@'
-        std::string text;          // the markup; of text and attributes the text as it is
+        std::string text; // the markup; of text and attributes the text as it is
     };
 
-    XmlScriptObject(Form form, std::vector<Item> items, QString text) : m_form(form), m_items(std::move(items)), m_text(std::move(text)) {}
+    XmlScriptObject(Form form, std::vector<Item> items, QString text)
+        : m_form(form), m_items(std::move(items)), m_text(std::move(text))
+    {}
     QString text() const override { return m_text; }
     Form form() const { return m_form; }
     const std::vector<Item> &items() const { return m_items; }
@@ -84,7 +86,8 @@ XmlScriptObject::Item itemFrom(const XmlNode &node)
 {
     XmlScriptObject::Item item{node.kind(), {}, {}};
     if (node.isAttribute())
-        item.attributeName = "@" + std::string(node.name().uri.text()) + "::" + std::string(node.name().local.text());
+        item.attributeName = "@" + std::string(node.name().uri.text())
+            + "::" + std::string(node.name().local.text());
     if (node.isAttribute() || node.isText())
         item.text = node.text();
     else
@@ -97,12 +100,15 @@ XmlRef nodeFrom(E4xState &state, const XmlScriptObject::Item &item)
     XmlPool &pool = state.pool();
     if (item.kind == XmlKind::Attribute) {
         const XmlKey key = state.keyFromText(item.attributeName);
-        return pool.newNode(item.kind, {key.local, key.uri, key.uri.isEmpty() ? pool.empty() : XmlSymbolRef()}, std::string(item.text));
+        return pool.newNode(item.kind,
+                            {key.local, key.uri, key.uri.isEmpty() ? pool.empty() : XmlSymbolRef()},
+                            std::string(item.text));
     }
     if (item.kind == XmlKind::Text || item.kind == XmlKind::CData)
         return pool.newNode(item.kind, {}, std::string(item.text));
     const XmlSettings keepEverything{XmlLayoutRules::Oie, false, false, false, false, 0};
-    const XmlParseResult parsed = parseXml(pool, item.text, XmlSource::Document, keepEverything, pool.empty());
+    const XmlParseResult parsed = parseXml(pool, item.text, XmlSource::Document, keepEverything,
+                                           pool.empty());
     return parsed.nodes.empty() ? XmlRef(pool.newNode(XmlKind::Text)) : parsed.nodes.front();
 }
 
@@ -194,7 +200,8 @@ std::shared_ptr<const ScriptObject> xmlToScriptObject(JSContext *ctx, JSValueCon
     for (qsizetype i = 0; i < (list ? list->size() : 1); ++i)
         items.push_back(itemFrom(list ? *list->at(i) : *nodeOf(value)));
     const auto form = list ? XmlScriptObject::Form::List : XmlScriptObject::Form::Single;
-    return std::make_shared<XmlScriptObject>(form, std::move(items), QString::fromUtf8(xmlToPlainText(ctx, value)));
+    return std::make_shared<XmlScriptObject>(form, std::move(items),
+                                             QString::fromUtf8(xmlToPlainText(ctx, value)));
 }
 
 JSValue xmlFromScriptObject(JSContext *ctx, const ScriptObject &object)
@@ -206,7 +213,9 @@ JSValue xmlFromScriptObject(JSContext *ctx, const ScriptObject &object)
     XmlListRef list = XmlList::create(state.pool());
     for (const XmlScriptObject::Item &item : xml->items())
         list->append(nodeFrom(state, item).get());
-    const JSValue value = xml->form() == XmlScriptObject::Form::List ? wrapList(ctx, std::move(list)) : wrapNode(ctx, list->at(0));
+    const JSValue value = xml->form() == XmlScriptObject::Form::List
+        ? wrapList(ctx, std::move(list))
+        : wrapNode(ctx, list->at(0));
     return checkLimits(ctx, state.pool(), value);
 }
 

@@ -37,12 +37,14 @@ constexpr std::string_view valuesSource = R"(
 
 const E4xClasses &e4xClasses()
 {
-    static const E4xClasses classes{newClassId(), newClassId(), newClassId(), newClassId(), newClassId(), newClassId()};
+    static const E4xClasses classes{newClassId(), newClassId(), newClassId(),
+                                    newClassId(), newClassId(), newClassId()};
     return classes;
 }
 
 E4xState::E4xState(JSContext *ctx, E4xLimits &limits)
-    : m_pool(XmlPool::create(limits)), defaultNamespace(m_pool->empty()), m_firstIndexAtom(JS_NewAtomUInt32(ctx, 0))
+    : m_pool(XmlPool::create(limits)), defaultNamespace(m_pool->empty()),
+      m_firstIndexAtom(JS_NewAtomUInt32(ctx, 0))
 {
     looseEquals = compile(ctx, "(a, b) => a == b");
     plus = compile(ctx, "(a, b) => a + b");
@@ -128,7 +130,8 @@ E4xProperty E4xState::property(JSContext *ctx, JSAtom atom)
     }
     Cached &cached = m_cache[atom % m_cache.size()];
     E4xProperty property = cached.atom == atom ? cached.property : read(ctx, atom);
-    if (cached.atom != atom && property.key.local.text().size() + property.key.uri.text().size() <= longestCached) {
+    if (cached.atom != atom
+        && property.key.local.text().size() + property.key.uri.text().size() <= longestCached) {
         JS_FreeAtom(ctx, cached.atom);
         cached.atom = JS_DupAtom(ctx, atom);
         cached.property = property;
@@ -155,11 +158,13 @@ E4xProperty E4xState::read(JSContext *ctx, JSAtom atom)
         return property;
     }
     const std::string_view text(data, length);
-    if (length > 1 && text[0] == '-' && text.find_first_not_of("0123456789", 1) == std::string_view::npos) {
+    if (length > 1 && text[0] == '-'
+        && text.find_first_not_of("0123456789", 1) == std::string_view::npos) {
         property.kind = E4xProperty::Kind::NoIndex;
     } else {
         property.key = keyFromText(text);
-        property.inDefaultNamespace = !property.key.isAttribute && property.key.local && text.find("::") == std::string_view::npos;
+        property.inDefaultNamespace = !property.key.isAttribute && property.key.local
+            && text.find("::") == std::string_view::npos;
         property.isMethod = xmlMethodNumber(text) >= 0;
     }
     JS_FreeCString(ctx, data);
@@ -194,7 +199,8 @@ JSValue throwError(JSContext *ctx, const Error &error)
 
 JSValue throwLimit(JSContext *ctx, const XmlPool &pool)
 {
-    JS_ThrowInternalError(ctx, pool.state() == XmlPool::State::Stopped ? "interrupted" : "out of memory");
+    JS_ThrowInternalError(
+        ctx, pool.state() == XmlPool::State::Stopped ? "interrupted" : "out of memory");
     const JSValue error = JS_GetException(ctx);
     JS_SetUncatchableError(ctx, error, true);
     return JS_Throw(ctx, error);

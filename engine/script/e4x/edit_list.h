@@ -21,9 +21,15 @@ public:
 
     /// Inserts `text` before the expression that starts at `position`. Returns a number for
     /// setText().
-    int open(qsizetype position, QByteArray text) { return add(position, position, Kind::Open, std::move(text)); }
+    int open(qsizetype position, QByteArray text)
+    {
+        return add(position, position, Kind::Open, std::move(text));
+    }
     /// Inserts `text` after the expression that ends at `position`.
-    void close(qsizetype position, QByteArray text) { add(position, position, Kind::Close, std::move(text)); }
+    void close(qsizetype position, QByteArray text)
+    {
+        add(position, position, Kind::Close, std::move(text));
+    }
     void setText(int number, const QByteArray &text);
     /// Replaces a range that contains no other edits. Line breaks that `text` lacks are appended to
     /// it.

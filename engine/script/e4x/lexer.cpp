@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/lexer.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -9,7 +11,8 @@ namespace millrace {
 
 bool isNameStart(char c)
 {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '$' || c == '\\' || uchar(c) >= 0x80;
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '$' || c == '\\'
+        || uchar(c) >= 0x80;
 }
 
 bool isNamePart(char c)
@@ -42,9 +45,10 @@ qsizetype formatCharacterLength(QByteArrayView text)
         return 0;
     const auto b = uchar(text[1]), c = uchar(text[2]);
     if (uchar(text[0]) == 0xE2) {
-        const bool zeroWidth = b == 0x80 && c >= 0x8B && c <= 0x8F;                          // U+200B to U+200F
-        const bool direction = b == 0x80 && c >= 0xAA && c <= 0xAE;                          // U+202A to U+202E
-        const bool invisible = b == 0x81 && ((c >= 0xA0 && c <= 0xA4) || (c >= 0xA6 && c <= 0xAF)); // U+2060 to U+206F
+        const bool zeroWidth = b == 0x80 && c >= 0x8B && c <= 0x8F; // U+200B to U+200F
+        const bool direction = b == 0x80 && c >= 0xAA && c <= 0xAE; // U+202A to U+202E
+        const bool invisible = b == 0x81
+            && ((c >= 0xA0 && c <= 0xA4) || (c >= 0xA6 && c <= 0xAF)); // U+2060 to U+206F
         return zeroWidth || direction || invisible ? 3 : 0;
     }
     return text.startsWith("\xEF\xBB\xBF") ? 3 : 0; // byte order mark
@@ -58,8 +62,9 @@ qsizetype wideSpaceLength(QByteArrayView text)
     if (text.size() < 3)
         return 0;
     const auto a = uchar(text[0]), b = uchar(text[1]), c = uchar(text[2]);
-    const bool space = (a == 0xE2 && b == 0x80 && (c <= 0x8A || c == 0xAF)) || (a == 0xE2 && b == 0x81 && c == 0x9F)
-                       || (a == 0xE1 && b == 0x9A && c == 0x80) || (a == 0xE3 && b == 0x80 && c == 0x80);
+    const bool space = (a == 0xE2 && b == 0x80 && (c <= 0x8A || c == 0xAF))
+        || (a == 0xE2 && b == 0x81 && c == 0x9F) || (a == 0xE1 && b == 0x9A && c == 0x80)
+        || (a == 0xE3 && b == 0x80 && c == 0x80);
     return space ? 3 : 0;
 }
 
@@ -78,14 +83,10 @@ qsizetype Lexer::blankLength(qsizetype position, bool &isNewline)
     case ' ':
     case '\t':
     case '\v':
-    case '\f':
-        return 1;
+    case '\f': return 1;
     case '\n':
-    case '\r':
-        isNewline = true;
-        return 1;
-    default:
-        break;
+    case '\r': isNewline = true; return 1;
+    default: break;
     }
     if (uchar(c) < 0x80)
         return 0;
@@ -104,7 +105,8 @@ qsizetype Lexer::blankLength(qsizetype position, bool &isNewline)
 
 qsizetype Lexer::lineEnd(qsizetype position) const
 {
-    while (position < m_source.size() && at(position) != '\n' && at(position) != '\r' && !isWideNewline(m_source.sliced(position)))
+    while (position < m_source.size() && at(position) != '\n' && at(position) != '\r'
+           && !isWideNewline(m_source.sliced(position)))
         ++position;
     return position;
 }
@@ -117,13 +119,14 @@ qsizetype Lexer::skipBlanks(qsizetype position, bool &newlineBefore)
         if (const qsizetype length = blankLength(position, isNewline)) {
             newlineBefore |= isNewline;
             position += length;
-        } else if (startsWith(position, "//") || startsWith(position, "<!--") || (newlineBefore && startsWith(position, "-->"))
+        } else if (startsWith(position, "//") || startsWith(position, "<!--")
+                   || (newlineBefore && startsWith(position, "-->"))
                    || (position == 0 && startsWith(position, "#!"))) {
             position = lineEnd(position);
         } else if (startsWith(position, "/*")) {
             const qsizetype end = findEnd(m_source, "*/", position + 2);
             if (end < 0)
-                throw ScriptSyntaxError{position, QStringLiteral("unterminated comment")};
+                throw ScriptSyntaxError{position, u"unterminated comment"_s};
             newlineBefore |= m_source.sliced(position, end - position).contains('\n');
             position = end + 2;
         } else {
@@ -164,10 +167,12 @@ Token Lexer::next(qsizetype position)
 qsizetype Lexer::nameEnd(qsizetype position) const
 {
     while (position < m_source.size() && isNamePart(at(position))) {
-        if (at(position) == '\\' && at(position + 1) == 'u') { // \u0041 or \u{41}; no line break belongs to a name
+        if (at(position) == '\\'
+            && at(position + 1) == 'u') { // \u0041 or \u{41}; no line break belongs to a name
             ++position;
             if (at(position + 1) == '{') {
-                while (position < m_source.size() && at(position) != '}' && at(position) != '\n' && at(position) != '\r')
+                while (position < m_source.size() && at(position) != '}' && at(position) != '\n'
+                       && at(position) != '\r')
                     ++position;
                 if (at(position) != '}')
                     break;
@@ -185,7 +190,8 @@ qsizetype Lexer::nameEnd(qsizetype position) const
 qsizetype Lexer::numberEnd(qsizetype position) const
 {
     const qsizetype start = position;
-    if (at(position) == '0' && at(position + 1) != '.' && isNamePart(at(position + 1)) && (at(position + 1) | 0x20) != 'e') {
+    if (at(position) == '0' && at(position + 1) != '.' && isNamePart(at(position + 1))
+        && (at(position + 1) | 0x20) != 'e') {
         while (isNamePart(at(position))) // 0x1F, 0b1, 0o7, 010, 0n
             ++position;
         return position;
@@ -195,7 +201,10 @@ qsizetype Lexer::numberEnd(qsizetype position) const
         const char c = at(position);
         if (c == '.' && !hasPoint && !(at(position + 1) == '.' && position == start)) {
             hasPoint = true;
-        } else if ((c | 0x20) == 'e' && (isDigit(at(position + 1)) || ((at(position + 1) == '+' || at(position + 1) == '-') && isDigit(at(position + 2))))) {
+        } else if ((c | 0x20) == 'e'
+                   && (isDigit(at(position + 1))
+                       || ((at(position + 1) == '+' || at(position + 1) == '-')
+                           && isDigit(at(position + 2))))) {
             ++position;
         } else if (!isDigit(c) && c != '_' && c != 'n') {
             break;
@@ -218,15 +227,16 @@ qsizetype Lexer::stringEnd(qsizetype position) const
         ++position;
     }
     if (at(position) != quote)
-        throw ScriptSyntaxError{start, QStringLiteral("unterminated string")};
+        throw ScriptSyntaxError{start, u"unterminated string"_s};
     return position + 1;
 }
 
 qsizetype Lexer::punctuatorEnd(qsizetype position) const
 {
     static constexpr std::array<const char *, 35> punctuators{
-        ">>>=", "...", "===", "!==", "**=", "<<=", ">>=", ">>>", "&&=", "||=", "\?\?=", "=>", "==", "!=", "<=", ">=", "&&", "||", "\?\?", "?.",
-        "++",   "--",  "+=",  "-=",  "*=",  "/=",  "%=",  "&=",  "|=",  "^=",  "<<", ">>", "**", "..", "::",
+        ">>>=", "...", "===", "!==", "**=", "<<=", ">>=",  ">>>", "&&=", "||=", "\?\?=", "=>",
+        "==",   "!=",  "<=",  ">=",  "&&",  "||",  "\?\?", "?.",  "++",  "--",  "+=",    "-=",
+        "*=",   "/=",  "%=",  "&=",  "|=",  "^=",  "<<",   ">>",  "**",  "..",  "::",
     };
     for (const char *punctuator : punctuators) {
         if (!startsWith(position, punctuator))
@@ -256,7 +266,7 @@ qsizetype Lexer::regularExpressionEnd(qsizetype start) const
             return nameEnd(position + 1);
         ++position;
     }
-    throw ScriptSyntaxError{start, QStringLiteral("unterminated regular expression")};
+    throw ScriptSyntaxError{start, u"unterminated regular expression"_s};
 }
 
 } // namespace millrace

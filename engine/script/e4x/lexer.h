@@ -22,7 +22,8 @@ struct Token
 
     bool is(const char *punctuatorOrName) const
     {
-        return (kind == TokenKind::Punctuator || kind == TokenKind::Name) && text == QByteArrayView(punctuatorOrName);
+        return (kind == TokenKind::Punctuator || kind == TokenKind::Name)
+            && text == QByteArrayView(punctuatorOrName);
     }
 };
 
@@ -52,11 +53,20 @@ public:
     QByteArrayView source() const { return m_source; }
     /// Returns the ranges of the format characters (Unicode category Cf) skipped so far outside
     /// strings. Rhino ignores them, but QuickJS does not.
-    const std::vector<std::pair<qsizetype, qsizetype>> &formatCharacters() const { return m_formatCharacters; }
+    const std::vector<std::pair<qsizetype, qsizetype>> &formatCharacters() const
+    {
+        return m_formatCharacters;
+    }
 
 private:
-    char at(qsizetype position) const { return position < m_source.size() ? m_source[position] : '\0'; }
-    bool startsWith(qsizetype position, const char *text) const { return m_source.sliced(position).startsWith(text); }
+    char at(qsizetype position) const
+    {
+        return position < m_source.size() ? m_source[position] : '\0';
+    }
+    bool startsWith(qsizetype position, const char *text) const
+    {
+        return m_source.sliced(position).startsWith(text);
+    }
     /// Returns the length of the white space or format character at `position`, or 0.
     qsizetype blankLength(qsizetype position, bool &isNewline);
     qsizetype skipBlanks(qsizetype position, bool &newlineBefore);

@@ -2,6 +2,8 @@
 
 #include "engine/script/e4x/parser.h"
 
+#include "engine/base/literals.h"
+
 namespace millrace {
 
 void ScriptParser::parse()
@@ -36,8 +38,11 @@ bool ScriptParser::take(const char *text)
 void ScriptParser::expect(const char *text)
 {
     if (!take(text)) {
-        const QString found = m_token.kind == TokenKind::End ? QStringLiteral("the end") : QLatin1Char('\'') + QString::fromUtf8(m_token.text) + QLatin1Char('\'');
-        throw ScriptSyntaxError{m_token.start, QStringLiteral("expected '%1', found %2").arg(QLatin1String(text), found)};
+        const QString found = m_token.kind == TokenKind::End
+            ? u"the end"_s
+            : QLatin1Char('\'') + QString::fromUtf8(m_token.text) + QLatin1Char('\'');
+        throw ScriptSyntaxError{m_token.start,
+                                u"expected '%1', found %2"_s.arg(QLatin1String(text), found)};
     }
 }
 
@@ -51,8 +56,9 @@ void ScriptParser::semicolon()
 void ScriptParser::unexpected()
 {
     if (m_token.kind == TokenKind::End)
-        throw ScriptSyntaxError{m_token.start, QStringLiteral("unexpected end of the script")};
-    throw ScriptSyntaxError{m_token.start, QStringLiteral("unexpected '%1'").arg(QString::fromUtf8(m_token.text))};
+        throw ScriptSyntaxError{m_token.start, u"unexpected end of the script"_s};
+    throw ScriptSyntaxError{m_token.start,
+                            u"unexpected '%1'"_s.arg(QString::fromUtf8(m_token.text))};
 }
 
 void ScriptParser::statement()
@@ -78,7 +84,9 @@ bool ScriptParser::keywordStatement()
         advance();
         advance();
         statement();
-    } else if (word.is("var") || word.is("const") || (word.is("let") && (after.kind == TokenKind::Name || after.is("[") || after.is("{")))) {
+    } else if (word.is("var") || word.is("const")
+               || (word.is("let")
+                   && (after.kind == TokenKind::Name || after.is("[") || after.is("{")))) {
         advance();
         variables(In::Allowed, word.is("const") ? Values::Wanted : Values::Optional);
         semicolon();
@@ -227,7 +235,8 @@ void ScriptParser::forHead(const Token &each)
 {
     const bool isEach = each.kind == TokenKind::Name;
     const Token after = peek();
-    if (at("var") || at("const") || (at("let") && (after.kind == TokenKind::Name || after.is("[") || after.is("{")))) {
+    if (at("var") || at("const")
+        || (at("let") && (after.kind == TokenKind::Name || after.is("[") || after.is("{")))) {
         advance();
         variables(In::Forbidden);
     } else if (!at(";")) {
@@ -249,7 +258,7 @@ void ScriptParser::forHead(const Token &each)
         return;
     }
     if (isEach)
-        throw ScriptSyntaxError{each.start, QStringLiteral("'for each' needs 'in'")};
+        throw ScriptSyntaxError{each.start, u"'for each' needs 'in'"_s};
     if (take("of")) {
         assignment();
         return;
@@ -303,7 +312,8 @@ void ScriptParser::catchClauses()
         expect("(");
         const QByteArray other = m_token.text.toByteArray();
         bindingTarget();
-        const QByteArray prefix = " else { " + (other == name ? QByteArray() : "let " + other + " = " + name + "; ");
+        const QByteArray prefix = " else { "
+            + (other == name ? QByteArray() : "let " + other + " = " + name + "; ");
         closing += "}";
         if (at("if")) {
             m_edits.replace(clauseStart, m_token.end, prefix + "if (");

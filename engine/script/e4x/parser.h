@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/literals.h"
 #include "engine/script/e4x/builtin_use.h"
 #include "engine/script/e4x/edit_list.h"
 #include "engine/script/e4x/lexer.h"
@@ -16,7 +17,9 @@ namespace millrace {
 class ScriptParser
 {
 public:
-    ScriptParser(QByteArrayView source, XmlValues values) : m_lexer(source), m_source(source), m_edits(source), m_values(values) {}
+    ScriptParser(QByteArrayView source, XmlValues values)
+        : m_lexer(source), m_source(source), m_edits(source), m_values(values)
+    {}
 
     /// Parses the source; call it once, before the accessors. Throws ScriptSyntaxError for a syntax
     /// error or excessive nesting.
@@ -38,7 +41,7 @@ private:
     {
         const auto here = reinterpret_cast<quintptr>(__builtin_frame_address(0));
         if ((m_stackStart > here ? m_stackStart - here : here - m_stackStart) > maxStackBytes)
-            throw ScriptSyntaxError{position, QStringLiteral("the script is nested too deeply")};
+            throw ScriptSyntaxError{position, u"the script is nested too deeply"_s};
     }
     static constexpr quintptr maxStackBytes = 1u << 20;
 
@@ -137,9 +140,12 @@ private:
     QByteArray bracketedName();
     void predicate(Expression &left);
     Expression xmlLiteral();
-    void rewriteEquality(const Expression &left, const Token &operatorToken, const Expression &right);
-    void rewriteAddition(const Expression &left, const Token &operatorToken, const Expression &right);
-    void rewriteAddAssign(const Expression &left, const Token &operatorToken, const Expression &right);
+    void rewriteEquality(const Expression &left, const Token &operatorToken,
+                         const Expression &right);
+    void rewriteAddition(const Expression &left, const Token &operatorToken,
+                         const Expression &right);
+    void rewriteAddAssign(const Expression &left, const Token &operatorToken,
+                          const Expression &right);
 
     bool mayMeetXml() const { return m_values == XmlValues::Possible || m_usesE4x; }
     void member(Expression &left);

@@ -33,7 +33,9 @@ QByteArray quoted(QByteArrayView text)
 class XmlLiteralScanner
 {
 public:
-    XmlLiteralScanner(ScriptParser &parser, qsizetype start) : m_parser(parser), m_source(parser.m_source), m_position(start) {}
+    XmlLiteralScanner(ScriptParser &parser, qsizetype start)
+        : m_parser(parser), m_source(parser.m_source), m_position(start)
+    {}
 
     // Advances past the literal.
     void scan()
@@ -67,14 +69,18 @@ public:
             holes += (i > 0 ? "," : "") + m_holes[i];
             kinds += (i > 0 ? ",\"" : "\"") + m_kinds[i] + '"';
         }
-        return (m_isList ? "__e4x.list([" : "__e4x.xml([") + texts + "],[" + holes + "],[" + kinds + "])";
+        return (m_isList ? "__e4x.list([" : "__e4x.xml([") + texts + "],[" + holes + "],[" + kinds
+            + "])";
     }
 
 private:
     bool starts(const char *text) const { return m_source.sliced(m_position).startsWith(text); }
     char here() const { return m_position < m_source.size() ? m_source[m_position] : '\0'; }
 
-    [[noreturn]] void fail(const char *message) const { throw ScriptSyntaxError{m_position, QString::fromLatin1(message)}; }
+    [[noreturn]] void fail(const char *message) const
+    {
+        throw ScriptSyntaxError{m_position, QString::fromLatin1(message)};
+    }
 
     void skipPast(const char *text, qsizetype from)
     {
@@ -241,7 +247,8 @@ bool ScriptParser::e4xMember(Expression &left)
     } else if (at(".")) {
         const Token name = peek();
         const bool isQualified = name.kind == TokenKind::Name && m_lexer.next(name.end).is("::");
-        if (isQualified && name.is("function") && m_lexer.next(m_lexer.next(name.end).end).kind == TokenKind::Name) {
+        if (isQualified && name.is("function")
+            && m_lexer.next(m_lexer.next(name.end).end).kind == TokenKind::Name) {
             advance(); // x.function::name is the method, which x.name is here as well
             skipFunctionQualifier();
             member(left);
@@ -320,12 +327,15 @@ void ScriptParser::skipFunctionQualifier()
 // (ECMA-357).
 void ScriptParser::methodOfScope(const Expression &name)
 {
-    static constexpr std::array ofEveryObject{"hasOwnProperty", "propertyIsEnumerable", "toLocaleString", "toString", "valueOf"};
+    static constexpr std::array ofEveryObject{"hasOwnProperty", "propertyIsEnumerable",
+                                              "toLocaleString", "toString", "valueOf"};
     const QByteArray own = name.name.toByteArray();
-    if (std::any_of(ofEveryObject.begin(), ofEveryObject.end(), [&](const char *other) { return own == other; }))
+    if (std::any_of(ofEveryObject.begin(), ofEveryObject.end(),
+                    [&](const char *other) { return own == other; }))
         m_edits.replace(name.start, name.end, "__scope." + own);
     else
-        m_edits.replace(name.start, name.end, "(typeof " + own + " === 'function' ? " + own + " : __scope." + own + ")");
+        m_edits.replace(name.start, name.end,
+                        "(typeof " + own + " === 'function' ? " + own + " : __scope." + own + ")");
     m_usesScope = true;
 }
 
@@ -355,7 +365,8 @@ ScriptParser::Expression ScriptParser::bareQualified(Expression left)
     moveTo(left.start);
     const NameKind kind = take("@") ? NameKind::Attribute : NameKind::Element;
     const QByteArray key = memberName(kind);
-    m_edits.replace(left.start, m_lastEnd, m_predicates > 0 ? "__scope[" + key + "]" : "__e4x.nameAlone(" + key + ")");
+    m_edits.replace(left.start, m_lastEnd,
+                    m_predicates > 0 ? "__scope[" + key + "]" : "__e4x.nameAlone(" + key + ")");
     left.end = m_lastEnd;
     left.mayBeXml = true;
     m_usesE4x = true;
@@ -363,19 +374,22 @@ ScriptParser::Expression ScriptParser::bareQualified(Expression left)
     return left;
 }
 
-void ScriptParser::rewriteEquality(const Expression &left, const Token &operatorToken, const Expression &right)
+void ScriptParser::rewriteEquality(const Expression &left, const Token &operatorToken,
+                                   const Expression &right)
 {
     // A non-empty string literal needs no special comparison unless it could be markup. Java
     // strings from maps do, because equal ones can be distinct objects.
     const bool bothMayBeJava = m_values == XmlValues::InMaps && left.mayBeXml && right.mayBeXml;
-    if ((!mayMeetXml() && !bothMayBeJava) || left.isTextLiteral || right.isTextLiteral || !(left.mayBeXml || right.mayBeXml))
+    if ((!mayMeetXml() && !bothMayBeJava) || left.isTextLiteral || right.isTextLiteral
+        || !(left.mayBeXml || right.mayBeXml))
         return;
     m_edits.open(left.start, operatorToken.is("!=") ? "!__e4x.equals(" : "__e4x.equals(");
     m_edits.replace(operatorToken.start, operatorToken.end, ",");
     m_edits.close(right.end, ")");
 }
 
-void ScriptParser::rewriteAddition(const Expression &left, const Token &operatorToken, const Expression &right)
+void ScriptParser::rewriteAddition(const Expression &left, const Token &operatorToken,
+                                   const Expression &right)
 {
     if (!mayMeetXml() || !left.mayBeXml || !right.mayBeXml)
         return;
@@ -385,12 +399,14 @@ void ScriptParser::rewriteAddition(const Expression &left, const Token &operator
 }
 
 // Rewrites x += y to x = add(x, y), evaluating the object and key of a member only once.
-void ScriptParser::rewriteAddAssign(const Expression &left, const Token &operatorToken, const Expression &right)
+void ScriptParser::rewriteAddAssign(const Expression &left, const Token &operatorToken,
+                                    const Expression &right)
 {
     if (!right.mayBeXml)
         return;
     if (left.form == Form::Name) {
-        m_edits.replace(operatorToken.start, operatorToken.end, "= __e4x.add(" + left.name.toByteArray() + ",");
+        m_edits.replace(operatorToken.start, operatorToken.end,
+                        "= __e4x.add(" + left.name.toByteArray() + ",");
         m_edits.close(right.end, ")");
     } else if (left.form == Form::Member) {
         m_edits.open(left.start, "__rhino.addTo(");
@@ -398,7 +414,8 @@ void ScriptParser::rewriteAddAssign(const Expression &left, const Token &operato
             m_edits.replace(left.objectEnd, left.keyStart, ", (");
             m_edits.replace(left.keyEnd, operatorToken.end, "), ");
         } else {
-            m_edits.dropReplacements(left.objectEnd, left.end, left.isReplaced ? left.memberEdit : m_edits.count());
+            m_edits.dropReplacements(left.objectEnd, left.end,
+                                     left.isReplaced ? left.memberEdit : m_edits.count());
             m_edits.replace(left.objectEnd, operatorToken.end, ", " + left.key + ", ");
         }
         m_edits.close(right.end, ")");

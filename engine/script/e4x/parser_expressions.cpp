@@ -17,9 +17,10 @@ struct BinaryOperator
 };
 
 constexpr std::array<BinaryOperator, 25> binaryOperators{{
-    {"\?\?", 1}, {"||", 2},  {"&&", 3}, {"|", 4},          {"^", 5},   {"&", 6},  {"==", 7}, {"!=", 7}, {"===", 7},
-    {"!==", 7},  {"<", 8},   {">", 8},  {"<=", 8},         {">=", 8},  {"instanceof", 8}, {"in", 8}, {"<<", 9}, {">>", 9},
-    {">>>", 9},  {"+", 10},  {"-", 10}, {"*", 11},         {"/", 11},  {"%", 11}, {"**", 12},
+    {"\?\?", 1},       {"||", 2},  {"&&", 3},  {"|", 4},   {"^", 5},   {"&", 6},  {"==", 7},
+    {"!=", 7},         {"===", 7}, {"!==", 7}, {"<", 8},   {">", 8},   {"<=", 8}, {">=", 8},
+    {"instanceof", 8}, {"in", 8},  {"<<", 9},  {">>", 9},  {">>>", 9}, {"+", 10}, {"-", 10},
+    {"*", 11},         {"/", 11},  {"%", 11},  {"**", 12},
 }};
 
 int precedenceOf(const Token &token)
@@ -33,19 +34,25 @@ int precedenceOf(const Token &token)
 
 bool isAssignmentOperator(const Token &token)
 {
-    static constexpr std::array operators{"=", "+=", "-=", "*=", "/=", "%=", "**=", "<<=", ">>=", ">>>=", "&=", "|=", "^=", "&&=", "||=", "\?\?="};
-    return token.kind == TokenKind::Punctuator && std::any_of(operators.begin(), operators.end(), [&](const char *op) { return token.is(op); });
+    static constexpr std::array operators{"=",   "+=",   "-=", "*=", "/=", "%=",  "**=", "<<=",
+                                          ">>=", ">>>=", "&=", "|=", "^=", "&&=", "||=", "\?\?="};
+    return token.kind == TokenKind::Punctuator
+        && std::any_of(operators.begin(), operators.end(),
+                       [&](const char *op) { return token.is(op); });
 }
 
 // Calls that give back something other than XML.
 bool returnsNoXml(QByteArrayView function)
 {
     static constexpr std::array names{
-        QByteArrayView("toString"), QByteArrayView("toXMLString"), QByteArrayView("String"), QByteArrayView("Number"), QByteArrayView("parseInt"),
-        QByteArrayView("parseFloat"), QByteArrayView("Boolean"), QByteArrayView("isNaN"), QByteArrayView("indexOf"), QByteArrayView("toUpperCase"),
-        QByteArrayView("toLowerCase"), QByteArrayView("trim"), QByteArrayView("substring"), QByteArrayView("substr"), QByteArrayView("charAt"),
-        QByteArrayView("join"), QByteArrayView("split"), QByteArrayView("localName"), QByteArrayView("childIndex"), QByteArrayView("toFixed"),
-        QByteArrayView("padStart"), QByteArrayView("slice"), QByteArrayView("getTime"), QByteArrayView("stringify"),
+        QByteArrayView("toString"),    QByteArrayView("toXMLString"), QByteArrayView("String"),
+        QByteArrayView("Number"),      QByteArrayView("parseInt"),    QByteArrayView("parseFloat"),
+        QByteArrayView("Boolean"),     QByteArrayView("isNaN"),       QByteArrayView("indexOf"),
+        QByteArrayView("toUpperCase"), QByteArrayView("toLowerCase"), QByteArrayView("trim"),
+        QByteArrayView("substring"),   QByteArrayView("substr"),      QByteArrayView("charAt"),
+        QByteArrayView("join"),        QByteArrayView("split"),       QByteArrayView("localName"),
+        QByteArrayView("childIndex"),  QByteArrayView("toFixed"),     QByteArrayView("padStart"),
+        QByteArrayView("slice"),       QByteArrayView("getTime"),     QByteArrayView("stringify"),
     };
     return std::find(names.begin(), names.end(), function) != names.end();
 }
@@ -53,16 +60,19 @@ bool returnsNoXml(QByteArrayView function)
 // RegExp.$1 …
 bool isLegacyRegExp(QByteArrayView name)
 {
-    static constexpr std::array names{QByteArrayView("lastMatch"), QByteArrayView("lastParen"), QByteArrayView("leftContext"),
-                                      QByteArrayView("rightContext"), QByteArrayView("input")};
+    static constexpr std::array names{QByteArrayView("lastMatch"), QByteArrayView("lastParen"),
+                                      QByteArrayView("leftContext"), QByteArrayView("rightContext"),
+                                      QByteArrayView("input")};
     return name.startsWith('$') || std::find(names.begin(), names.end(), name) != names.end();
 }
 
 // Methods that call a built-in they are given, and do nothing else with it: list.map(String).
 bool onlyCallsItsArgument(QByteArrayView method)
 {
-    static constexpr std::array names{QByteArrayView("map"), QByteArrayView("filter"), QByteArrayView("some"), QByteArrayView("every"),
-                                      QByteArrayView("find"), QByteArrayView("findIndex"), QByteArrayView("flatMap"), QByteArrayView("forEach")};
+    static constexpr std::array names{QByteArrayView("map"),     QByteArrayView("filter"),
+                                      QByteArrayView("some"),    QByteArrayView("every"),
+                                      QByteArrayView("find"),    QByteArrayView("findIndex"),
+                                      QByteArrayView("flatMap"), QByteArrayView("forEach")};
     return std::find(names.begin(), names.end(), method) != names.end();
 }
 
@@ -88,7 +98,8 @@ ScriptParser::Expression ScriptParser::assignment(In in)
         result.start = m_token.start;
         advance();
         take("*");
-        if (!m_token.newlineBefore && !at(")") && !at("]") && !at("}") && !at(",") && !at(";") && !at(":") && m_token.kind != TokenKind::End)
+        if (!m_token.newlineBefore && !at(")") && !at("]") && !at("}") && !at(",") && !at(";")
+            && !at(":") && m_token.kind != TokenKind::End)
             assignment(in);
         result.end = m_lastEnd;
         return result;
@@ -169,7 +180,8 @@ ScriptParser::Expression ScriptParser::binary(int minimum, In in)
         Expression result;
         result.start = left.start;
         result.end = right.end;
-        result.mayBeXml = passesOn ? left.mayBeXml || right.mayBeXml : op.is("+") && left.mayBeXml && right.mayBeXml;
+        result.mayBeXml = passesOn ? left.mayBeXml || right.mayBeXml
+                                   : op.is("+") && left.mayBeXml && right.mayBeXml;
         left = result;
     }
 }
@@ -182,7 +194,8 @@ ScriptParser::Expression ScriptParser::unary()
     checkStack(m_token.start);
     const Token op = m_token;
     const bool isUpdate = op.is("++") || op.is("--");
-    const bool isWord = op.is("typeof") || op.is("delete") || op.is("void") || (op.is("await") && !peek().is("=>") && !peek().is("="));
+    const bool isWord = op.is("typeof") || op.is("delete") || op.is("void")
+        || (op.is("await") && !peek().is("=>") && !peek().is("="));
     if (isUpdate || isWord || op.is("!") || op.is("-") || op.is("+") || op.is("~")) {
         advance();
         const Expression operand = unary();
@@ -195,12 +208,15 @@ ScriptParser::Expression ScriptParser::unary()
             m_edits.replace(op.start, op.end, {});
             m_edits.setText(operand.openEdit, "__e4x.deleteDescendants(");
         }
-        if (op.is("typeof") && operand.mayBeXml && (mayMeetXml() || m_values == XmlValues::InMaps)) {
+        if (op.is("typeof") && operand.mayBeXml
+            && (mayMeetXml() || m_values == XmlValues::InMaps)) {
             if (operand.name.isEmpty()) {
                 m_edits.replace(op.start, op.end, "__e4x.typeOf(");
                 m_edits.close(operand.end, ")");
             } else { // typeof must not throw for an undeclared name.
-                m_edits.replace(op.start, op.end, "(typeof " + operand.name.toByteArray() + " === 'undefined' ? 'undefined' : __e4x.typeOf(");
+                m_edits.replace(op.start, op.end,
+                                "(typeof " + operand.name.toByteArray()
+                                    + " === 'undefined' ? 'undefined' : __e4x.typeOf(");
                 m_edits.close(operand.end, "))");
             }
         }
@@ -243,7 +259,9 @@ ScriptParser::Expression ScriptParser::postfix()
             const bool noXml = returnsNoXml(callee);
             if (!left.path.names.empty() && left.path.names.back() == "prototype")
                 m_builtIns.usedAsValue(left.path);
-            if (m_inPredicate && left.form == Form::Name && left.end - left.start == left.name.size() && xmlMethodNumber({left.name.data(), size_t(left.name.size())}) >= 0)
+            if (m_inPredicate && left.form == Form::Name
+                && left.end - left.start == left.name.size()
+                && xmlMethodNumber({left.name.data(), size_t(left.name.size())}) >= 0)
                 methodOfScope(left);
             arguments(argumentsOf(left));
             left.end = m_lastEnd;
@@ -279,7 +297,8 @@ void ScriptParser::member(Expression &left)
         left.path.names = {name};
     else if (name == "prototype" && !onPlainName)
         left.path.names = {QByteArrayView("?"), name}; // The object is unknown.
-    m_usesLegacyRegExp |= left.path.names.size() == 2 && left.path.names.front() == "RegExp" && isLegacyRegExp(name);
+    m_usesLegacyRegExp |= left.path.names.size() == 2 && left.path.names.front() == "RegExp"
+        && isLegacyRegExp(name);
     left.objectEnd = left.end;
     left.form = m_token.kind == TokenKind::Name ? Form::Member : Form::Other;
     left.key = "\"" + name.toByteArray() + "\"";
@@ -343,7 +362,8 @@ ScriptParser::Expression ScriptParser::newExpression()
     if (at("("))
         arguments(argumentsOf(callee));
     result.end = m_lastEnd;
-    result.mayBeXml = callee.form != Form::Name || callee.name == "XML" || callee.name == "XMLList" || !BuiltInUse::isBuiltIn(callee.name);
+    result.mayBeXml = callee.form != Form::Name || callee.name == "XML" || callee.name == "XMLList"
+        || !BuiltInUse::isBuiltIn(callee.name);
     return result;
 }
 
@@ -353,7 +373,9 @@ ScriptParser::Arguments ScriptParser::argumentsOf(const Expression &callee)
         return Arguments::FirstIsScript;
     if (callee.form == Form::Name && callee.name == "Function")
         return Arguments::LastIsScript;
-    return callee.form == Form::Member && onlyCallsItsArgument(callee.memberName) ? Arguments::BuiltIns : Arguments::Values;
+    return callee.form == Form::Member && onlyCallsItsArgument(callee.memberName)
+        ? Arguments::BuiltIns
+        : Arguments::Values;
 }
 
 // From the parenthesis on. A script among them is rewritten when it runs.
@@ -363,7 +385,8 @@ void ScriptParser::arguments(Arguments kind)
     Expression script;
     while (!at(")")) {
         const bool isSpread = take("...");
-        if (kind == Arguments::BuiltIns && atName() && BuiltInUse::isBuiltIn(m_token.text) && (peek().is(")") || peek().is(","))) {
+        if (kind == Arguments::BuiltIns && atName() && BuiltInUse::isBuiltIn(m_token.text)
+            && (peek().is(")") || peek().is(","))) {
             advance();
         } else {
             const Expression argument = assignment();
@@ -388,8 +411,7 @@ ScriptParser::Expression ScriptParser::primary()
     result.start = m_token.start;
     result.mayBeXml = false;
     switch (m_token.kind) {
-    case TokenKind::Name:
-        return identifier();
+    case TokenKind::Name: return identifier();
     case TokenKind::PrivateName: // #x in object
     case TokenKind::Number:
         result.form = Form::Literal;
@@ -423,8 +445,7 @@ ScriptParser::Expression ScriptParser::primary()
         else
             unexpected();
         break;
-    case TokenKind::End:
-        unexpected();
+    case TokenKind::End: unexpected();
     }
     result.end = m_lastEnd;
     return result;
@@ -461,9 +482,12 @@ ScriptParser::Expression ScriptParser::identifier()
         classDefinition();
         result.mayBeXml = false;
     } else {
-        static constexpr std::array reserved{"else", "catch", "finally", "case", "in", "instanceof", "of_", "if", "for", "while", "do",
-                                             "return", "throw", "try", "switch", "break", "continue", "var", "const", "with", "extends", "default"};
-        if (std::any_of(reserved.begin(), reserved.end(), [&](const char *word) { return name.is(word); }))
+        static constexpr std::array reserved{
+            "else",     "catch", "finally", "case",   "in",      "instanceof", "of_",    "if",
+            "for",      "while", "do",      "return", "throw",   "try",        "switch", "break",
+            "continue", "var",   "const",   "with",   "extends", "default"};
+        if (std::any_of(reserved.begin(), reserved.end(),
+                        [&](const char *word) { return name.is(word); }))
             unexpected();
         advance();
         if (at("::"))
@@ -476,7 +500,8 @@ ScriptParser::Expression ScriptParser::identifier()
         if (BuiltInUse::isBuiltIn(name.text))
             result.path.names = {name.text};
         static constexpr std::array simple{"null", "true", "false", "undefined", "NaN", "Infinity"};
-        if (std::any_of(simple.begin(), simple.end(), [&](const char *word) { return name.is(word); })) {
+        if (std::any_of(simple.begin(), simple.end(),
+                        [&](const char *word) { return name.is(word); })) {
             result.mayBeXml = false;
             result.form = Form::Literal;
             result.name = {};

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "engine/base/literals.h"
 #include "engine/script/e4x/parser.h"
 
 namespace millrace {
@@ -61,7 +62,9 @@ void ScriptParser::comprehension(const Token &open, const QByteArray &item)
     }
     const qsizetype end = m_token.start;
     expect("]");
-    m_edits.replace(end, end + 1, (item.isEmpty() ? QByteArray() : "__list.push(" + item + ")") + ";return __list;})()");
+    m_edits.replace(end, end + 1,
+                    (item.isEmpty() ? QByteArray() : "__list.push(" + item + ")")
+                        + ";return __list;})()");
 }
 
 void ScriptParser::objectLiteral()
@@ -83,7 +86,8 @@ void ScriptParser::propertyDefinition()
     }
     const auto isModifier = [this](const char *word) {
         const Token after = peek();
-        return at(word) && !after.is(":") && !after.is(",") && !after.is("}") && !after.is("(") && !after.is("=");
+        return at(word) && !after.is(":") && !after.is(",") && !after.is("}") && !after.is("(")
+            && !after.is("=");
     };
     if (isModifier("async"))
         advance();
@@ -141,7 +145,7 @@ void ScriptParser::templateLiteral()
         }
     }
     if (position >= m_source.size())
-        throw ScriptSyntaxError{m_token.start, QStringLiteral("unterminated template")};
+        throw ScriptSyntaxError{m_token.start, u"unterminated template"_s};
     m_token.end = position + 1;
     advance();
 }

@@ -86,7 +86,8 @@ JSValue constructNamespace(JSContext *ctx, JSValueConst newTarget, int argc, JSV
         return ns ? newNamespace(ctx, *ns) : JS_EXCEPTION;
     }
     const XmlName *qname = qnameOf(argv[1]);
-    const std::optional<std::string> uri = qname && qname->uri ? std::string(qname->uri.text()) : toText(ctx, argv[1]);
+    const std::optional<std::string> uri = qname && qname->uri ? std::string(qname->uri.text())
+                                                               : toText(ctx, argv[1]);
     if (!uri)
         return JS_EXCEPTION;
     XmlNamespace ns{{}, pool.intern(*uri)};
@@ -110,12 +111,15 @@ void finalize(JSRuntime *, JSValue value)
     delete static_cast<Object *>(JS_GetOpaque(value, e4xClasses().*id));
 }
 
-JSValue defineClass(JSContext *ctx, JSValueConst global, JSClassID id, const char *name, JSCFunction *constructor, JSCFunction *toString)
+JSValue defineClass(JSContext *ctx, JSValueConst global, JSClassID id, const char *name,
+                    JSCFunction *constructor, JSCFunction *toString)
 {
     const JSValue prototype = JS_NewObject(ctx);
-    JS_DefinePropertyValueStr(ctx, prototype, "toString", JS_NewCFunction(ctx, toString, "toString", 0),
+    JS_DefinePropertyValueStr(ctx, prototype, "toString",
+                              JS_NewCFunction(ctx, toString, "toString", 0),
                               JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
-    const JSValue function = JS_NewCFunction2(ctx, constructor, name, 2, JS_CFUNC_constructor_or_func, 0);
+    const JSValue function = JS_NewCFunction2(ctx, constructor, name, 2,
+                                              JS_CFUNC_constructor_or_func, 0);
     JS_SetConstructor(ctx, function, prototype);
     JS_DefinePropertyValueStr(ctx, global, name, function, JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     JS_SetClassProto(ctx, id, JS_DupValue(ctx, prototype));
@@ -129,14 +133,18 @@ void defineQNameClasses(JSContext *ctx, JSValueConst global)
     JSRuntime *rt = JS_GetRuntime(ctx);
     const E4xClasses &ids = e4xClasses();
     if (!JS_IsRegisteredClass(rt, ids.qname)) {
-        const JSClassDef qname{"QName", finalize<QNameObject, &E4xClasses::qname>, nullptr, nullptr, nullptr};
-        const JSClassDef ns{"Namespace", finalize<NamespaceObject, &E4xClasses::ns>, nullptr, nullptr, nullptr};
+        const JSClassDef qname{"QName", finalize<QNameObject, &E4xClasses::qname>, nullptr, nullptr,
+                               nullptr};
+        const JSClassDef ns{"Namespace", finalize<NamespaceObject, &E4xClasses::ns>, nullptr,
+                            nullptr, nullptr};
         JS_NewClass(rt, ids.qname, &qname);
         JS_NewClass(rt, ids.ns, &ns);
     }
-    const JSValue qname = defineClass(ctx, global, ids.qname, "QName", constructQName, qnameToString);
+    const JSValue qname = defineClass(ctx, global, ids.qname, "QName", constructQName,
+                                      qnameToString);
     JS_FreeValue(ctx, qname);
-    const JSValue ns = defineClass(ctx, global, ids.ns, "Namespace", constructNamespace, namespaceToString);
+    const JSValue ns = defineClass(ctx, global, ids.ns, "Namespace", constructNamespace,
+                                   namespaceToString);
     JS_FreeValue(ctx, ns);
 }
 
@@ -170,7 +178,8 @@ const XmlName *qnameOf(JSValueConst value)
 
 const XmlNamespace *namespaceOf(JSValueConst value)
 {
-    const NamespaceObject *object = static_cast<NamespaceObject *>(JS_GetOpaque(value, e4xClasses().ns));
+    const NamespaceObject *object = static_cast<NamespaceObject *>(
+        JS_GetOpaque(value, e4xClasses().ns));
     return object ? &object->ns : nullptr;
 }
 
@@ -179,7 +188,8 @@ std::optional<XmlName> toQName(JSContext *ctx, JSValueConst value)
     if (const XmlName *name = qnameOf(value))
         return *name;
     E4xState &state = E4xState::of(ctx);
-    const std::optional<std::string> text = JS_IsUndefined(value) ? std::string() : toText(ctx, value);
+    const std::optional<std::string> text = JS_IsUndefined(value) ? std::string()
+                                                                  : toText(ctx, value);
     if (!text)
         return std::nullopt;
     XmlKey key = state.keyFromText(*text);

@@ -20,14 +20,18 @@ int columnOf(QByteArrayView source, qsizetype position)
 {
     const QByteArrayView before = source.first(std::min(position, source.size()));
     const QByteArrayView line = before.sliced(before.lastIndexOf('\n') + 1);
-    return 1 + int(std::count_if(line.begin(), line.end(), [](char c) { return (uchar(c) & 0xC0) != 0x80; }));
+    return 1 + int(std::count_if(line.begin(), line.end(), [](char c) {
+               return (uchar(c) & 0xC0) != 0x80;
+           }));
 }
 
 // Looks for names through which a script without E4X syntax can obtain XML.
 XmlValues namedXml(QByteArrayView source)
 {
-    static constexpr std::array words{QByteArrayView("msg"), QByteArrayView("tmp"), QByteArrayView("XML"), QByteArrayView("XMLList"),
-                                      QByteArrayView("createSegment"), QByteArrayView("createSegmentAfter")};
+    static constexpr std::array words{
+        QByteArrayView("msg"),           QByteArrayView("tmp"),
+        QByteArrayView("XML"),           QByteArrayView("XMLList"),
+        QByteArrayView("createSegment"), QByteArrayView("createSegmentAfter")};
     XmlValues found = XmlValues::None;
     qsizetype start = 0;
     for (qsizetype i = 0; i <= source.size(); ++i) {
@@ -36,7 +40,8 @@ XmlValues namedXml(QByteArrayView source)
         const QByteArrayView word = source.sliced(start, i - start);
         if (std::find(words.begin(), words.end(), word) != words.end())
             return XmlValues::Possible;
-        if (word.startsWith('$') || word.endsWith("Map") || word == "java" || word == "javax" || word == "org" || word == "com" || word == "Packages") // $c, channelMap …
+        if (word.startsWith('$') || word.endsWith("Map") || word == "java" || word == "javax"
+            || word == "org" || word == "com" || word == "Packages") // $c, channelMap …
             found = XmlValues::InMaps;
         start = i + 1;
     }
@@ -66,7 +71,8 @@ RewrittenScript rewriteScript(const QByteArray &source, XmlValues values)
         result.source = parser.rewritten();
         result.functions = parser.functions();
     } catch (const ScriptSyntaxError &error) {
-        result.problem = SyntaxProblem{lineOf(source, error.position), columnOf(source, error.position), error.message};
+        result.problem = SyntaxProblem{lineOf(source, error.position),
+                                       columnOf(source, error.position), error.message};
         result.mayChangeBuiltIns = true;
     }
     result.usesE4x = parser.usesE4x();

@@ -17,7 +17,8 @@ JSValue newText(JSContext *ctx, std::string text)
 std::optional<std::vector<XmlRef>> parse(JSContext *ctx, std::string_view text, XmlSource source)
 {
     E4xState &state = E4xState::of(ctx);
-    XmlParseResult parsed = parseXml(state.pool(), text, source, state.settings, state.defaultNamespace);
+    XmlParseResult parsed = parseXml(state.pool(), text, source, state.settings,
+                                     state.defaultNamespace);
     if (state.pool().state() != XmlPool::State::Ok) {
         throwLimit(ctx, state.pool());
         return std::nullopt;
@@ -72,7 +73,13 @@ JSValue constructList(JSContext *ctx, JSValueConst newTarget, int argc, JSValueC
 
 // --- XML.ignoreComments and its like ---
 
-enum class Setting { IgnoreComments, IgnoreInstructions, IgnoreWhitespace, PrettyIndent, PrettyPrinting };
+enum class Setting {
+    IgnoreComments,
+    IgnoreInstructions,
+    IgnoreWhitespace,
+    PrettyIndent,
+    PrettyPrinting
+};
 
 struct SettingRow
 {
@@ -80,11 +87,12 @@ struct SettingRow
     Setting setting;
 };
 
-constexpr std::array<SettingRow, 5> settingRows{{{"ignoreComments", Setting::IgnoreComments},
-                                                 {"ignoreProcessingInstructions", Setting::IgnoreInstructions},
-                                                 {"ignoreWhitespace", Setting::IgnoreWhitespace},
-                                                 {"prettyIndent", Setting::PrettyIndent},
-                                                 {"prettyPrinting", Setting::PrettyPrinting}}};
+constexpr std::array<SettingRow, 5> settingRows{
+    {{"ignoreComments", Setting::IgnoreComments},
+     {"ignoreProcessingInstructions", Setting::IgnoreInstructions},
+     {"ignoreWhitespace", Setting::IgnoreWhitespace},
+     {"prettyIndent", Setting::PrettyIndent},
+     {"prettyPrinting", Setting::PrettyPrinting}}};
 
 bool *flagOf(XmlSettings &settings, Setting setting)
 {
@@ -164,7 +172,8 @@ JSValue setSettings(JSContext *ctx, JSValueConst, int argc, JSValueConst *argv)
         const JSValue value = JS_GetPropertyStr(ctx, argv[0], row.name);
         if (JS_IsException(value))
             return value;
-        const bool isOfItsKind = flagOf(settings, row.setting) ? JS_IsBool(value) : JS_IsNumber(value);
+        const bool isOfItsKind = flagOf(settings, row.setting) ? JS_IsBool(value)
+                                                               : JS_IsNumber(value);
         if (isOfItsKind)
             writeSetting(ctx, settings, row.setting, value);
         JS_FreeValue(ctx, value);
@@ -181,15 +190,21 @@ void defineSettings(JSContext *ctx, JSValueConst function)
         setter.setter_magic = setSetting;
         const JSAtom atom = JS_NewAtom(ctx, row.name);
         JS_DefinePropertyGetSet(ctx, function, atom,
-                                JS_NewCFunction2(ctx, getter.generic, row.name, 0, JS_CFUNC_getter_magic, int(row.setting)),
-                                JS_NewCFunction2(ctx, setter.generic, row.name, 1, JS_CFUNC_setter_magic, int(row.setting)),
+                                JS_NewCFunction2(ctx, getter.generic, row.name, 0,
+                                                 JS_CFUNC_getter_magic, int(row.setting)),
+                                JS_NewCFunction2(ctx, setter.generic, row.name, 1,
+                                                 JS_CFUNC_setter_magic, int(row.setting)),
                                 JS_PROP_CONFIGURABLE | JS_PROP_ENUMERABLE);
         JS_FreeAtom(ctx, atom);
     }
     constexpr int flags = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE;
-    JS_DefinePropertyValueStr(ctx, function, "settings", JS_NewCFunction(ctx, getSettings, "settings", 0), flags);
-    JS_DefinePropertyValueStr(ctx, function, "setSettings", JS_NewCFunction(ctx, setSettings, "setSettings", 1), flags);
-    JS_DefinePropertyValueStr(ctx, function, "defaultSettings", JS_NewCFunction(ctx, getDefaultSettings, "defaultSettings", 0), flags);
+    JS_DefinePropertyValueStr(ctx, function, "settings",
+                              JS_NewCFunction(ctx, getSettings, "settings", 0), flags);
+    JS_DefinePropertyValueStr(ctx, function, "setSettings",
+                              JS_NewCFunction(ctx, setSettings, "setSettings", 1), flags);
+    JS_DefinePropertyValueStr(ctx, function, "defaultSettings",
+                              JS_NewCFunction(ctx, getDefaultSettings, "defaultSettings", 0),
+                              flags);
 }
 
 } // namespace
@@ -234,14 +249,17 @@ JSValue parseXmlListObject(JSContext *ctx, std::string_view text)
     return wrapList(ctx, std::move(list));
 }
 
-void defineXmlConstructors(JSContext *ctx, JSValueConst global, JSValueConst xmlPrototype, JSValueConst listPrototype)
+void defineXmlConstructors(JSContext *ctx, JSValueConst global, JSValueConst xmlPrototype,
+                           JSValueConst listPrototype)
 {
     constexpr int flags = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE;
-    const JSValue xml = JS_NewCFunction2(ctx, constructXml, "XML", 1, JS_CFUNC_constructor_or_func, 0);
+    const JSValue xml = JS_NewCFunction2(ctx, constructXml, "XML", 1, JS_CFUNC_constructor_or_func,
+                                         0);
     JS_SetConstructor(ctx, xml, xmlPrototype);
     defineSettings(ctx, xml);
     JS_DefinePropertyValueStr(ctx, global, "XML", xml, flags);
-    const JSValue list = JS_NewCFunction2(ctx, constructList, "XMLList", 1, JS_CFUNC_constructor_or_func, 0);
+    const JSValue list = JS_NewCFunction2(ctx, constructList, "XMLList", 1,
+                                          JS_CFUNC_constructor_or_func, 0);
     JS_SetConstructor(ctx, list, listPrototype);
     JS_DefinePropertyValueStr(ctx, global, "XMLList", list, flags);
 }

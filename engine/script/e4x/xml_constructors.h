@@ -10,7 +10,8 @@
 namespace millrace {
 
 /// Defines both constructors on `global`.
-void defineXmlConstructors(JSContext *ctx, JSValueConst global, JSValueConst xmlPrototype, JSValueConst listPrototype);
+void defineXmlConstructors(JSContext *ctx, JSValueConst global, JSValueConst xmlPrototype,
+                           JSValueConst listPrototype);
 
 /// Implements `new XML(text)`. Returns a new reference, or JS_EXCEPTION for malformed XML or an
 /// exceeded limit.

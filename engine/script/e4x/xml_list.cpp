@@ -37,7 +37,9 @@ QVarLengthArray<XmlRef, 4> nodesOf(XmlPool &pool, const XmlValue &value)
 {
     QVarLengthArray<XmlRef, 4> nodes;
     const auto addNode = [&](XmlNode *node) {
-        nodes.emplace_back(node->isAttribute() ? pool.newNode(XmlKind::Text, {}, std::string(node->text())) : node);
+        nodes.emplace_back(node->isAttribute()
+                               ? pool.newNode(XmlKind::Text, {}, std::string(node->text()))
+                               : node);
     };
     if (const XmlRef *node = std::get_if<XmlRef>(&value)) {
         addNode(node->get());
@@ -45,7 +47,8 @@ QVarLengthArray<XmlRef, 4> nodesOf(XmlPool &pool, const XmlValue &value)
         for (qsizetype i = 0; i < (*list)->size(); ++i)
             addNode((*list)->at(i));
     } else {
-        nodes.emplace_back(pool.newNode(XmlKind::Text, {}, std::string(std::get<std::string>(value))));
+        nodes.emplace_back(
+            pool.newNode(XmlKind::Text, {}, std::string(std::get<std::string>(value))));
     }
     return nodes;
 }
@@ -303,7 +306,8 @@ Result<void> XmlList::putAt(qsizetype index, const XmlValue &value)
         if (m_key.local && !m_key.isAttribute && !std::holds_alternative<std::monostate>(m_target))
             content = XmlRef(newElement(*m_pool, m_key, *text));
         else if (!wasEmpty && at(0)->isElement())
-            content = XmlRef(newElement(*m_pool, XmlKey{at(0)->name().local, at(0)->name().uri}, *text));
+            content = XmlRef(
+                newElement(*m_pool, XmlKey{at(0)->name().local, at(0)->name().uri}, *text));
     }
     if (wasEmpty && m_key.isAttribute && parent)
         return putXml(*parent, m_key, value);

@@ -14,7 +14,8 @@ const std::vector<XmlMethod> &methods()
 {
     static const std::vector<XmlMethod> all = [] {
         std::vector<XmlMethod> list;
-        for (const std::span<const XmlMethod> group : {xmlReadingMethods(), xmlChangingMethods(), xmlNamespaceMethods()})
+        for (const std::span<const XmlMethod> group :
+             {xmlReadingMethods(), xmlChangingMethods(), xmlNamespaceMethods()})
             list.insert(list.end(), group.begin(), group.end());
         return list;
     }();
@@ -49,7 +50,9 @@ JSValue callAsFunction(JSContext *ctx, JSValueConst self, int argc, JSValueConst
     if (name == "hasOwnProperty" && argc > 0 && JS_IsObject(self))
         return hasOwn(ctx, self, argv[0]);
     if (isPrototype(ctx, self))
-        return callXmlMethod(ctx, number, XmlRef(E4xState::of(ctx).pool().newNode(XmlKind::Text, {}, std::string())), argc, argv);
+        return callXmlMethod(
+            ctx, number, XmlRef(E4xState::of(ctx).pool().newNode(XmlKind::Text, {}, std::string())),
+            argc, argv);
     return throwType(ctx, "XML.prototype." + name + " was called on a value that is not XML");
 }
 
@@ -72,14 +75,24 @@ int xmlMethodNumber(std::string_view name)
     return found == numbers.end() ? -1 : found->second;
 }
 
-JSValue callXmlMethod(JSContext *ctx, int number, const XmlTarget &target, int argc, JSValueConst *argv)
+JSValue callXmlMethod(JSContext *ctx, int number, const XmlTarget &target, int argc,
+                      JSValueConst *argv)
 {
     const XmlMethod &method = methods()[size_t(number)];
     const XmlRef *node = std::get_if<XmlRef>(&target);
     XmlList *list = node ? nullptr : std::get<XmlListRef>(target).get();
-    XmlMethodCall call{ctx, E4xState::of(ctx), method.name, target, argc, argv, node ? node->get() : list->single(), list};
+    XmlMethodCall call{ctx,
+                       E4xState::of(ctx),
+                       method.name,
+                       target,
+                       argc,
+                       argv,
+                       node ? node->get() : list->single(),
+                       list};
     if (method.needs == XmlMethodNeeds::OneItem && !call.node)
-        return throwType(ctx, std::string(method.name) + "() works on one item, not on a list of " + std::to_string(list->size()));
+        return throwType(ctx,
+                         std::string(method.name) + "() works on one item, not on a list of "
+                             + std::to_string(list->size()));
     const XmlRef held(call.node); // a method may take it out of its list
     return checkLimits(ctx, call.state.pool(), method.call(call));
 }
@@ -89,7 +102,9 @@ void defineXmlMethods(JSContext *ctx, JSValueConst prototype)
     for (size_t i = 0; i < methods().size(); ++i) {
         const XmlMethod &method = methods()[i];
         JS_DefinePropertyValueStr(ctx, prototype, method.name,
-                                  JS_NewCFunctionMagic(ctx, callAsFunction, method.name, method.length, JS_CFUNC_generic_magic, int(i)),
+                                  JS_NewCFunctionMagic(ctx, callAsFunction, method.name,
+                                                       method.length, JS_CFUNC_generic_magic,
+                                                       int(i)),
                                   JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     }
 }

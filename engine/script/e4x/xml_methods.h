@@ -16,7 +16,8 @@ int xmlMethodNumber(std::string_view name);
 
 /// Calls a method on the node or list in `target`. `number` must be a valid result of
 /// xmlMethodNumber(). Returns a new reference, or JS_EXCEPTION with an exception pending.
-JSValue callXmlMethod(JSContext *ctx, int number, const XmlTarget &target, int argc, JSValueConst *argv);
+JSValue callXmlMethod(JSContext *ctx, int number, const XmlTarget &target, int argc,
+                      JSValueConst *argv);
 
 /// Defines all methods on `prototype`.
 void defineXmlMethods(JSContext *ctx, JSValueConst prototype);

@@ -139,7 +139,8 @@ JSValue setLocalName(XmlMethodCall &call)
     if (!isNamedKind(*call.node))
         return JS_UNDEFINED;
     const XmlName *qname = qnameOf(call.arg(0));
-    const std::optional<std::string> local = qname ? std::string(qname->local.text()) : toText(call.ctx, call.arg(0));
+    const std::optional<std::string> local = qname ? std::string(qname->local.text())
+                                                   : toText(call.ctx, call.arg(0));
     if (!local)
         return JS_EXCEPTION;
     XmlName name = call.node->name();

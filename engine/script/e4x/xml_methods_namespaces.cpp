@@ -25,7 +25,9 @@ std::vector<XmlNamespace> inScope(const XmlNode &node)
     std::vector<XmlNamespace> result;
     for (const XmlNode *at = &node; at; at = at->parent()) {
         for (const XmlNamespace &ns : at->declarations()) {
-            const auto samePrefix = [&](const XmlNamespace &inner) { return inner.prefix == ns.prefix; };
+            const auto samePrefix = [&](const XmlNamespace &inner) {
+                return inner.prefix == ns.prefix;
+            };
             if (std::none_of(result.begin(), result.end(), samePrefix))
                 result.push_back(ns);
         }
@@ -42,12 +44,16 @@ JSValue inScopeNamespaces(XmlMethodCall &call)
 JSValue namespaceDeclarations(XmlMethodCall &call)
 {
     std::vector<XmlNamespace> own = call.node->declarations();
-    const XmlNamespace name{call.node->name().prefix ? call.node->name().prefix : call.state.pool().empty(), call.node->name().uri};
+    const XmlNamespace name{call.node->name().prefix ? call.node->name().prefix
+                                                     : call.state.pool().empty(),
+                            call.node->name().uri};
     const auto samePrefix = [&](const XmlNamespace &ns) { return ns.prefix == name.prefix; };
-    if (call.node->isElement() && !name.uri.isEmpty() && std::none_of(own.begin(), own.end(), samePrefix))
+    if (call.node->isElement() && !name.uri.isEmpty()
+        && std::none_of(own.begin(), own.end(), samePrefix))
         own.push_back(name);
     if (const XmlNode *parent = call.node->parent())
-        std::erase_if(own, [&](const XmlNamespace &ns) { return parent->uriOfPrefix(ns.prefix) == ns.uri; });
+        std::erase_if(
+            own, [&](const XmlNamespace &ns) { return parent->uriOfPrefix(ns.prefix) == ns.uri; });
     return namespaceArray(call.ctx, own);
 }
 
@@ -64,7 +70,8 @@ JSValue namespaceMethod(XmlMethodCall &call)
         return JS_EXCEPTION;
     const XmlSymbolRef prefix = call.state.pool().intern(*text);
     XmlSymbolRef uri = call.node->uriOfPrefix(prefix);
-    if (!uri && call.node->isElement() && call.node->name().prefix == prefix && !call.node->name().uri.isEmpty())
+    if (!uri && call.node->isElement() && call.node->name().prefix == prefix
+        && !call.node->name().uri.isEmpty())
         uri = call.node->name().uri; // A copy lacks its ancestors' declarations.
     return uri ? newNamespace(call.ctx, {prefix, uri}) : JS_UNDEFINED;
 }
@@ -82,10 +89,13 @@ JSValue addNamespace(XmlMethodCall &call)
 
 bool usesNamespace(const XmlNode &element, const XmlNamespace &ns)
 {
-    const auto uses = [&](const XmlName &name) { return name.uri == ns.uri && (!ns.prefix || name.prefix == ns.prefix); };
+    const auto uses = [&](const XmlName &name) {
+        return name.uri == ns.uri && (!ns.prefix || name.prefix == ns.prefix);
+    };
     if (uses(element.name()))
         return true;
-    for (const XmlNode *attribute = element.firstAttribute(); attribute; attribute = attribute->next()) {
+    for (const XmlNode *attribute = element.firstAttribute(); attribute;
+         attribute = attribute->next()) {
         if (uses(attribute->name()))
             return true;
     }

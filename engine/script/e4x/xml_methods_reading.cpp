@@ -39,7 +39,8 @@ int64_t indexArgument(const XmlMethodCall &call, int argument)
         JS_ToInt64(call.ctx, &index, value);
     } else if (JS_IsString(value)) {
         const std::optional<std::string> text = toText(call.ctx, value);
-        if (text && !text->empty() && text->size() < 10 && text->find_first_not_of("0123456789") == std::string::npos)
+        if (text && !text->empty() && text->size() < 10
+            && text->find_first_not_of("0123456789") == std::string::npos)
             index = std::stoll(*text);
     }
     return index;
@@ -58,7 +59,8 @@ JSValue attribute(XmlMethodCall &call)
 
 JSValue attributes(XmlMethodCall &call)
 {
-    return call.collect([](XmlNode &node, XmlList &out) { appendMatches(node, anyAttribute, out); });
+    return call.collect(
+        [](XmlNode &node, XmlList &out) { appendMatches(node, anyAttribute, out); });
 }
 
 JSValue child(XmlMethodCall &call)
@@ -109,7 +111,8 @@ JSValue processingInstructions(XmlMethodCall &call)
         return JS_EXCEPTION;
     return call.collect([&](XmlNode &node, XmlList &out) {
         for (XmlNode *child = node.firstChild(); child; child = child->next()) {
-            if (child->kind() == XmlKind::Instruction && (!key->local || key->local == child->name().local))
+            if (child->kind() == XmlKind::Instruction
+                && (!key->local || key->local == child->name().local))
                 out.append(child);
         }
     });
@@ -260,7 +263,8 @@ JSValue toXmlString(XmlMethodCall &call)
 
 JSValue valueOf(XmlMethodCall &call)
 {
-    return call.list ? wrapList(call.ctx, std::get<XmlListRef>(call.target)) : wrapNode(call.ctx, call.node);
+    return call.list ? wrapList(call.ctx, std::get<XmlListRef>(call.target))
+                     : wrapNode(call.ctx, call.node);
 }
 
 using enum XmlMethodNeeds;

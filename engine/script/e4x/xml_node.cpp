@@ -15,8 +15,8 @@ constexpr size_t nodesPerSlab = 1;
 #else
 constexpr size_t nodesPerSlab = 256;
 #endif
-constexpr size_t slabsKept = 8;        // between runs
-constexpr size_t symbolsKept = 4096;   // between runs, used or not
+constexpr size_t slabsKept = 8; // between runs
+constexpr size_t symbolsKept = 4096; // between runs, used or not
 constexpr unsigned nodesPerPoll = 4096; // Nodes created between checks for a stop request.
 
 size_t heapBytes(const std::string &text)
@@ -245,7 +245,9 @@ void XmlNode::declare(const XmlNamespace &ns)
         m_declarations = std::make_unique<std::vector<XmlNamespace>>();
     undeclare(ns.prefix);
     const auto place = std::lower_bound(m_declarations->begin(), m_declarations->end(), ns,
-                                        [](const XmlNamespace &a, const XmlNamespace &b) { return a.prefix.text() < b.prefix.text(); });
+                                        [](const XmlNamespace &a, const XmlNamespace &b) {
+                                            return a.prefix.text() < b.prefix.text();
+                                        });
     m_declarations->insert(place, ns);
 }
 
@@ -356,14 +358,17 @@ XmlNode *XmlPool::copy(const XmlNode &node)
         result->m_declarations = std::make_unique<std::vector<XmlNamespace>>(*node.m_declarations);
     XmlNode **link = &result->m_firstAttribute;
     XmlNode *previous = nullptr;
-    for (const XmlNode *attribute = node.m_firstAttribute; attribute; attribute = attribute->m_next) {
-        XmlNode *twin = newNode(XmlKind::Attribute, XmlName(attribute->m_name), std::string(attribute->m_text));
+    for (const XmlNode *attribute = node.m_firstAttribute; attribute;
+         attribute = attribute->m_next) {
+        XmlNode *twin = newNode(XmlKind::Attribute, XmlName(attribute->m_name),
+                                std::string(attribute->m_text));
         twin->m_parent = result;
         twin->m_previous = previous;
         *link = previous = twin;
         link = &twin->m_next;
     }
-    for (const XmlNode *child = node.m_firstChild; child && m_state == State::Ok; child = child->m_next)
+    for (const XmlNode *child = node.m_firstChild; child && m_state == State::Ok;
+         child = child->m_next)
         result->insert(copy(*child), nullptr);
     return result;
 }
@@ -422,7 +427,8 @@ XmlSymbolRef XmlPool::intern(std::string_view text)
 
 void XmlPool::rehash(size_t size)
 {
-    std::vector<XmlSymbol *> old = std::exchange(m_symbols, std::vector<XmlSymbol *>(size, nullptr));
+    std::vector<XmlSymbol *> old = std::exchange(m_symbols,
+                                                 std::vector<XmlSymbol *>(size, nullptr));
     for (XmlSymbol *symbol : old) {
         if (!symbol)
             continue;

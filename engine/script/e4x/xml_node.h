@@ -37,7 +37,8 @@ public:
     XmlSymbolRef() = default;
     explicit XmlSymbolRef(XmlSymbol *symbol) : m_symbol(symbol) { use(); }
     XmlSymbolRef(const XmlSymbolRef &other) : m_symbol(other.m_symbol) { use(); }
-    XmlSymbolRef(XmlSymbolRef &&other) noexcept : m_symbol(std::exchange(other.m_symbol, nullptr)) {}
+    XmlSymbolRef(XmlSymbolRef &&other) noexcept : m_symbol(std::exchange(other.m_symbol, nullptr))
+    {}
     XmlSymbolRef &operator=(XmlSymbolRef other) noexcept
     {
         std::swap(m_symbol, other.m_symbol);
@@ -51,7 +52,10 @@ public:
 
     explicit operator bool() const { return m_symbol; }
     bool operator==(const XmlSymbolRef &) const = default;
-    std::string_view text() const { return m_symbol ? std::string_view(m_symbol->text) : std::string_view(); }
+    std::string_view text() const
+    {
+        return m_symbol ? std::string_view(m_symbol->text) : std::string_view();
+    }
     bool isEmpty() const { return text().empty(); }
 
 private:
@@ -138,7 +142,8 @@ private:
     friend class XmlRef;
 
     XmlNode(XmlPool &pool, XmlKind kind, XmlName &&name, std::string &&text)
-        : m_pool(pool), m_name(std::move(name)), m_text(std::move(text)), m_kind(kind) {}
+        : m_pool(pool), m_name(std::move(name)), m_text(std::move(text)), m_kind(kind)
+    {}
     ~XmlNode() = default;
     void unlink();
     size_t handlesBelow() const;

@@ -55,28 +55,29 @@ JSValue getProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueCon
     const E4xProperty property = state.property(ctx, atom);
     switch (property.kind) {
     case Kind::Index:
-        return property.index < sizeOf(object) ? wrapNode(ctx, itemOf(object, property.index)) : JS_UNDEFINED;
-    case Kind::NoIndex:
-        return JS_UNDEFINED;
+        return property.index < sizeOf(object) ? wrapNode(ctx, itemOf(object, property.index))
+                                               : JS_UNDEFINED;
+    case Kind::NoIndex: return JS_UNDEFINED;
     case Kind::Symbol: {
         const JSValue prototype = prototypeOf(ctx, object);
         const JSValue value = JS_GetPropertyInternal(ctx, prototype, atom, receiver, false);
         JS_FreeValue(ctx, prototype);
         return value;
     }
-    case Kind::Name:
-        break;
+    case Kind::Name: break;
     }
     const auto find = property.isMethod ? XmlList::findLazily : XmlList::find;
     return wrapList(ctx, find(state.pool(), targetOf(object), property.key));
 }
 
-int setProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst value, JSValueConst, int)
+int setProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst value, JSValueConst,
+                int)
 {
     E4xState &state = E4xState::of(ctx);
     const E4xProperty property = state.property(ctx, atom);
     XmlList *list = listOf(object);
-    if (property.kind == Kind::Symbol || property.kind == Kind::NoIndex || (property.kind == Kind::Index && !list)) {
+    if (property.kind == Kind::Symbol || property.kind == Kind::NoIndex
+        || (property.kind == Kind::Index && !list)) {
         throwType(ctx, "XML has no property of this name that can be assigned to");
         return -1;
     }
@@ -84,8 +85,8 @@ int setProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst v
     if (!content)
         return -1;
     const Result<void> done = property.kind == Kind::Index ? list->putAt(property.index, *content)
-                              : list                       ? list->put(property.key, *content)
-                                                           : putXml(*nodeOf(object), property.key, *content);
+        : list                                             ? list->put(property.key, *content)
+               : putXml(*nodeOf(object), property.key, *content);
     if (!done) {
         throwError(ctx, done.error());
         return -1;
@@ -123,12 +124,13 @@ int deleteProperty(JSContext *ctx, JSValueConst object, JSAtom atom)
     return true;
 }
 
-int getOwnProperty(JSContext *ctx, JSPropertyDescriptor *descriptor, JSValueConst object, JSAtom atom)
+int getOwnProperty(JSContext *ctx, JSPropertyDescriptor *descriptor, JSValueConst object,
+                   JSAtom atom)
 {
     const E4xProperty property = E4xState::of(ctx).property(ctx, atom);
-    const bool has = property.kind == Kind::Index  ? property.index < sizeOf(object)
-                     : property.kind == Kind::Name ? hasName(object, property.key)
-                                                   : false;
+    const bool has = property.kind == Kind::Index ? property.index < sizeOf(object)
+        : property.kind == Kind::Name             ? hasName(object, property.key)
+                                                  : false;
     if (!has || !descriptor)
         return has;
     descriptor->flags = JS_PROP_C_W_E;
@@ -137,10 +139,12 @@ int getOwnProperty(JSContext *ctx, JSPropertyDescriptor *descriptor, JSValueCons
     return JS_IsException(descriptor->value) ? -1 : 1;
 }
 
-int getOwnPropertyNames(JSContext *ctx, JSPropertyEnum **names, uint32_t *count, JSValueConst object)
+int getOwnPropertyNames(JSContext *ctx, JSPropertyEnum **names, uint32_t *count,
+                        JSValueConst object)
 {
     *count = uint32_t(sizeOf(object));
-    *names = static_cast<JSPropertyEnum *>(js_malloc(ctx, std::max<size_t>(*count, 1) * sizeof(JSPropertyEnum)));
+    *names = static_cast<JSPropertyEnum *>(
+        js_malloc(ctx, std::max<size_t>(*count, 1) * sizeof(JSPropertyEnum)));
     if (!*names)
         return -1;
     for (uint32_t i = 0; i < *count; ++i)
@@ -148,7 +152,8 @@ int getOwnPropertyNames(JSContext *ctx, JSPropertyEnum **names, uint32_t *count,
     return 0;
 }
 
-int defineOwnProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst value, JSValueConst, JSValueConst, int flags)
+int defineOwnProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst value,
+                      JSValueConst, JSValueConst, int flags)
 {
     if (flags & (JS_PROP_HAS_GET | JS_PROP_HAS_SET)) {
         throwType(ctx, "XML can't have accessors");
@@ -160,7 +165,8 @@ int defineOwnProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueC
 // A list found by name is callable: x.length queries children, while x.length() calls the method.
 // Other names call methods that a script added to the prototype, or string methods of a single
 // simple node.
-JSValue callList(JSContext *ctx, JSValueConst function, JSValueConst, int argc, JSValueConst *argv, int)
+JSValue callList(JSContext *ctx, JSValueConst function, JSValueConst, int argc, JSValueConst *argv,
+                 int)
 {
     const XmlList &list = *listOf(function);
     const XmlTarget target = list.target();
@@ -170,8 +176,9 @@ JSValue callList(JSContext *ctx, JSValueConst function, JSValueConst, int argc, 
     if (const int method = xmlMethodNumber(name); method >= 0)
         return callXmlMethod(ctx, method, target, argc, argv);
 
-    const JSValue self = std::holds_alternative<XmlRef>(target) ? wrapNode(ctx, std::get<XmlRef>(target).get())
-                                                                : wrapList(ctx, std::get<XmlListRef>(target));
+    const JSValue self = std::holds_alternative<XmlRef>(target)
+        ? wrapNode(ctx, std::get<XmlRef>(target).get())
+        : wrapList(ctx, std::get<XmlListRef>(target));
     JSValue prototype = prototypeOf(ctx, self);
     JSValue receiver = JS_DupValue(ctx, self);
     JSValue found = JS_GetPropertyStr(ctx, prototype, name.c_str());
@@ -252,7 +259,8 @@ JSValue scopeGetProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSVal
     return wrapList(ctx, XmlList::find(state.pool(), scope.item, property.key));
 }
 
-int scopeSetProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst value, JSValueConst receiver, int flags)
+int scopeSetProperty(JSContext *ctx, JSValueConst object, JSAtom atom, JSValueConst value,
+                     JSValueConst receiver, int flags)
 {
     const JSValue item = wrapNode(ctx, scopeOf(object)->item.get());
     const int done = setProperty(ctx, item, atom, value, receiver, flags);
@@ -273,10 +281,13 @@ void finalizeScope(JSRuntime *rt, JSValue value)
 
 void registerClasses(JSRuntime *rt)
 {
-    static JSClassExoticMethods xmlHooks{getOwnProperty, getOwnPropertyNames, deleteProperty, defineOwnProperty, hasProperty,
-                                         getProperty, setProperty, nullptr, nullptr, nullptr, nullptr};
-    static JSClassExoticMethods scopeHooks{nullptr, nullptr, nullptr, nullptr, scopeHasProperty,
-                                           scopeGetProperty, scopeSetProperty, nullptr, nullptr, nullptr, nullptr};
+    static JSClassExoticMethods xmlHooks{
+        getOwnProperty, getOwnPropertyNames, deleteProperty, defineOwnProperty, hasProperty,
+        getProperty,    setProperty,         nullptr,        nullptr,           nullptr,
+        nullptr};
+    static JSClassExoticMethods scopeHooks{
+        nullptr,          nullptr, nullptr, nullptr, scopeHasProperty, scopeGetProperty,
+        scopeSetProperty, nullptr, nullptr, nullptr, nullptr};
     const JSClassDef xml{"XML", finalizeNode, nullptr, nullptr, &xmlHooks};
     const JSClassDef list{"XMLList", finalizeList, nullptr, callList, &xmlHooks};
     const JSClassDef scope{"XMLScope", finalizeScope, nullptr, nullptr, &scopeHooks};
@@ -383,7 +394,8 @@ JSValue itemArray(JSContext *ctx, JSValueConst object)
 {
     const JSValue array = JS_NewArray(ctx);
     for (qsizetype i = 0; !JS_IsException(array) && i < sizeOf(object); ++i)
-        JS_DefinePropertyValueUint32(ctx, array, uint32_t(i), wrapNode(ctx, itemOf(object, i)), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(ctx, array, uint32_t(i), wrapNode(ctx, itemOf(object, i)),
+                                     JS_PROP_C_W_E);
     return array;
 }
 
@@ -416,7 +428,8 @@ void defineXmlClasses(JSContext *ctx, JSValueConst global)
         registerClasses(rt);
     const JSValue xml = JS_NewObject(ctx);
     defineXmlMethods(ctx, xml);
-    defineSymbol(ctx, xml, "toPrimitive", JS_NewCFunction(ctx, toPrimitive, "[Symbol.toPrimitive]", 1));
+    defineSymbol(ctx, xml, "toPrimitive",
+                 JS_NewCFunction(ctx, toPrimitive, "[Symbol.toPrimitive]", 1));
     defineSymbol(ctx, xml, "iterator", JS_NewCFunction(ctx, iterate, "[Symbol.iterator]", 0));
     defineSymbol(ctx, xml, "toStringTag", JS_NewString(ctx, "XML"));
     const JSValue list = JS_NewObjectProto(ctx, xml); // a list is an instance of XML too

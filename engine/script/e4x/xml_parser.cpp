@@ -9,7 +9,8 @@ namespace millrace {
 
 namespace {
 
-constexpr size_t maxAttributes = 4096; // of one element; checking and sorting them takes quadratic time
+constexpr size_t maxAttributes =
+    4096; // of one element; checking and sorting them takes quadratic time
 
 // Classes of bytes; everything from 0x80 up counts as a letter.
 enum ByteClass : uint8_t { NameStart = 1, NameRest = 2, Blank = 4, EndsText = 8, EndsValue = 16 };
@@ -71,8 +72,14 @@ std::string_view trimmed(std::string_view text)
     return text.substr(start, end - start);
 }
 
-bool isHighSurrogate(unsigned c) { return c >= 0xd800 && c <= 0xdbff; }
-bool isLowSurrogate(unsigned c) { return c >= 0xdc00 && c <= 0xdfff; }
+bool isHighSurrogate(unsigned c)
+{
+    return c >= 0xd800 && c <= 0xdbff;
+}
+bool isLowSurrogate(unsigned c)
+{
+    return c >= 0xdc00 && c <= 0xdfff;
+}
 
 struct RawName // as written
 {
@@ -90,8 +97,10 @@ struct RawAttribute
 class Parser
 {
 public:
-    Parser(XmlPool &pool, std::string_view text, const XmlSettings &settings, const XmlSymbolRef &defaultUri)
-        : m_pool(pool), m_settings(settings), m_text(text), m_scope{{pool.empty(), defaultUri}}, m_defaultUri(defaultUri)
+    Parser(XmlPool &pool, std::string_view text, const XmlSettings &settings,
+           const XmlSymbolRef &defaultUri)
+        : m_pool(pool), m_settings(settings), m_text(text), m_scope{{pool.empty(), defaultUri}},
+          m_defaultUri(defaultUri)
     {}
 
     XmlParseResult parse(XmlSource source);
@@ -129,7 +138,8 @@ private:
     bool resolve(const RawName &raw, bool isAttribute, XmlName &name);
     bool declareNamespaces(size_t start);
     bool addAttributes(XmlNode &element, size_t start);
-    void leave(size_t outerScope, XmlSymbolRef &&outerDefault) // an element: its namespaces are declared no more
+    void leave(size_t outerScope,
+               XmlSymbolRef &&outerDefault) // an element: its namespaces are declared no more
     {
         if (m_scope.size() == outerScope)
             return;
@@ -166,9 +176,11 @@ bool Parser::failAt(size_t offset, std::string message)
     const std::string_view before = m_text.substr(0, offset);
     const size_t lineStart = before.rfind('\n') + 1; // npos + 1 is 0
     const auto line = 1 + std::count(before.begin(), before.end(), '\n');
-    const auto column = 1 + std::count_if(before.begin() + ptrdiff_t(lineStart), before.end(),
-                                          [](char c) { return (uint8_t(c) & 0xc0) != 0x80; });
-    m_result.error = "line " + std::to_string(line) + ", column " + std::to_string(column) + ": " + message;
+    const auto column = 1
+        + std::count_if(before.begin() + ptrdiff_t(lineStart), before.end(),
+                        [](char c) { return (uint8_t(c) & 0xc0) != 0x80; });
+    m_result.error = "line " + std::to_string(line) + ", column " + std::to_string(column) + ": "
+        + message;
     return false;
 }
 
@@ -251,8 +263,11 @@ bool Parser::parseReference(std::string &out)
         return true;
     }
     const size_t end = m_text.find(';', m_at);
-    const std::string_view name = end == std::string_view::npos ? std::string_view() : m_text.substr(m_at + 1, end - m_at - 1);
-    constexpr std::array<std::pair<std::string_view, char>, 5> known{{{"lt", '<'}, {"gt", '>'}, {"amp", '&'}, {"quot", '"'}, {"apos", '\''}}};
+    const std::string_view name = end == std::string_view::npos
+        ? std::string_view()
+        : m_text.substr(m_at + 1, end - m_at - 1);
+    constexpr std::array<std::pair<std::string_view, char>, 5> known{
+        {{"lt", '<'}, {"gt", '>'}, {"amp", '&'}, {"quot", '"'}, {"apos", '\''}}};
     for (const auto &[entity, c] : known) {
         if (entity == name) {
             out.push_back(c);
@@ -286,7 +301,8 @@ bool Parser::parseMarked() // what starts with "<!"
         return parseComment();
     if (at("<![CDATA["))
         return parseCData();
-    return fail(at("<!DOCTYPE") ? "a DOCTYPE is not allowed" : "a tag, a comment or CDATA is expected");
+    return fail(at("<!DOCTYPE") ? "a DOCTYPE is not allowed"
+                                : "a tag, a comment or CDATA is expected");
 }
 
 bool Parser::parseCData()
@@ -329,11 +345,13 @@ bool Parser::parseInstruction()
     RawName target;
     if (!parseName(target))
         return failAt(start, "processing instruction without a name");
-    if (target.qualified.size() == 3 && qstrnicmp(target.qualified.data(), "xml", 3) == 0 && !(m_open.empty() && m_result.nodes.empty()))
+    if (target.qualified.size() == 3 && qstrnicmp(target.qualified.data(), "xml", 3) == 0
+        && !(m_open.empty() && m_result.nodes.empty()))
         return failAt(start, "an XML declaration is only allowed at the start");
     skipBlanks();
     if (target.qualified != "xml" && !m_settings.ignoreInstructions) {
-        const std::string_view data = m_at < end ? m_text.substr(m_at, end - m_at) : std::string_view();
+        const std::string_view data = m_at < end ? m_text.substr(m_at, end - m_at)
+                                                 : std::string_view();
         XmlName name{m_pool.intern(target.qualified), m_pool.empty(), m_pool.empty()};
         add(m_pool.newNode(XmlKind::Instruction, std::move(name), std::string(data)));
     }
@@ -375,7 +393,8 @@ bool Parser::skipNamePart()
 bool Parser::resolve(const RawName &raw, bool isAttribute, XmlName &name)
 {
     if (raw.prefix.empty()) {
-        name = {m_pool.intern(raw.local), isAttribute ? m_pool.empty() : m_defaultUri, m_pool.empty()};
+        name = {m_pool.intern(raw.local), isAttribute ? m_pool.empty() : m_defaultUri,
+                m_pool.empty()};
         return true;
     }
     name.local = m_pool.intern(raw.local);
@@ -390,7 +409,8 @@ bool Parser::resolve(const RawName &raw, bool isAttribute, XmlName &name)
             return true;
         }
     }
-    return failAt(size_t(raw.qualified.data() - m_text.data()), "the prefix \"" + std::string(raw.prefix) + "\" is not declared");
+    return failAt(size_t(raw.qualified.data() - m_text.data()),
+                  "the prefix \"" + std::string(raw.prefix) + "\" is not declared");
 }
 
 bool Parser::parseValue(std::string &out)
@@ -442,13 +462,16 @@ bool Parser::parseAttributes()
             return false;
         for (size_t i = 0; i < m_attributeCount; ++i) {
             if (m_attributes[i].name.qualified == attribute.name.qualified)
-                return failAt(before, "the attribute " + std::string(attribute.name.qualified) + " stands twice");
+                return failAt(before,
+                              "the attribute " + std::string(attribute.name.qualified)
+                                  + " stands twice");
         }
         if (m_attributeCount == maxAttributes)
             return failAt(before, "more than " + std::to_string(maxAttributes) + " attributes");
         skipBlanks();
         if (atEnd() || m_text[m_at] != '=')
-            return fail("= is expected after the attribute " + std::string(attribute.name.qualified));
+            return fail("= is expected after the attribute "
+                        + std::string(attribute.name.qualified));
         ++m_at;
         skipBlanks();
         if (!parseValue(attribute.value))
@@ -471,7 +494,8 @@ bool Parser::declareNamespaces(size_t start)
         const bool isDefault = name.prefix.empty();
         if (!isDefault && value.empty())
             return failAt(start, "a prefix can't be bound to the empty namespace");
-        m_scope.push_back({isDefault ? m_pool.empty() : m_pool.intern(name.local), m_pool.intern(value)});
+        m_scope.push_back(
+            {isDefault ? m_pool.empty() : m_pool.intern(name.local), m_pool.intern(value)});
         if (isDefault)
             m_defaultUri = m_scope.back().uri;
     }
@@ -488,8 +512,11 @@ bool Parser::addAttributes(XmlNode &element, size_t start)
         if (!resolve(raw, true, name))
             return false;
         if (!raw.prefix.empty() && element.attribute(name))
-            return failAt(start, "the attribute " + std::string(raw.qualified) + " occurs twice, with different prefixes");
-        element.insertAttribute(m_pool.newNode(XmlKind::Attribute, std::move(name), std::string(value)));
+            return failAt(start,
+                          "the attribute " + std::string(raw.qualified)
+                              + " occurs twice, with different prefixes");
+        element.insertAttribute(
+            m_pool.newNode(XmlKind::Attribute, std::move(name), std::string(value)));
     }
     return true;
 }
@@ -504,7 +531,8 @@ bool Parser::parseStartTag()
     if ((atEnd() || m_text[m_at] != '>') && !parseAttributes())
         return false;
     if (int(m_open.size()) >= m_pool.limits().maxDepth)
-        return failAt(start, "nested deeper than " + std::to_string(m_pool.limits().maxDepth) + " elements");
+        return failAt(
+            start, "nested deeper than " + std::to_string(m_pool.limits().maxDepth) + " elements");
 
     const size_t outerScope = m_scope.size();
     XmlSymbolRef outerDefault = m_attributeCount ? m_defaultUri : XmlSymbolRef();
@@ -556,20 +584,23 @@ bool Parser::failEndTag(size_t start)
     if (!parseName(raw))
         return false;
     const std::string tag = "</" + std::string(raw.qualified) + ">";
-    return m_open.empty() ? failAt(start, tag + " without a start tag")
-                          : failAt(start, "<" + std::string(m_open.back().qualified) + "> is closed by " + tag);
+    return m_open.empty()
+        ? failAt(start, tag + " without a start tag")
+        : failAt(start, "<" + std::string(m_open.back().qualified) + "> is closed by " + tag);
 }
 
 } // namespace
 
-XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source, const XmlSettings &settings, const XmlSymbolRef &defaultUri)
+XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source,
+                        const XmlSettings &settings, const XmlSymbolRef &defaultUri)
 {
     return Parser(pool, text, settings, defaultUri).parse(source);
 }
 
 bool isXmlName(std::string_view name)
 {
-    return !name.empty() && is(name[0], NameStart) && std::all_of(name.begin(), name.end(), [](char c) { return is(c, NameRest); });
+    return !name.empty() && is(name[0], NameStart)
+        && std::all_of(name.begin(), name.end(), [](char c) { return is(c, NameRest); });
 }
 
 } // namespace millrace

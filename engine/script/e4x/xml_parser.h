@@ -34,7 +34,8 @@ enum class XmlSource {
 ///
 /// With the default settings, white space between elements and processing instructions are dropped,
 /// while comments and the white space in a leaf element are kept.
-XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source, const XmlSettings &settings, const XmlSymbolRef &defaultUri);
+XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source,
+                        const XmlSettings &settings, const XmlSymbolRef &defaultUri);
 
 bool isXmlName(std::string_view name);
 

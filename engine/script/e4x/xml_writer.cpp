@@ -20,7 +20,8 @@ constexpr std::array<uint8_t, 256> special = [] {
         table[uint8_t(c)] = 2;
     for (int c = 0xf0; c <= 0xf4; ++c) // above U+FFFF
         table[size_t(c)] = 3;
-    table[0xed] = 3; // may be half a surrogate pair, which JavaScript strings can hold and UTF-8 cannot
+    table[0xed] =
+        3; // may be half a surrogate pair, which JavaScript strings can hold and UTF-8 cannot
     return table;
 }();
 
@@ -60,7 +61,8 @@ private:
     void grow(size_t count)
     {
         const size_t written = size();
-        m_out.resize(std::max({written + count, written < 65536 ? 4 * written : 2 * written, size_t(256)}));
+        m_out.resize(
+            std::max({written + count, written < 65536 ? 4 * written : 2 * written, size_t(256)}));
         m_at = m_out.data() + written;
         m_end = m_out.data() + m_out.size();
     }
@@ -78,7 +80,8 @@ void appendReference(Out &out, unsigned codePoint)
     out.push_back(';');
 }
 
-// A sequence of two or more bytes that starts at `text`; returns its length. Only those that need a reference get one.
+// A sequence of two or more bytes that starts at `text`; returns its length. Only those that need a
+// reference get one.
 template<typename Out>
 size_t appendSequence(std::string_view text, Out &out)
 {
@@ -89,7 +92,9 @@ size_t appendSequence(std::string_view text, Out &out)
             return 3;
         }
     } else if (text.size() >= 4) {
-        appendReference(out, (byte(0) & 7) << 18 | (byte(1) & 0x3f) << 12 | (byte(2) & 0x3f) << 6 | (byte(3) & 0x3f));
+        appendReference(out,
+                        (byte(0) & 7) << 18 | (byte(1) & 0x3f) << 12 | (byte(2) & 0x3f) << 6
+                            | (byte(3) & 0x3f));
         return 4;
     }
     out.push_back(text[0]);
@@ -107,13 +112,34 @@ void escape(std::string_view text, Out &out, EscapeFor use)
         }
         out.append(text.substr(plain, i - plain));
         switch (text[i]) {
-        case '&': out.append("&amp;"); ++i; break;
-        case '<': out.append("&lt;"); ++i; break;
-        case '>': out.append("&gt;"); ++i; break;
-        case '"': out.append("&quot;"); ++i; break;
-        case '\r': out.append("&#13;"); ++i; break;
-        case '\n': out.append("&#10;"); ++i; break;
-        case '\t': out.append("&#9;"); ++i; break;
+        case '&':
+            out.append("&amp;");
+            ++i;
+            break;
+        case '<':
+            out.append("&lt;");
+            ++i;
+            break;
+        case '>':
+            out.append("&gt;");
+            ++i;
+            break;
+        case '"':
+            out.append("&quot;");
+            ++i;
+            break;
+        case '\r':
+            out.append("&#13;");
+            ++i;
+            break;
+        case '\n':
+            out.append("&#10;");
+            ++i;
+            break;
+        case '\t':
+            out.append("&#9;");
+            ++i;
+            break;
         default: i += appendSequence(text.substr(i), out);
         }
         plain = i;
@@ -124,13 +150,16 @@ void escape(std::string_view text, Out &out, EscapeFor use)
 std::string_view trimmedForOutput(std::string_view text)
 {
     const size_t start = text.find_first_not_of(" \t\r\n");
-    return start == std::string_view::npos ? std::string_view() : text.substr(start, text.find_last_not_of(" \t\r\n") - start + 1);
+    return start == std::string_view::npos
+        ? std::string_view()
+        : text.substr(start, text.find_last_not_of(" \t\r\n") - start + 1);
 }
 
 void appendCData(std::string_view text, Sink &out)
 {
     out.append("<![CDATA[");
-    for (size_t end; (end = text.find("]]>")) != std::string_view::npos; text.remove_prefix(end + 2)) {
+    for (size_t end; (end = text.find("]]>")) != std::string_view::npos;
+         text.remove_prefix(end + 2)) {
         out.append(text.substr(0, end + 2));
         out.append("]]><![CDATA[");
     }
@@ -141,7 +170,9 @@ void appendCData(std::string_view text, Sink &out)
 class Writer
 {
 public:
-    Writer(XmlPool &pool, std::string &out, std::optional<int> indent) : m_pool(pool), m_out(out), m_indent(indent) {}
+    Writer(XmlPool &pool, std::string &out, std::optional<int> indent)
+        : m_pool(pool), m_out(out), m_indent(indent)
+    {}
     void write(const XmlNode &node);
 
 private:
@@ -149,7 +180,7 @@ private:
     {
         XmlSymbolRef prefix;
         std::vector<XmlNamespace> declarations; // sorted
-        bool isDeclared = false;                // with the element's own namespace at the end
+        bool isDeclared = false; // with the element's own namespace at the end
     };
     Tag tagOf(const XmlNode &element);
     struct Open // an element whose end tag is yet to come
@@ -254,17 +285,21 @@ void Writer::writeAttributes(const XmlNode &element, const std::vector<XmlNamesp
 {
     for (const XmlNamespace &ns : declarations)
         writeDeclaration(ns);
-    for (const XmlNode *attribute = element.firstAttribute(); attribute; attribute = attribute->next())
+    for (const XmlNode *attribute = element.firstAttribute(); attribute;
+         attribute = attribute->next())
         writeAttribute(*attribute);
 }
 
-// The element's prefix and, where that is not bound here, a declaration for the end of its start tag.
+// The element's prefix and, where that is not bound here, a declaration for the end of its start
+// tag.
 Writer::Tag Writer::tagOf(const XmlNode &element)
 {
     const XmlSymbolRef &uri = element.name().uri;
     Tag tag{element.name().prefix, element.declarations(), false};
     if (uriOf(m_pool.empty()).isEmpty()) // xmlns="" would be redundant.
-        std::erase_if(tag.declarations, [](const XmlNamespace &ns) { return ns.prefix.isEmpty() && ns.uri.isEmpty(); });
+        std::erase_if(tag.declarations, [](const XmlNamespace &ns) {
+            return ns.prefix.isEmpty() && ns.uri.isEmpty();
+        });
     m_scope.insert(m_scope.end(), tag.declarations.begin(), tag.declarations.end());
     if (!tag.prefix)
         tag.prefix = isBound(m_pool.empty(), uri) ? m_pool.empty() : prefixFor(uri);
@@ -273,7 +308,8 @@ Writer::Tag Writer::tagOf(const XmlNode &element)
     if (!isBound(tag.prefix, uri)) {
         tag.isDeclared = true; // in place of a declaration of the same prefix
         m_scope.push_back({tag.prefix, uri});
-        std::erase_if(tag.declarations, [&](const XmlNamespace &ns) { return ns.prefix == tag.prefix; });
+        std::erase_if(tag.declarations,
+                      [&](const XmlNamespace &ns) { return ns.prefix == tag.prefix; });
     }
     return tag;
 }
@@ -367,7 +403,9 @@ void Writer::writeLeaf(const XmlNode &node)
 {
     switch (node.kind()) {
     case XmlKind::Element: break;
-    case XmlKind::Text: escape(m_indent ? trimmedForOutput(node.text()) : node.text(), m_out, EscapeFor::Text); break;
+    case XmlKind::Text:
+        escape(m_indent ? trimmedForOutput(node.text()) : node.text(), m_out, EscapeFor::Text);
+        break;
     case XmlKind::CData: appendCData(node.text(), m_out); break;
     case XmlKind::Attribute: escape(node.text(), m_out, EscapeFor::Attribute); break;
     case XmlKind::Comment:
@@ -397,23 +435,22 @@ void appendMarkup(const XmlNode &node, std::string &out)
 void appendMarkup(const XmlNode &node, std::string &out, const XmlSettings &settings)
 {
     const bool isPretty = settings.rules == XmlLayoutRules::Standard && settings.prettyPrinting;
-    Writer(node.pool(), out, isPretty ? std::optional(settings.prettyIndent) : std::nullopt).write(node);
+    Writer(node.pool(), out, isPretty ? std::optional(settings.prettyIndent) : std::nullopt)
+        .write(node);
 }
 
 bool hasSimpleContent(const XmlNode &node)
 {
     switch (node.kind()) {
     case XmlKind::Comment:
-    case XmlKind::Instruction:
-        return false;
+    case XmlKind::Instruction: return false;
     case XmlKind::Element:
         for (const XmlNode *child = node.firstChild(); child; child = child->next()) {
             if (child->isElement())
                 return false;
         }
         return true;
-    default:
-        return true;
+    default: return true;
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/attachment_natives.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
@@ -33,7 +34,8 @@ ScriptAttachments *attachments(JSContext *context)
 bool readAddress(JSContext *context, int argc, JSValueConst *argv, Address &address)
 {
     int64_t number = 0;
-    if (argc < 2 || !js::toQString(context, argv[0], address.channelId) || JS_ToInt64(context, &number, argv[1]) < 0)
+    if (argc < 2 || !js::toQString(context, argv[0], address.channelId)
+        || JS_ToInt64(context, &number, argv[1]) < 0)
         return false;
     address.messageId = number;
     return true;
@@ -41,7 +43,8 @@ bool readAddress(JSContext *context, int argc, JSValueConst *argv, Address &addr
 
 JSValue throwStoreError(JSContext *context, const Error &error)
 {
-    return throwJava(context, "com.mirth.connect.donkey.server.data.DonkeyDaoException", error.message);
+    return throwJava(context, "com.mirth.connect.donkey.server.data.DonkeyDaoException",
+                     error.message);
 }
 
 JSValue newText(JSContext *context, const QString &text)
@@ -53,9 +56,12 @@ JSValue newText(JSContext *context, const QString &text)
 JSValue newTriple(JSContext *context, const Attachment &attachment)
 {
     const JSValue triple = JS_NewArray(context);
-    JS_DefinePropertyValueUint32(context, triple, 0, newText(context, attachment.id), JS_PROP_C_W_E);
-    JS_DefinePropertyValueUint32(context, triple, 1, newText(context, attachment.type), JS_PROP_C_W_E);
-    JS_DefinePropertyValueUint32(context, triple, 2, bytesToScript(Host::of(context), attachment.content), JS_PROP_C_W_E);
+    JS_DefinePropertyValueUint32(context, triple, 0, newText(context, attachment.id),
+                                 JS_PROP_C_W_E);
+    JS_DefinePropertyValueUint32(context, triple, 1, newText(context, attachment.type),
+                                 JS_PROP_C_W_E);
+    JS_DefinePropertyValueUint32(
+        context, triple, 2, bytesToScript(Host::of(context), attachment.content), JS_PROP_C_W_E);
     return triple;
 }
 
@@ -77,7 +83,8 @@ JSValue attachmentIds(JSContext *context, JSValueConst, int argc, JSValueConst *
     const JSValue ids = JS_NewArray(context);
     uint32_t index = 0;
     for (const AttachmentInfo &info : *listed)
-        JS_DefinePropertyValueUint32(context, ids, index++, newText(context, info.id), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, ids, index++, newText(context, info.id),
+                                     JS_PROP_C_W_E);
     return ids;
 }
 
@@ -87,18 +94,21 @@ JSValue readAttachment(JSContext *context, JSValueConst, int argc, JSValueConst 
     ScriptAttachments *const store = attachments(context);
     Address address;
     QString id;
-    if (!store || argc < 3 || !readAddress(context, argc, argv, address) || !js::toQString(context, argv[2], id))
+    if (!store || argc < 3 || !readAddress(context, argc, argv, address)
+        || !js::toQString(context, argv[2], id))
         return JS_EXCEPTION;
     const auto read = store->read(address.channelId, address.messageId, id);
     if (read)
         return newTriple(context, *read);
-    return read.error().code == ErrorCode::NotFound ? JS_NULL : throwStoreError(context, read.error());
+    return read.error().code == ErrorCode::NotFound ? JS_NULL
+                                                    : throwStoreError(context, read.error());
 }
 
 std::optional<Attachment> attachmentFrom(JSContext *context, JSValueConst *idTypeContent)
 {
     Attachment attachment;
-    if (!js::toQString(context, idTypeContent[0], attachment.id) || !js::toQString(context, idTypeContent[1], attachment.type))
+    if (!js::toQString(context, idTypeContent[0], attachment.id)
+        || !js::toQString(context, idTypeContent[1], attachment.type))
         return std::nullopt;
     std::optional<QByteArray> content = bytesFromScript(context, idTypeContent[2]);
     if (!content) {
@@ -119,7 +129,8 @@ JSValue storeAttachment(JSContext *context, JSValueConst, int argc, JSValueConst
     std::optional<Attachment> attachment = attachmentFrom(context, argv + 2);
     if (!attachment)
         return JS_EXCEPTION;
-    const Result<void> stored = store->store(address.channelId, address.messageId, std::move(*attachment));
+    const Result<void> stored = store->store(address.channelId, address.messageId,
+                                             std::move(*attachment));
     return stored ? JS_UNDEFINED : throwStoreError(context, stored.error());
 }
 
@@ -143,13 +154,14 @@ JSValue reattach(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     int64_t messageId = 0;
     int32_t what = 0;
     QByteArray text;
-    if (!store || argc < 3 || JS_ToInt64(context, &messageId, argv[0]) < 0 || !js::toUtf8(context, argv[1], text)
-        || JS_ToInt32(context, &what, argv[2]) < 0)
+    if (!store || argc < 3 || JS_ToInt64(context, &messageId, argv[0]) < 0
+        || !js::toUtf8(context, argv[1], text) || JS_ToInt32(context, &what, argv[2]) < 0)
         return JS_EXCEPTION;
     const auto replaced = store->reattached(messageId, text, Reattach(what));
     if (replaced)
         return bytesToScript(Host::of(context), *replaced);
-    Log::error("script", QStringLiteral("Attachments can't be reattached: ") + replaced.error().message, {{"message", QString::number(messageId)}});
+    Log::error("script", u"Attachments can't be reattached: "_s + replaced.error().message,
+               {{"message", QString::number(messageId)}});
     return JS_NULL;
 }
 
@@ -164,7 +176,8 @@ JSValue encodeMime(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     QByteArray lines;
     lines.reserve(base64.size() + 2 * (base64.size() / lineSize + 1));
     for (qsizetype at = 0; at < base64.size(); at += lineSize)
-        lines.append(QByteArrayView(base64).sliced(at, std::min(lineSize, base64.size() - at))).append("\r\n");
+        lines.append(QByteArrayView(base64).sliced(at, std::min(lineSize, base64.size() - at)))
+            .append("\r\n");
     return bytesToScript(Host::of(context), lines);
 }
 
@@ -199,7 +212,9 @@ constexpr Function attachmentFunctions[] = {
 void addAttachmentFunctions(JSContext *context, JSValueConst native)
 {
     for (const Function &f : attachmentFunctions)
-        JS_DefinePropertyValueStr(context, native, f.name, JS_NewCFunction(context, f.function, f.name, f.length), JS_PROP_C_W_E);
+        JS_DefinePropertyValueStr(context, native, f.name,
+                                  JS_NewCFunction(context, f.function, f.name, f.length),
+                                  JS_PROP_C_W_E);
 }
 
 } // namespace millrace

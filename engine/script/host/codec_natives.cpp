@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
@@ -39,8 +40,12 @@ struct Digest
     const char *name;
     QCryptographicHash::Algorithm algorithm;
 };
-constexpr std::array<Digest, 6> digests{{{"MD5", QCryptographicHash::Md5}, {"SHA-1", QCryptographicHash::Sha1}, {"SHA-224", QCryptographicHash::Sha224},
-                                         {"SHA-256", QCryptographicHash::Sha256}, {"SHA-384", QCryptographicHash::Sha384}, {"SHA-512", QCryptographicHash::Sha512}}};
+constexpr std::array<Digest, 6> digests{{{"MD5", QCryptographicHash::Md5},
+                                         {"SHA-1", QCryptographicHash::Sha1},
+                                         {"SHA-224", QCryptographicHash::Sha224},
+                                         {"SHA-256", QCryptographicHash::Sha256},
+                                         {"SHA-384", QCryptographicHash::Sha384},
+                                         {"SHA-512", QCryptographicHash::Sha512}}};
 
 // hashHex(bytes, algorithm)
 JSValue hashHex(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
@@ -53,7 +58,8 @@ JSValue hashHex(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         if (wanted.compare(QLatin1String(digest.name), Qt::CaseInsensitive) == 0)
             return js::newUtf8(context, QCryptographicHash::hash(*bytes, digest.algorithm).toHex());
     }
-    return throwJava(context, "java.security.NoSuchAlgorithmException", QStringLiteral("%1 MessageDigest not available").arg(wanted));
+    return throwJava(context, "java.security.NoSuchAlgorithmException",
+                     u"%1 MessageDigest not available"_s.arg(wanted));
 }
 
 // rtfText(text)
@@ -69,7 +75,8 @@ JSValue rtfText(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 
 void addCodecFunctions(JSContext *context, JSValueConst native)
 {
-    addNatives(context, native, {{"base64Lines", base64Lines, 1}, {"hashHex", hashHex, 2}, {"rtfText", rtfText, 1}});
+    addNatives(context, native,
+               {{"base64Lines", base64Lines, 1}, {"hashHex", hashHex, 2}, {"rtfText", rtfText, 1}});
 }
 
 } // namespace millrace

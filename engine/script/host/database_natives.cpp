@@ -33,7 +33,8 @@ void finalizeConnection(JSRuntime *, JSValue value)
 
 ScriptDatabase *databaseOf(JSContext *context, JSValueConst self)
 {
-    const auto *connection = static_cast<const Connection *>(JS_GetOpaque2(context, self, connectionClass()));
+    const auto *connection = static_cast<const Connection *>(
+        JS_GetOpaque2(context, self, connectionClass()));
     return connection ? connection->database.get() : nullptr;
 }
 
@@ -49,7 +50,8 @@ struct Statement
     QString text;
     ValueList parameters;
 };
-std::optional<Statement> statement(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
+std::optional<Statement> statement(JSContext *context, JSValueConst self, int argc,
+                                   JSValueConst *argv)
 {
     Statement result;
     result.database = databaseOf(context, self);
@@ -75,14 +77,16 @@ JSValue rowsToScript(JSContext *context, const ScriptDatabase::Rows &rows)
     const JSValue columns = JS_NewArray(context);
     uint32_t index = 0;
     for (const QString &column : rows.columns)
-        JS_DefinePropertyValueUint32(context, columns, index++, js::newString(context, column), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, columns, index++, js::newString(context, column),
+                                     JS_PROP_C_W_E);
     const JSValue list = JS_NewArray(context);
     index = 0;
     for (const ValueList &values : rows.values) {
         const JSValue row = JS_NewArray(context);
         uint32_t column = 0;
         for (const Value &value : values)
-            JS_DefinePropertyValueUint32(context, row, column++, valueToScript(Host::of(context), value), JS_PROP_C_W_E);
+            JS_DefinePropertyValueUint32(context, row, column++,
+                                         valueToScript(Host::of(context), value), JS_PROP_C_W_E);
         JS_DefinePropertyValueUint32(context, list, index++, row, JS_PROP_C_W_E);
     }
     const JSValue result = JS_NewArray(context);
@@ -128,7 +132,9 @@ JSValue setAutoCommit(JSContext *context, JSValueConst self, int argc, JSValueCo
     ScriptDatabase *database = databaseOf(context, self);
     if (!database || argc < 1)
         return JS_EXCEPTION;
-    return done(context, database->setCommit(JS_ToBool(context, argv[0]) ? ScriptDatabase::Commit::Each : ScriptDatabase::Commit::Manual));
+    return done(context,
+                database->setCommit(JS_ToBool(context, argv[0]) ? ScriptDatabase::Commit::Each
+                                                                : ScriptDatabase::Commit::Manual));
 }
 
 JSValue commit(JSContext *context, JSValueConst self, int, JSValueConst *)
@@ -160,9 +166,12 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     if (!databases)
         return JS_ThrowTypeError(context, "databases are not available in this context");
     ScriptDatabases::Address address;
-    std::optional<TextPairs> properties = argc < 5 ? std::nullopt : textPairsFromScript(context, argv[4]);
-    if (!properties || !js::toQString(context, argv[0], address.driver) || !js::toQString(context, argv[1], address.url)
-        || !js::toQString(context, argv[2], address.user) || !js::toQString(context, argv[3], address.password))
+    std::optional<TextPairs> properties = argc < 5 ? std::nullopt
+                                                   : textPairsFromScript(context, argv[4]);
+    if (!properties || !js::toQString(context, argv[0], address.driver)
+        || !js::toQString(context, argv[1], address.url)
+        || !js::toQString(context, argv[2], address.user)
+        || !js::toQString(context, argv[3], address.password))
         return JS_EXCEPTION;
     const bool isFile = address.url.startsWith(QLatin1String("jdbc:sqlite:"));
     if (!checkAccess(context, isFile ? AccessKind::Files : AccessKind::Network, address.url))
@@ -187,8 +196,14 @@ void addDatabaseFunctions(JSContext *context, JSValueConst native)
         JS_NewClass(JS_GetRuntime(context), id, &definition);
     }
     const JSValue prototype = JS_NewObject(context);
-    addNatives(context, prototype, {{"query", query, 2}, {"update", update, 2}, {"insertedKeys", insertedKeys, 2}, {"setAutoCommit", setAutoCommit, 1},
-                                    {"commit", commit, 0}, {"rollback", rollback, 0}, {"close", closeDatabase, 0}});
+    addNatives(context, prototype,
+               {{"query", query, 2},
+                {"update", update, 2},
+                {"insertedKeys", insertedKeys, 2},
+                {"setAutoCommit", setAutoCommit, 1},
+                {"commit", commit, 0},
+                {"rollback", rollback, 0},
+                {"close", closeDatabase, 0}});
     JS_SetClassProto(context, id, prototype);
     addNatives(context, native, {{"connectDatabase", connectDatabase, 5}});
 }

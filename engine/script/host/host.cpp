@@ -20,16 +20,27 @@ namespace {
 
 constexpr int hidden = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE; // not enumerable, as built-ins are
 
-constexpr std::array<const char *, hostHelperCount> helperNames{"kindOf",   "unwrap",        "javaDate",       "javaMap",       "javaList",      "javaBytes",
-                                                                "javaException", "messageContent", "mergedMessage", "passes", "outgoing", "legacyRegExp",
-                                                                "rawMessages"};
+constexpr std::array<const char *, hostHelperCount> helperNames{
+    "kindOf",    "unwrap",        "javaDate",       "javaMap",       "javaList",
+    "javaBytes", "javaException", "messageContent", "mergedMessage", "passes",
+    "outgoing",  "legacyRegExp",  "rawMessages"};
 
-constexpr std::array<const char *, mapKindCount> mapNames{"sourceMap",        "connectorMap", "channelMap",      "responseMap",
-                                                          "globalChannelMap", "globalMap",    "configurationMap"};
+constexpr std::array<const char *, mapKindCount> mapNames{
+    "sourceMap",        "connectorMap", "channelMap",      "responseMap",
+    "globalChannelMap", "globalMap",    "configurationMap"};
 
 // Other globals that nearly every run defines.
-constexpr const char *commonNames[] = {"channelId", "channelName", "connectorMessage", "destinationSet", "msg", "tmp", "phase", "response",
-                                       "responseStatus", "responseStatusMessage", "responseErrorMessage"};
+constexpr const char *commonNames[] = {"channelId",
+                                       "channelName",
+                                       "connectorMessage",
+                                       "destinationSet",
+                                       "msg",
+                                       "tmp",
+                                       "phase",
+                                       "response",
+                                       "responseStatus",
+                                       "responseStatusMessage",
+                                       "responseErrorMessage"};
 
 bool mapExists(const ScriptMaps &maps, MapKind kind)
 {
@@ -47,7 +58,8 @@ bool mapExists(const ScriptMaps &maps, MapKind kind)
 
 bool seesStatusConstants(ScriptStage stage)
 {
-    return stage == ScriptStage::Writer || stage == ScriptStage::ResponseTransformer || stage == ScriptStage::Postprocessor;
+    return stage == ScriptStage::Writer || stage == ScriptStage::ResponseTransformer
+        || stage == ScriptStage::Postprocessor;
 }
 
 } // namespace
@@ -57,11 +69,13 @@ JSValue throwJava(JSContext *context, const char *className, const QString &mess
     const js::Owned name(context, JS_NewString(context, className));
     const js::Owned text(context, message.isNull() ? JS_NULL : js::newString(context, message));
     JSValueConst arguments[] = {name, text};
-    const JSValue error = JS_Call(context, Host::of(context).helper(HostHelper::JavaException), JS_UNDEFINED, 2, arguments);
+    const JSValue error = JS_Call(context, Host::of(context).helper(HostHelper::JavaException),
+                                  JS_UNDEFINED, 2, arguments);
     return JS_IsException(error) ? error : JS_Throw(context, error);
 }
 
-Host::Host(JSContext *context, RuntimeCode &code) : m_context(context), m_code(code), m_resources(std::make_unique<RunResources>())
+Host::Host(JSContext *context, RuntimeCode &code)
+    : m_context(context), m_code(code), m_resources(std::make_unique<RunResources>())
 {
     m_maps.fill(JS_UNDEFINED);
     m_statuses.fill(JS_UNDEFINED);
@@ -116,7 +130,9 @@ void Host::makeBase()
     m_base = JS_NewObjectProto(m_context, oldPrototype);
     JSPropertyEnum *names = nullptr;
     uint32_t count = 0;
-    if (JS_GetOwnPropertyNames(m_context, &names, &count, m_global, JS_GPN_STRING_MASK | JS_GPN_SYMBOL_MASK) < 0)
+    if (JS_GetOwnPropertyNames(m_context, &names, &count, m_global,
+                               JS_GPN_STRING_MASK | JS_GPN_SYMBOL_MASK)
+        < 0)
         return;
     for (uint32_t i = 0; i < count; ++i) {
         JSPropertyDescriptor descriptor;
@@ -124,7 +140,8 @@ void Host::makeBase()
             JS_FreeValue(m_context, descriptor.getter);
             JS_FreeValue(m_context, descriptor.setter);
             if (descriptor.flags & JS_PROP_CONFIGURABLE) {
-                JS_DefinePropertyValue(m_context, m_base, names[i].atom, descriptor.value, descriptor.flags & JS_PROP_C_W_E);
+                JS_DefinePropertyValue(m_context, m_base, names[i].atom, descriptor.value,
+                                       descriptor.flags & JS_PROP_C_W_E);
                 JS_DeleteProperty(m_context, m_global, names[i].atom, 0);
             } else {
                 JS_FreeValue(m_context, descriptor.value);
@@ -142,17 +159,22 @@ JSValue Host::makeNatives()
     const JSValue native = JS_NewObject(m_context);
     addNativeFunctions(m_context, native);
     const JSValue prototypes = JS_NewObject(m_context);
-    constexpr std::array<const char *, javaKindCount> kinds{"String", "Double", "Integer", "Long", "Boolean"};
+    constexpr std::array<const char *, javaKindCount> kinds{"String", "Double", "Integer", "Long",
+                                                            "Boolean"};
     for (int i = 0; i < javaKindCount; ++i)
-        JS_DefinePropertyValueStr(m_context, prototypes, kinds[size_t(i)], javaBoxPrototype(m_context, JavaKind(i)), JS_PROP_C_W_E);
+        JS_DefinePropertyValueStr(m_context, prototypes, kinds[size_t(i)],
+                                  javaBoxPrototype(m_context, JavaKind(i)), JS_PROP_C_W_E);
     JS_DefinePropertyValueStr(m_context, native, "javaPrototypes", prototypes, JS_PROP_C_W_E);
-    JS_DefinePropertyValueStr(m_context, native, "mapPrototype", JS_GetPrototype(m_context, m_maps[0]), JS_PROP_C_W_E);
+    JS_DefinePropertyValueStr(m_context, native, "mapPrototype",
+                              JS_GetPrototype(m_context, m_maps[0]), JS_PROP_C_W_E);
     const JSValue statuses = JS_NewObject(m_context);
     for (size_t i = 0; i < allMessageStatuses.size(); ++i)
-        JS_DefinePropertyValueStr(m_context, statuses, statusName(allMessageStatuses[i]).toLatin1().constData(), JS_DupValue(m_context, m_statuses[i]),
-                                  JS_PROP_C_W_E);
+        JS_DefinePropertyValueStr(m_context, statuses,
+                                  statusName(allMessageStatuses[i]).toLatin1().constData(),
+                                  JS_DupValue(m_context, m_statuses[i]), JS_PROP_C_W_E);
     JS_DefinePropertyValueStr(m_context, native, "Status", statuses, JS_PROP_C_W_E);
-    JS_DefinePropertyValueStr(m_context, native, "Response", newResponseConstructor(m_context), JS_PROP_C_W_E);
+    JS_DefinePropertyValueStr(m_context, native, "Response", newResponseConstructor(m_context),
+                              JS_PROP_C_W_E);
     return native;
 }
 
@@ -162,7 +184,9 @@ JSValue evaluate(JSContext *context, const QByteArray &bytecode)
 {
     if (bytecode.isEmpty())
         return JS_ThrowOutOfMemory(context);
-    const JSValue compiled = JS_ReadObject(context, reinterpret_cast<const uint8_t *>(bytecode.constData()), size_t(bytecode.size()), JS_READ_OBJ_BYTECODE);
+    const JSValue compiled = JS_ReadObject(context,
+                                           reinterpret_cast<const uint8_t *>(bytecode.constData()),
+                                           size_t(bytecode.size()), JS_READ_OBJ_BYTECODE);
     return JS_IsException(compiled) ? compiled : JS_EvalFunction(context, compiled);
 }
 
@@ -212,12 +236,15 @@ void Host::begin(HostRun &run)
     if (c.message)
         setGlobal("message", newMessageObject(m_context, *c.message));
     if (c.postprocessorResponse)
-        setGlobal("response", *c.postprocessorResponse ? newResponseObject(m_context, **c.postprocessorResponse) : JS_NULL);
+        setGlobal("response",
+                  *c.postprocessorResponse ? newResponseObject(m_context, **c.postprocessorResponse)
+                                           : JS_NULL);
     if (c.mayEditDestinationSet)
         setGlobal("destinationSet", JS_DupValue(m_context, m_destinationSet));
     if (seesStatusConstants(run.stage)) {
         for (size_t i = 0; i < allMessageStatuses.size(); ++i)
-            setGlobal(statusName(allMessageStatuses[i]).toLatin1().constData(), JS_DupValue(m_context, m_statuses[i]));
+            setGlobal(statusName(allMessageStatuses[i]).toLatin1().constData(),
+                      JS_DupValue(m_context, m_statuses[i]));
     }
 }
 
@@ -225,7 +252,8 @@ void Host::setPhase(const char *phase)
 {
     m_run->loggerName = phase;
     const JSValue array = JS_NewArray(m_context);
-    JS_DefinePropertyValueUint32(m_context, array, 0, JS_NewString(m_context, phase), JS_PROP_C_W_E);
+    JS_DefinePropertyValueUint32(m_context, array, 0, JS_NewString(m_context, phase),
+                                 JS_PROP_C_W_E);
     setGlobal("phase", array);
 }
 
@@ -238,7 +266,9 @@ JSValueConst Host::status(MessageStatus status) const
 bool Host::end()
 {
     storeLiveValues(*this, LiveValues::Release);
-    m_resources->closeAll(m_resources->hasPrograms() && shouldStop() ? RunResources::Programs::Kill : RunResources::Programs::LeaveRunning);
+    m_resources->closeAll(m_resources->hasPrograms() && shouldStop()
+                              ? RunResources::Programs::Kill
+                              : RunResources::Programs::LeaveRunning);
     const bool swept = sweep();
     m_run = nullptr;
     return swept;
@@ -248,7 +278,9 @@ bool Host::sweep()
 {
     JSPropertyEnum *names = nullptr;
     uint32_t count = 0;
-    if (JS_GetOwnPropertyNames(m_context, &names, &count, m_global, JS_GPN_STRING_MASK | JS_GPN_SYMBOL_MASK) < 0)
+    if (JS_GetOwnPropertyNames(m_context, &names, &count, m_global,
+                               JS_GPN_STRING_MASK | JS_GPN_SYMBOL_MASK)
+        < 0)
         return false;
     uint32_t left = 0;
     for (uint32_t i = 0; i < count; ++i) {
@@ -258,7 +290,8 @@ bool Host::sweep()
     }
     js_free(m_context, names);
     const js::Owned prototype(m_context, JS_GetPrototype(m_context, m_global));
-    return left == m_permanentGlobals && JS_IsExtensible(m_context, m_global) == 1 && JS_VALUE_GET_PTR(prototype.get()) == JS_VALUE_GET_PTR(m_base);
+    return left == m_permanentGlobals && JS_IsExtensible(m_context, m_global) == 1
+        && JS_VALUE_GET_PTR(prototype.get()) == JS_VALUE_GET_PTR(m_base);
 }
 
 } // namespace millrace

@@ -20,7 +20,15 @@ class ScriptProgram;
 
 /// The kind of script being run, which determines the globals it sees.
 enum class ScriptStage {
-    FilterTransformer, ResponseTransformer, Preprocessor, Postprocessor, Writer, Lifecycle, Reader, Batch, AttachmentHandler
+    FilterTransformer,
+    ResponseTransformer,
+    Preprocessor,
+    Postprocessor,
+    Writer,
+    Lifecycle,
+    Reader,
+    Batch,
+    AttachmentHandler
 };
 
 /// The variable maps available to scripts.
@@ -41,7 +49,8 @@ struct ThrownValue
 {
     ThrownValue() = default;
     explicit ThrownValue(JSValueConst value)
-        : tag(JS_VALUE_GET_TAG(value)), object(JS_VALUE_HAS_REF_COUNT(value) ? JS_VALUE_GET_PTR(value) : nullptr)
+        : tag(JS_VALUE_GET_TAG(value)),
+          object(JS_VALUE_HAS_REF_COUNT(value) ? JS_VALUE_GET_PTR(value) : nullptr)
     {}
     bool operator==(const ThrownValue &) const = default;
 
@@ -63,8 +72,21 @@ struct HostRun
 };
 
 /// The functions of runtime.js that are called from C++.
-enum class HostHelper { KindOf, Unwrap, JavaDate, JavaMap, JavaList, JavaBytes, JavaException, MessageContent, MergedMessage, Passes, Outgoing, LegacyRegExp,
-                        RawMessages };
+enum class HostHelper {
+    KindOf,
+    Unwrap,
+    JavaDate,
+    JavaMap,
+    JavaList,
+    JavaBytes,
+    JavaException,
+    MessageContent,
+    MergedMessage,
+    Passes,
+    Outgoing,
+    LegacyRegExp,
+    RawMessages
+};
 inline constexpr int hostHelperCount = 13;
 
 /// The limits and permissions that native functions must observe.
@@ -91,7 +113,10 @@ public:
     ~Host();
 
     /// Returns the host that was installed in `context`.
-    static Host &of(JSContext *context) { return *static_cast<Host *>(JS_GetContextOpaque(context)); }
+    static Host &of(JSContext *context)
+    {
+        return *static_cast<Host *>(JS_GetContextOpaque(context));
+    }
 
     void setEnvironment(HostEnvironment environment) { m_environment = std::move(environment); }
     const HostEnvironment &environment() const { return m_environment; }

@@ -19,7 +19,9 @@ class Owned
 {
 public:
     Owned(JSContext *context, JSValue value) : m_context(context), m_value(value) {}
-    Owned(Owned &&other) noexcept : m_context(other.m_context), m_value(std::exchange(other.m_value, JS_UNDEFINED)) {}
+    Owned(Owned &&other) noexcept
+        : m_context(other.m_context), m_value(std::exchange(other.m_value, JS_UNDEFINED))
+    {}
     Owned &operator=(Owned &&other) noexcept
     {
         std::swap(m_context, other.m_context);
@@ -44,7 +46,9 @@ private:
 class OwnedAtom
 {
 public:
-    OwnedAtom(JSContext *context, const char *name) : m_context(context), m_atom(JS_NewAtom(context, name)) {}
+    OwnedAtom(JSContext *context, const char *name)
+        : m_context(context), m_atom(JS_NewAtom(context, name))
+    {}
     OwnedAtom(JSContext *context, JSAtom atom) : m_context(context), m_atom(atom) {}
     OwnedAtom(const OwnedAtom &) = delete;
     OwnedAtom &operator=(const OwnedAtom &) = delete;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/net/smtp.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
-#include "engine/net/smtp.h"
 
 namespace millrace {
 
@@ -26,24 +26,29 @@ std::optional<QStringList> texts(JSContext *context, JSValueConst array)
     return list;
 }
 
-// sendMail([host, port, "none" | "STARTTLS" | "SSL", user, password, timeout], from, to, cc, subject, body, charset)
+// sendMail([host, port, "none" | "STARTTLS" | "SSL", user, password, timeout], from, to, cc,
+// subject, body, charset)
 JSValue sendMailFunction(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const std::optional<QStringList> settings = argc < 7 ? std::nullopt : texts(context, argv[0]);
     const std::optional<QStringList> to = settings ? texts(context, argv[2]) : std::nullopt;
     const std::optional<QStringList> cc = to ? texts(context, argv[3]) : std::nullopt;
     Mail mail;
-    if (!cc || settings->size() < 6 || !js::toQString(context, argv[1], mail.from) || !js::toQString(context, argv[4], mail.subject)
-        || !js::toQString(context, argv[5], mail.body) || !js::toQString(context, argv[6], mail.charset))
+    if (!cc || settings->size() < 6 || !js::toQString(context, argv[1], mail.from)
+        || !js::toQString(context, argv[4], mail.subject)
+        || !js::toQString(context, argv[5], mail.body)
+        || !js::toQString(context, argv[6], mail.charset))
         return JS_EXCEPTION;
     mail.to = *to;
     mail.cc = *cc;
     SmtpServer server;
     server.host = settings->at(0);
     server.port = settings->at(1).toInt();
-    server.security = settings->at(2).compare(QLatin1String("SSL"), Qt::CaseInsensitive) == 0 ? SmtpServer::Security::Tls
-        : settings->at(2).contains(QLatin1String("TLS"), Qt::CaseInsensitive)                 ? SmtpServer::Security::StartTls
-                                                                                              : SmtpServer::Security::None;
+    server.security = settings->at(2).compare(QLatin1String("SSL"), Qt::CaseInsensitive) == 0
+        ? SmtpServer::Security::Tls
+        : settings->at(2).contains(QLatin1String("TLS"), Qt::CaseInsensitive)
+        ? SmtpServer::Security::StartTls
+        : SmtpServer::Security::None;
     server.user = settings->at(3);
     server.password = settings->at(4);
     server.timeoutMillis = settings->at(5).toInt();
@@ -51,7 +56,9 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int argc, JSValueCons
         return JS_EXCEPTION;
     Host &host = Host::of(context);
     const Result<void> sent = sendMail(server, mail, [&host] { return host.shouldStop(); });
-    return sent ? JS_UNDEFINED : throwJava(context, "org.apache.commons.mail.EmailException", sent.error().message);
+    return sent
+        ? JS_UNDEFINED
+        : throwJava(context, "org.apache.commons.mail.EmailException", sent.error().message);
 }
 
 } // namespace

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/map_object.h"
 
-#include "engine/script/host/natives.h"
+#include "engine/base/literals.h"
 #include "engine/script/host/java_errors.h"
+#include "engine/script/host/natives.h"
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 
@@ -56,20 +57,14 @@ MapStore storeOf(const Host &host, MapKind kind)
         return {};
     const ScriptMaps &maps = host.run()->context->maps;
     switch (kind) {
-    case MapKind::Source:
-        return {maps.source, nullptr, nullptr};
-    case MapKind::Connector:
-        return {maps.connector, maps.connector, nullptr};
+    case MapKind::Source: return {maps.source, nullptr, nullptr};
+    case MapKind::Connector: return {maps.connector, maps.connector, nullptr};
     case MapKind::Channel:
         return {maps.channel, maps.channelIsReadOnly ? nullptr : maps.channel, nullptr};
-    case MapKind::Response:
-        return {maps.response, maps.response, nullptr};
-    case MapKind::GlobalChannel:
-        return {nullptr, nullptr, maps.globalChannel};
-    case MapKind::Global:
-        return {nullptr, nullptr, maps.global};
-    case MapKind::Configuration:
-        return {maps.configuration.get(), nullptr, nullptr};
+    case MapKind::Response: return {maps.response, maps.response, nullptr};
+    case MapKind::GlobalChannel: return {nullptr, nullptr, maps.globalChannel};
+    case MapKind::Global: return {nullptr, nullptr, maps.global};
+    case MapKind::Configuration: return {maps.configuration.get(), nullptr, nullptr};
     }
     return {};
 }
@@ -84,11 +79,15 @@ class MapAccess
 {
 public:
     MapAccess(JSContext *context, MapKind kind)
-        : m_context(context), m_host(Host::of(context)), m_kind(kind), m_store(storeOf(m_host, kind)) {}
+        : m_context(context), m_host(Host::of(context)), m_kind(kind),
+          m_store(storeOf(m_host, kind))
+    {}
     MapAccess(JSContext *context, const MapObject &object)
         : m_context(context), m_host(Host::of(context)), m_kind(object.kind),
-          m_store(object.isView ? MapStore{&object.values, nullptr, nullptr} : storeOf(m_host, object.kind)),
-          m_isView(object.isView) {}
+          m_store(object.isView ? MapStore{&object.values, nullptr, nullptr}
+                                : storeOf(m_host, object.kind)),
+          m_isView(object.isView)
+    {}
 
     bool exists() const { return m_store.exists(); }
 
@@ -133,7 +132,9 @@ public:
             return throwJava(m_context, "java.lang.NullPointerException", {});
         // The new value is converted first: its toString may change the map.
         const bool live = isLiveInMap(m_host, value);
-        const std::optional<Value> converted = live && m_store.writable ? Value() : valueFromScript(m_host, value);
+        const std::optional<Value> converted = live && m_store.writable
+            ? Value()
+            : valueFromScript(m_host, value);
         if (!converted)
             return JS_EXCEPTION;
         js::Owned previous(m_context, get(key));
@@ -160,7 +161,9 @@ public:
 
     QStringList keys() const
     {
-        return m_store.shared ? m_store.shared->snapshot().keys() : m_store.plain ? m_store.plain->keys() : QStringList();
+        return m_store.shared ? m_store.shared->snapshot().keys()
+            : m_store.plain   ? m_store.plain->keys()
+                              : QStringList();
     }
 
     void store(const QString &key, const Value &value)
@@ -179,7 +182,9 @@ private:
         if (m_isView || !m_host.run())
             return nullptr;
         std::vector<LiveValue> &live = m_host.run()->live;
-        const auto found = std::find_if(live.begin(), live.end(), [&](const LiveValue &v) { return v.map == m_kind && v.key == key; });
+        const auto found = std::find_if(live.begin(), live.end(), [&](const LiveValue &v) {
+            return v.map == m_kind && v.key == key;
+        });
         return found == live.end() ? nullptr : &*found;
     }
 
@@ -227,9 +232,10 @@ bool writableKey(JSContext *context, JSValueConst value, QString &key)
 {
     JavaKind kind;
     JSValueConst primitive;
-    const bool isNumber = JS_IsNumber(value) || (javaBox(value, kind, primitive) && kind != JavaKind::Boolean);
+    const bool isNumber = JS_IsNumber(value)
+        || (javaBox(value, kind, primitive) && kind != JavaKind::Boolean);
     if (!isNumber && !isTextKey(value)) {
-        throwJava(context, "java.lang.ClassCastException", QStringLiteral("a map's key must be a string"));
+        throwJava(context, "java.lang.ClassCastException", u"a map's key must be a string"_s);
         return false;
     }
     return js::toQString(context, value, key);
@@ -280,7 +286,8 @@ JSValue mapSize(JSContext *context, JSValueConst self, int, JSValueConst *)
 JSValue mapIsEmpty(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     const MapObject *object = mapObject(context, self);
-    return object ? JS_NewBool(context, MapAccess(context, *object).keys().isEmpty()) : JS_EXCEPTION;
+    return object ? JS_NewBool(context, MapAccess(context, *object).keys().isEmpty())
+                  : JS_EXCEPTION;
 }
 
 JSValue mapClear(JSContext *context, JSValueConst self, int, JSValueConst *)
@@ -320,7 +327,8 @@ bool isMethod(const MapObject &object, JSAtom name)
     return std::find(object.methods.begin(), object.methods.end(), name) != object.methods.end();
 }
 
-int getOwnProperty(JSContext *context, JSPropertyDescriptor *descriptor, JSValueConst self, JSAtom name)
+int getOwnProperty(JSContext *context, JSPropertyDescriptor *descriptor, JSValueConst self,
+                   JSAtom name)
 {
     const auto *object = static_cast<const MapObject *>(JS_GetOpaque(self, mapClass()));
     if (!object || isMethod(*object, name))
@@ -340,12 +348,14 @@ int getOwnProperty(JSContext *context, JSPropertyDescriptor *descriptor, JSValue
     return 1;
 }
 
-int getOwnPropertyNames(JSContext *context, JSPropertyEnum **names, uint32_t *count, JSValueConst self)
+int getOwnPropertyNames(JSContext *context, JSPropertyEnum **names, uint32_t *count,
+                        JSValueConst self)
 {
     const auto *object = static_cast<const MapObject *>(JS_GetOpaque(self, mapClass()));
     const QStringList keys = object ? MapAccess(context, *object).keys() : QStringList();
     *count = 0;
-    *names = static_cast<JSPropertyEnum *>(js_malloc(context, sizeof(JSPropertyEnum) * size_t(std::max<qsizetype>(keys.size(), 1))));
+    *names = static_cast<JSPropertyEnum *>(
+        js_malloc(context, sizeof(JSPropertyEnum) * size_t(std::max<qsizetype>(keys.size(), 1))));
     if (!*names)
         return -1;
     for (const QString &key : keys) {
@@ -367,7 +377,8 @@ int deleteProperty(JSContext *context, JSValueConst self, JSAtom name)
     return 1;
 }
 
-int setProperty(JSContext *context, JSValueConst self, JSAtom name, JSValueConst value, JSValueConst, int)
+int setProperty(JSContext *context, JSValueConst self, JSAtom name, JSValueConst value,
+                JSValueConst, int)
 {
     const auto *object = static_cast<const MapObject *>(JS_GetOpaque(self, mapClass()));
     if (!object)
@@ -379,20 +390,24 @@ int setProperty(JSContext *context, JSValueConst self, JSAtom name, JSValueConst
     return 1;
 }
 
-int defineOwnProperty(JSContext *context, JSValueConst self, JSAtom name, JSValueConst value, JSValueConst, JSValueConst, int)
+int defineOwnProperty(JSContext *context, JSValueConst self, JSAtom name, JSValueConst value,
+                      JSValueConst, JSValueConst, int)
 {
     return setProperty(context, self, name, value, self, 0);
 }
 
 constexpr NativeFunction mapMethods[] = {
-    {"get", mapGet, 1},           {"put", mapPut, 2},       {"remove", mapRemove, 1},   {"containsKey", mapContainsKey, 1},
-    {"size", mapSize, 0},         {"isEmpty", mapIsEmpty, 0}, {"clear", mapClear, 0},   {"entriesFlat", mapEntries, 0},
+    {"get", mapGet, 1},       {"put", mapPut, 2},
+    {"remove", mapRemove, 1}, {"containsKey", mapContainsKey, 1},
+    {"size", mapSize, 0},     {"isEmpty", mapIsEmpty, 0},
+    {"clear", mapClear, 0},   {"entriesFlat", mapEntries, 0},
 };
 
 // Methods that runtime.js adds to the prototype, and names that the language itself asks for.
 constexpr const char *otherMethods[] = {
-    "keySet", "values", "entrySet", "toString", "valueOf", "toJSON", "putAll", "putIfAbsent", "getOrDefault", "containsValue",
-    "constructor", "hasOwnProperty", "putSync", "getSync", "removeSync", "containsKeySync", "forEach", "__proto__",
+    "keySet",  "values",      "entrySet",     "toString",        "valueOf",     "toJSON",
+    "putAll",  "putIfAbsent", "getOrDefault", "containsValue",   "constructor", "hasOwnProperty",
+    "putSync", "getSync",     "removeSync",   "containsKeySync", "forEach",     "__proto__",
 };
 
 // The short forms: with one argument they read, with two they write.
@@ -403,7 +418,9 @@ JSValue shortForm(JSContext *context, JSValueConst, int argc, JSValueConst *argv
         QString key;
         if (!writableKey(context, argv[0], key))
             return JS_EXCEPTION;
-        return map.exists() ? map.put(key, argv[1]) : JS_ThrowReferenceError(context, "this map is not available in this context");
+        return map.exists()
+            ? map.put(key, argv[1])
+            : JS_ThrowReferenceError(context, "this map is not available in this context");
     }
     if (argc < 1 || !isTextKey(argv[0]))
         return JS_NULL;
@@ -420,8 +437,9 @@ JSValue anyMap(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (argc > 0 && isTextKey(argv[0]) && !js::toQString(context, argv[0], key))
         return JS_EXCEPTION;
     if (argc > 0 && isTextKey(argv[0])) {
-        constexpr MapKind order[] = {MapKind::Response, MapKind::Connector, MapKind::Channel, MapKind::Source,
-                                     MapKind::GlobalChannel, MapKind::Global, MapKind::Configuration};
+        constexpr MapKind order[] = {
+            MapKind::Response,      MapKind::Connector, MapKind::Channel,      MapKind::Source,
+            MapKind::GlobalChannel, MapKind::Global,    MapKind::Configuration};
         for (const MapKind kind : order) {
             MapAccess map(context, kind);
             const QString name = map.exists() ? map.resolved(key) : key;
@@ -450,7 +468,9 @@ void installMapObjects(JSContext *context)
         JS_NewClass(JS_GetRuntime(context), mapClass(), &definition);
     const JSValue prototype = JS_NewObject(context);
     for (const NativeFunction &m : mapMethods)
-        JS_DefinePropertyValueStr(context, prototype, m.name, JS_NewCFunction(context, m.function, m.name, m.length), JS_PROP_CONFIGURABLE | JS_PROP_WRITABLE);
+        JS_DefinePropertyValueStr(context, prototype, m.name,
+                                  JS_NewCFunction(context, m.function, m.name, m.length),
+                                  JS_PROP_CONFIGURABLE | JS_PROP_WRITABLE);
     JS_SetClassProto(context, mapClass(), prototype);
 }
 
@@ -491,20 +511,29 @@ JSValue newMapView(JSContext *context, const ValueMap &values)
 bool isSharedMap(JSValueConst value)
 {
     const auto *map = static_cast<const MapObject *>(JS_GetOpaque(value, mapClass()));
-    return map && !map->isView && (map->kind == MapKind::Global || map->kind == MapKind::GlobalChannel);
+    return map && !map->isView
+        && (map->kind == MapKind::Global || map->kind == MapKind::GlobalChannel);
 }
 
 void installMapShortcuts(JSContext *context, JSValueConst target)
 {
-    struct Shortcut { const char *name; MapKind kind; };
-    constexpr Shortcut shortcuts[] = {{"$s", MapKind::Source},         {"$co", MapKind::Connector}, {"$c", MapKind::Channel},
-                                      {"$r", MapKind::Response},       {"$gc", MapKind::GlobalChannel}, {"$g", MapKind::Global},
+    struct Shortcut
+    {
+        const char *name;
+        MapKind kind;
+    };
+    constexpr Shortcut shortcuts[] = {{"$s", MapKind::Source},         {"$co", MapKind::Connector},
+                                      {"$c", MapKind::Channel},        {"$r", MapKind::Response},
+                                      {"$gc", MapKind::GlobalChannel}, {"$g", MapKind::Global},
                                       {"$cfg", MapKind::Configuration}};
     constexpr int flags = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE;
     for (const Shortcut &s : shortcuts)
         JS_DefinePropertyValueStr(context, target, s.name,
-                                  JS_NewCFunctionMagic(context, shortForm, s.name, 2, JS_CFUNC_generic_magic, int(s.kind)), flags);
-    JS_DefinePropertyValueStr(context, target, "$", JS_NewCFunction(context, anyMap, "$", 1), flags);
+                                  JS_NewCFunctionMagic(context, shortForm, s.name, 2,
+                                                       JS_CFUNC_generic_magic, int(s.kind)),
+                                  flags);
+    JS_DefinePropertyValueStr(context, target, "$", JS_NewCFunction(context, anyMap, "$", 1),
+                              flags);
 }
 
 void storeLiveValues(Host &host, LiveValues after)
@@ -518,7 +547,7 @@ void storeLiveValues(Host &host, LiveValues after)
         std::optional<Value> value = valueFromScript(host, entry.value);
         if (!value) {
             JS_FreeValue(context, JS_GetException(context));
-            value = Value(QStringLiteral("[object Object]"));
+            value = Value(u"[object Object]"_s);
         }
         if (map.isWritable() && map.contains(entry.key))
             map.store(entry.key, *value);
@@ -527,7 +556,10 @@ void storeLiveValues(Host &host, LiveValues after)
     if (after == LiveValues::Keep) {
         // Values put during the conversion take precedence.
         std::erase_if(live, [&](const LiveValue &old) {
-            const bool isReplaced = std::any_of(now.begin(), now.end(), [&](const LiveValue &entry) { return entry.map == old.map && entry.key == old.key; });
+            const bool isReplaced = std::any_of(
+                now.begin(), now.end(), [&](const LiveValue &entry) {
+                    return entry.map == old.map && entry.key == old.key;
+                });
             if (isReplaced)
                 JS_FreeValue(context, old.value);
             return isReplaced;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/message_object.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/message.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/map_object.h"
@@ -42,7 +43,8 @@ void finalizeView(JSRuntime *, JSValue value)
     delete static_cast<View *>(JS_GetAnyOpaque(value, &id));
 }
 
-JSValue newView(JSContext *context, JSClassID classId, const ConnectorMessage *connectorMessage, const Message *message)
+JSValue newView(JSContext *context, JSClassID classId, const ConnectorMessage *connectorMessage,
+                const Message *message)
 {
     const JSValue object = JS_NewObjectClass(context, int(classId));
     if (!JS_IsException(object))
@@ -83,19 +85,52 @@ JSValue contentObject(JSContext *context, const std::optional<Content> &content)
     const js::Owned text(context, newJavaString(context, content->data));
     const js::Owned type(context, newJavaString(context, content->dataType.toUtf8()));
     JSValueConst arguments[] = {text, type};
-    return JS_Call(context, Host::of(context).helper(HostHelper::MessageContent), JS_UNDEFINED, 2, arguments);
+    return JS_Call(context, Host::of(context).helper(HostHelper::MessageContent), JS_UNDEFINED, 2,
+                   arguments);
 }
 
 enum class Item {
-    MessageId, MetaDataId, ChannelId, ChannelName, ConnectorName, Status, SendAttempts, OrderId, ChainId, ReceivedDate, SendDate,
-    ResponseDate, RawData, ProcessedRawData, TransformedData, EncodedData, ResponseData, ResponseTransformedData, Raw,
-    ProcessedRaw, Transformed, Encoded, Sent, Response, ProcessedResponse, SourceMap, ConnectorMap, ChannelMap, ResponseMap,
-    ProcessingError, PostprocessorError, ResponseError, ErrorCode, ServerId,
+    MessageId,
+    MetaDataId,
+    ChannelId,
+    ChannelName,
+    ConnectorName,
+    Status,
+    SendAttempts,
+    OrderId,
+    ChainId,
+    ReceivedDate,
+    SendDate,
+    ResponseDate,
+    RawData,
+    ProcessedRawData,
+    TransformedData,
+    EncodedData,
+    ResponseData,
+    ResponseTransformedData,
+    Raw,
+    ProcessedRaw,
+    Transformed,
+    Encoded,
+    Sent,
+    Response,
+    ProcessedResponse,
+    SourceMap,
+    ConnectorMap,
+    ChannelMap,
+    ResponseMap,
+    ProcessingError,
+    PostprocessorError,
+    ResponseError,
+    ErrorCode,
+    ServerId,
 };
 
-JSValue connectorMap(JSContext *context, const ConnectorMessage &message, MapKind kind, const ValueMap &values)
+JSValue connectorMap(JSContext *context, const ConnectorMessage &message, MapKind kind,
+                     const ValueMap &values)
 {
-    // The run's own message shows the maps that the script is writing, not the copies in the message.
+    // The run's own message shows the maps that the script is writing, not the copies in the
+    // message.
     Host &host = Host::of(context);
     if (host.run()->context->connectorMessage == &message && !JS_IsUndefined(host.map(kind)))
         return JS_DupValue(context, host.map(kind));
@@ -114,7 +149,8 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
         return JS_EXCEPTION;
     const ConnectorMessage &m = *v->connectorMessage;
     switch (Item(item)) {
-    case Item::MessageId: return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, m.messageId));
+    case Item::MessageId:
+        return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, m.messageId));
     case Item::MetaDataId: return javaInteger(context, m.metaDataId);
     case Item::ChannelId: return newJavaString(context, m.channelId.toUtf8());
     case Item::ChannelName: return newJavaString(context, m.channelName.toUtf8());
@@ -138,7 +174,8 @@ JSValue getItem(JSContext *context, JSValueConst self, int, JSValueConst *, int 
     case Item::Sent: return contentObject(context, m.sent);
     case Item::Response:
     case Item::ResponseData: return m.response ? newResponseObject(context, *m.response) : JS_NULL;
-    case Item::ProcessedResponse: return m.processedResponse ? newResponseObject(context, *m.processedResponse) : JS_NULL;
+    case Item::ProcessedResponse:
+        return m.processedResponse ? newResponseObject(context, *m.processedResponse) : JS_NULL;
     case Item::SourceMap: return connectorMap(context, m, MapKind::Source, m.sourceMap);
     case Item::ConnectorMap: return connectorMap(context, m, MapKind::Connector, m.connectorMap);
     case Item::ChannelMap: return connectorMap(context, m, MapKind::Channel, m.channelMap);
@@ -158,7 +195,9 @@ JSValue connectorMessageToString(JSContext *context, JSValueConst self, int, JSV
     if (!v)
         return JS_EXCEPTION;
     const ConnectorMessage &m = *v->connectorMessage;
-    return js::newString(context, QStringLiteral("message %1-%2 (%3)").arg(m.messageId).arg(m.metaDataId).arg(statusName(m.status)));
+    return js::newString(
+        context,
+        u"message %1-%2 (%3)"_s.arg(m.messageId).arg(m.metaDataId).arg(statusName(m.status)));
 }
 
 struct Getter
@@ -209,7 +248,14 @@ JSValue itemProperty(JSContext *context, JSValueConst self, int item)
     return getItem(context, self, 0, nullptr, item);
 }
 
-enum class MessageItem { MessageId, ChannelId, Processed, ReceivedDate, ConnectorMessages, MergedConnectorMessage };
+enum class MessageItem {
+    MessageId,
+    ChannelId,
+    Processed,
+    ReceivedDate,
+    ConnectorMessages,
+    MergedConnectorMessage
+};
 
 JSValue getMessageItem(JSContext *context, JSValueConst self, int, JSValueConst *, int item)
 {
@@ -219,23 +265,31 @@ JSValue getMessageItem(JSContext *context, JSValueConst self, int, JSValueConst 
     const Message &m = *v->message;
     Host &host = Host::of(context);
     switch (MessageItem(item)) {
-    case MessageItem::MessageId: return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, m.messageId));
+    case MessageItem::MessageId:
+        return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, m.messageId));
     case MessageItem::ChannelId: return newJavaString(context, m.channelId.toUtf8());
-    case MessageItem::Processed: return newJavaBox(context, JavaKind::Boolean, JS_NewBool(context, m.processed));
+    case MessageItem::Processed:
+        return newJavaBox(context, JavaKind::Boolean, JS_NewBool(context, m.processed));
     case MessageItem::ReceivedDate: return javaDate(context, m.receivedDate);
     case MessageItem::ConnectorMessages: {
         const js::Owned list(context, JS_NewArray(context));
         uint32_t index = 0;
         for (const ConnectorMessage &c : m.connectorMessages) {
-            JS_DefinePropertyValueUint32(context, list, index++, javaInteger(context, c.metaDataId), JS_PROP_C_W_E);
-            JS_DefinePropertyValueUint32(context, list, index++, newConnectorMessageObject(context, c), JS_PROP_C_W_E);
+            JS_DefinePropertyValueUint32(context, list, index++, javaInteger(context, c.metaDataId),
+                                         JS_PROP_C_W_E);
+            JS_DefinePropertyValueUint32(context, list, index++,
+                                         newConnectorMessageObject(context, c), JS_PROP_C_W_E);
         }
         JSValueConst arguments[] = {list};
         return JS_Call(context, host.helper(HostHelper::JavaMap), JS_UNDEFINED, 1, arguments);
     }
     case MessageItem::MergedConnectorMessage: {
         // Combines the source message with the merged maps, which are the postprocessor's own maps.
-        const js::Owned source(context, m.connectorMessages.empty() ? JS_NULL : newConnectorMessageObject(context, m.connectorMessages.front()));
+        const js::Owned source(
+            context,
+            m.connectorMessages.empty()
+                ? JS_NULL
+                : newConnectorMessageObject(context, m.connectorMessages.front()));
         JSValueConst arguments[] = {source};
         return JS_Call(context, host.helper(HostHelper::MergedMessage), JS_UNDEFINED, 1, arguments);
     }
@@ -250,9 +304,12 @@ struct MessageGetter
 };
 
 constexpr MessageGetter messageGetters[] = {
-    {"getMessageId", MessageItem::MessageId},       {"getChannelId", MessageItem::ChannelId},
-    {"isProcessed", MessageItem::Processed},        {"getReceivedDate", MessageItem::ReceivedDate},
-    {"getConnectorMessages", MessageItem::ConnectorMessages}, {"getMergedConnectorMessage", MessageItem::MergedConnectorMessage},
+    {"getMessageId", MessageItem::MessageId},
+    {"getChannelId", MessageItem::ChannelId},
+    {"isProcessed", MessageItem::Processed},
+    {"getReceivedDate", MessageItem::ReceivedDate},
+    {"getConnectorMessages", MessageItem::ConnectorMessages},
+    {"getMergedConnectorMessage", MessageItem::MergedConnectorMessage},
 };
 
 JSValue newPrototype(JSContext *context, JSClassID id, const char *name)
@@ -268,18 +325,29 @@ JSValue newPrototype(JSContext *context, JSClassID id, const char *name)
 void installMessageObjects(JSContext *context)
 {
     constexpr int flags = JS_PROP_CONFIGURABLE | JS_PROP_WRITABLE;
-    const JSValue connectorMessage = newPrototype(context, classes().connectorMessage, "ConnectorMessage");
+    const JSValue connectorMessage = newPrototype(context, classes().connectorMessage,
+                                                  "ConnectorMessage");
     for (const Getter &g : connectorMessageGetters) {
-        JS_DefinePropertyValueStr(context, connectorMessage, g.method, JS_NewCFunctionMagic(context, getItem, g.method, 0, JS_CFUNC_generic_magic, int(g.item)), flags);
+        JS_DefinePropertyValueStr(context, connectorMessage, g.method,
+                                  JS_NewCFunctionMagic(context, getItem, g.method, 0,
+                                                       JS_CFUNC_generic_magic, int(g.item)),
+                                  flags);
         const js::OwnedAtom property(context, g.property);
-        JS_DefinePropertyGetSet(context, connectorMessage, property, js::newGetter(context, itemProperty, g.property, int(g.item)), JS_UNDEFINED, JS_PROP_CONFIGURABLE);
+        JS_DefinePropertyGetSet(context, connectorMessage, property,
+                                js::newGetter(context, itemProperty, g.property, int(g.item)),
+                                JS_UNDEFINED, JS_PROP_CONFIGURABLE);
     }
-    JS_DefinePropertyValueStr(context, connectorMessage, "toString", JS_NewCFunction(context, connectorMessageToString, "toString", 0), flags);
+    JS_DefinePropertyValueStr(context, connectorMessage, "toString",
+                              JS_NewCFunction(context, connectorMessageToString, "toString", 0),
+                              flags);
     JS_SetClassProto(context, classes().connectorMessage, connectorMessage);
 
     const JSValue message = newPrototype(context, classes().message, "Message");
     for (const MessageGetter &g : messageGetters)
-        JS_DefinePropertyValueStr(context, message, g.method, JS_NewCFunctionMagic(context, getMessageItem, g.method, 0, JS_CFUNC_generic_magic, int(g.item)), flags);
+        JS_DefinePropertyValueStr(context, message, g.method,
+                                  JS_NewCFunctionMagic(context, getMessageItem, g.method, 0,
+                                                       JS_CFUNC_generic_magic, int(g.item)),
+                                  flags);
     JS_SetClassProto(context, classes().message, message);
 }
 

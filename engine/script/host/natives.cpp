@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/natives.h"
 
-#include "engine/text/java_date_format.h"
 #include "engine/base/log.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/attachment_natives.h"
@@ -13,10 +12,11 @@
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/text/java_regex.h"
 #include "engine/script/java/zones.h"
 #include "engine/script/script_array.h"
 #include "engine/script/script_program.h"
+#include "engine/text/java_date_format.h"
+#include "engine/text/java_regex.h"
 
 #include <QStringConverter>
 #include <QUuid>
@@ -47,7 +47,8 @@ JSValue kindOfJava(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     constexpr const char *names[] = {"String", "Double", "Integer", "Long", "Boolean"};
     JavaKind kind;
     JSValueConst primitive;
-    return argc > 0 && javaBox(argv[0], kind, primitive) ? JS_NewString(context, names[int(kind)]) : JS_UNDEFINED;
+    return argc > 0 && javaBox(argv[0], kind, primitive) ? JS_NewString(context, names[int(kind)])
+                                                         : JS_UNDEFINED;
 }
 
 template<JavaKind kind>
@@ -69,13 +70,17 @@ JSValue log(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const HostRun *run = Host::of(context).run();
     int32_t level = 0;
     QString text;
-    if (argc < 2 || !run || JS_ToInt32(context, &level, argv[0]) < 0 || !js::toQString(context, argv[1], text))
+    if (argc < 2 || !run || JS_ToInt32(context, &level, argv[0]) < 0
+        || !js::toQString(context, argv[1], text))
         return JS_EXCEPTION;
     const ScriptContext &c = *run->context;
     Log::write(LogLevel(level), "script", text,
                {{"channel", c.channelName},
                 {"logger", QString::fromLatin1(run->loggerName)},
-                {"message", c.connectorMessage ? QString::number(c.connectorMessage->messageId) : c.message ? QString::number(c.message->messageId) : QString()},
+                {"message",
+                 c.connectorMessage ? QString::number(c.connectorMessage->messageId)
+                     : c.message    ? QString::number(c.message->messageId)
+                                    : QString()},
                 {"connector", c.connectorMessage ? c.connectorMessage->connectorName : QString()}});
     return JS_UNDEFINED;
 }
@@ -97,31 +102,46 @@ JSValue formatDate(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     QString pattern;
     QByteArray zone;
     double time = 0;
-    if (argc < 2 || !js::toQString(context, argv[0], pattern) || JS_ToFloat64(context, &time, argv[1]) < 0
+    if (argc < 2 || !js::toQString(context, argv[0], pattern)
+        || JS_ToFloat64(context, &time, argv[1]) < 0
         || (argc > 2 && !JS_IsUndefined(argv[2]) && !js::toUtf8(context, argv[2], zone)))
         return JS_EXCEPTION;
-    const Result<QString> text = zone.isEmpty() ? formatJavaDate(pattern, Timestamp(time)) : formatJavaDate(pattern, Timestamp(time), zoneNamed(zone));
+    const Result<QString> text = zone.isEmpty()
+        ? formatJavaDate(pattern, Timestamp(time))
+        : formatJavaDate(pattern, Timestamp(time), zoneNamed(zone));
     if (!text)
         return throwJava(context, "java.lang.IllegalArgumentException", text.error().message);
     return js::newString(context, text.value());
 }
 
-// Qt's name for a character set that it has itself; Java has more names for them. Empty: it has not.
+// Qt's name for a character set that it has itself; Java has more names for them. Empty: it has
+// not.
 QByteArray builtInCharset(const QByteArray &upper)
 {
-    static const std::map<QByteArray, QByteArray> javaNames{ // those that Qt's ICU takes for something else, or does not know
-        {"UNICODE", "UTF-16"}, {"UNICODEBIG", "UTF-16"}, {"ISO-10646-UCS-2", "UTF-16BE"}, {"X-UTF-16BE", "UTF-16BE"},
-        {"UNICODEBIGUNMARKED", "UTF-16BE"}, {"X-UTF-16LE", "UTF-16LE"}, {"UNICODELITTLEUNMARKED", "UTF-16LE"},
-        {"ISO-10646-UCS-4", "UTF-32"}, {"X-UTF-32BE", "UTF-32BE"}, {"X-UTF-32LE", "UTF-32LE"}};
+    static const std::map<QByteArray, QByteArray> javaNames{
+        // those that Qt's ICU takes for something else, or does not know
+        {"UNICODE", "UTF-16"},
+        {"UNICODEBIG", "UTF-16"},
+        {"ISO-10646-UCS-2", "UTF-16BE"},
+        {"X-UTF-16BE", "UTF-16BE"},
+        {"UNICODEBIGUNMARKED", "UTF-16BE"},
+        {"X-UTF-16LE", "UTF-16LE"},
+        {"UNICODELITTLEUNMARKED", "UTF-16LE"},
+        {"ISO-10646-UCS-4", "UTF-32"},
+        {"X-UTF-32BE", "UTF-32BE"},
+        {"X-UTF-32LE", "UTF-32LE"}};
     if (const auto found = javaNames.find(upper); found != javaNames.end())
         return found->second;
     const auto known = QStringConverter::encodingForName(upper.constData()); // "utf_16le" too
-    return known && *known != QStringConverter::System ? QByteArray(QStringConverter::nameForEncoding(*known)) : QByteArray();
+    return known && *known != QStringConverter::System
+        ? QByteArray(QStringConverter::nameForEncoding(*known))
+        : QByteArray();
 }
 
-// The character set that an optional argument names, by Qt's name for it, else by one that its ICU knows; empty, which is UTF-8,
-// without one.
-std::optional<QByteArray> charsetArgument(JSContext *context, int argc, JSValueConst *argv, int index)
+// The character set that an optional argument names, by Qt's name for it, else by one that its ICU
+// knows; empty, which is UTF-8, without one.
+std::optional<QByteArray> charsetArgument(JSContext *context, int argc, JSValueConst *argv,
+                                          int index)
 {
     if (argc <= index || JS_IsUndefined(argv[index]) || JS_IsNull(argv[index]))
         return QByteArray();
@@ -145,7 +165,8 @@ char32_t lastOf(const QByteArray &charset)
     return charset == "US-ASCII" ? 0x7f : charset == "ISO-8859-1" ? 0xff : 0;
 }
 
-// As Java does it: the large byte comes first where the character set does not say, and UTF-16 alone writes a mark.
+// As Java does it: the large byte comes first where the character set does not say, and UTF-16
+// alone writes a mark.
 QByteArray encoded(const QString &text, const QByteArray &charset)
 {
     if (const char32_t last = lastOf(charset)) {
@@ -155,7 +176,8 @@ QByteArray encoded(const QString &text, const QByteArray &charset)
         return bytes;
     }
     if (charset == "UTF-16")
-        return QStringEncoder(QStringConverter::Utf16BE, QStringConverter::Flag::WriteBom).encode(text);
+        return QStringEncoder(QStringConverter::Utf16BE, QStringConverter::Flag::WriteBom)
+            .encode(text);
     if (charset == "UTF-32")
         return QStringEncoder(QStringConverter::Utf32BE).encode(text);
     QByteArray bytes = QStringEncoder(charset.constData()).encode(text);
@@ -225,7 +247,8 @@ JSValue textOfBytes(JSContext *context, JSValueConst, int argc, JSValueConst *ar
             return JS_EXCEPTION;
         text.emplace();
         const ValueList *list = value->list();
-        if (const auto *object = value->get<std::shared_ptr<const ScriptObject>>(); object && !list) {
+        if (const auto *object = value->get<std::shared_ptr<const ScriptObject>>();
+            object && !list) {
             if (const auto *array = dynamic_cast<const ScriptArray *>(object->get()))
                 list = array->items().list();
         }
@@ -251,7 +274,9 @@ JSValue environment(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     QByteArray name;
     if (argc < 1 || !js::toUtf8(context, argv[0], name))
         return JS_EXCEPTION;
-    return qEnvironmentVariableIsSet(name.constData()) ? js::newString(context, qEnvironmentVariable(name.constData())) : JS_NULL;
+    return qEnvironmentVariableIsSet(name.constData())
+        ? js::newString(context, qEnvironmentVariable(name.constData()))
+        : JS_NULL;
 }
 
 // Sleeps in short intervals so that a stop or timeout can interrupt it.
@@ -260,11 +285,13 @@ JSValue sleep(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     double millis = 0;
     if (argc < 1 || JS_ToFloat64(context, &millis, argv[0]) < 0)
         return JS_EXCEPTION;
-    const auto end = std::chrono::steady_clock::now() + std::chrono::microseconds(qint64(std::clamp(millis, 0.0, 1e12) * 1000));
+    const auto end = std::chrono::steady_clock::now()
+        + std::chrono::microseconds(qint64(std::clamp(millis, 0.0, 1e12) * 1000));
     while (std::chrono::steady_clock::now() < end) {
         if (Host::of(context).shouldStop())
             return JS_ThrowInternalError(context, "interrupted");
-        std::this_thread::sleep_until(std::min(end, std::chrono::steady_clock::now() + std::chrono::milliseconds(20)));
+        std::this_thread::sleep_until(
+            std::min(end, std::chrono::steady_clock::now() + std::chrono::milliseconds(20)));
     }
     return JS_UNDEFINED;
 }
@@ -273,10 +300,13 @@ JSValue sleep(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 JSValue regexReplace(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     QString text, pattern, replacement;
-    if (argc < 4 || !js::toQString(context, argv[0], text) || !js::toQString(context, argv[1], pattern)
+    if (argc < 4 || !js::toQString(context, argv[0], text)
+        || !js::toQString(context, argv[1], pattern)
         || !js::toQString(context, argv[2], replacement))
         return JS_EXCEPTION;
-    const Result<QString> result = javaReplace(text, pattern, replacement, JS_ToBool(context, argv[3]) ? ReplaceScope::All : ReplaceScope::First);
+    const Result<QString> result = javaReplace(text, pattern, replacement,
+                                               JS_ToBool(context, argv[3]) ? ReplaceScope::All
+                                                                           : ReplaceScope::First);
     if (!result)
         return throwJava(context, "java.util.regex.PatternSyntaxException", result.error().message);
     return js::newString(context, result.value());
@@ -285,7 +315,8 @@ JSValue regexReplace(JSContext *context, JSValueConst, int argc, JSValueConst *a
 JSValue regexMatches(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     QString text, pattern;
-    if (argc < 2 || !js::toQString(context, argv[0], text) || !js::toQString(context, argv[1], pattern))
+    if (argc < 2 || !js::toQString(context, argv[0], text)
+        || !js::toQString(context, argv[1], pattern))
         return JS_EXCEPTION;
     const Result<bool> result = javaMatches(text, pattern);
     if (!result)
@@ -297,7 +328,8 @@ JSValue regexSplit(JSContext *context, JSValueConst, int argc, JSValueConst *arg
 {
     QString text, pattern;
     int32_t limit = 0;
-    if (argc < 2 || !js::toQString(context, argv[0], text) || !js::toQString(context, argv[1], pattern)
+    if (argc < 2 || !js::toQString(context, argv[0], text)
+        || !js::toQString(context, argv[1], pattern)
         || (argc > 2 && JS_ToInt32(context, &limit, argv[2]) < 0))
         return JS_EXCEPTION;
     const Result<QStringList> result = javaSplit(text, pattern, limit);
@@ -306,7 +338,8 @@ JSValue regexSplit(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     const JSValue array = JS_NewArray(context);
     uint32_t index = 0;
     for (const QString &part : result.value())
-        JS_DefinePropertyValueUint32(context, array, index++, js::newString(context, part), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, array, index++, js::newString(context, part),
+                                     JS_PROP_C_W_E);
     return array;
 }
 
@@ -322,10 +355,13 @@ JSValue scriptPlace(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     if (argc < 1 || JS_ToInt32(context, &line, argv[0]) < 0)
         return JS_EXCEPTION;
     const HostRun *run = Host::of(context).run();
-    const SourceLocation place = run && run->program ? run->program->placeOf(line) : SourceLocation();
+    const SourceLocation place = run && run->program ? run->program->placeOf(line)
+                                                     : SourceLocation();
     const JSValue array = JS_NewArray(context);
-    JS_DefinePropertyValueUint32(context, array, 0, js::newString(context, place.name), JS_PROP_C_W_E);
-    JS_DefinePropertyValueUint32(context, array, 1, JS_NewInt32(context, place.line), JS_PROP_C_W_E);
+    JS_DefinePropertyValueUint32(context, array, 0, js::newString(context, place.name),
+                                 JS_PROP_C_W_E);
+    JS_DefinePropertyValueUint32(context, array, 1, JS_NewInt32(context, place.line),
+                                 JS_PROP_C_W_E);
     return array;
 }
 
@@ -371,7 +407,8 @@ JSValue destinationSet(JSContext *context, JSValueConst, int, JSValueConst *)
     if (const ValueList *list = value.list()) {
         for (const Value &item : *list) {
             if (const auto number = wholeNumber(item))
-                JS_DefinePropertyValueUint32(context, array, index++, JS_NewInt64(context, *number), JS_PROP_C_W_E);
+                JS_DefinePropertyValueUint32(context, array, index++, JS_NewInt64(context, *number),
+                                             JS_PROP_C_W_E);
         }
     }
     return array;
@@ -389,7 +426,8 @@ JSValue setDestinationSet(JSContext *context, JSValueConst, int argc, JSValueCon
     if (JS_ToInt64(context, &length, lengthValue) < 0)
         return JS_EXCEPTION;
     if (length > int64_t(c->destinations.size())) // Also bounds sparse arrays.
-        return JS_ThrowRangeError(context, "the destination set has more entries than the channel has destinations");
+        return JS_ThrowRangeError(
+            context, "the destination set has more entries than the channel has destinations");
     ValueList kept;
     for (int64_t i = 0; i < length; ++i) {
         const js::Owned item(context, JS_GetPropertyUint32(context, argv[0], uint32_t(i)));
@@ -402,7 +440,8 @@ JSValue setDestinationSet(JSContext *context, JSValueConst, int argc, JSValueCon
     return JS_UNDEFINED;
 }
 
-// route(byId, channel, parts of a RawMessage): hands a message to another channel and waits for its response.
+// route(byId, channel, parts of a RawMessage): hands a message to another channel and waits for its
+// response.
 JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const ScriptContext *c = runContext(context);
@@ -464,10 +503,13 @@ const std::vector<NativeFunction> functions = {
 
 } // namespace
 
-void addNatives(JSContext *context, JSValueConst native, const std::vector<NativeFunction> &functions)
+void addNatives(JSContext *context, JSValueConst native,
+                const std::vector<NativeFunction> &functions)
 {
     for (const NativeFunction &f : functions)
-        JS_DefinePropertyValueStr(context, native, f.name, JS_NewCFunction(context, f.function, f.name, f.length), JS_PROP_C_W_E);
+        JS_DefinePropertyValueStr(context, native, f.name,
+                                  JS_NewCFunction(context, f.function, f.name, f.length),
+                                  JS_PROP_C_W_E);
 }
 
 void addNativeFunctions(JSContext *context, JSValueConst native)

@@ -21,7 +21,8 @@ struct NativeFunction
     int length;
 };
 /// Defines each of `functions` as a property of `native`.
-void addNatives(JSContext *context, JSValueConst native, const std::vector<NativeFunction> &functions);
+void addNatives(JSContext *context, JSValueConst native,
+                const std::vector<NativeFunction> &functions);
 
 /// Adds the core functions, such as logging and routing, and all groups below.
 void addNativeFunctions(JSContext *context, JSValueConst native);

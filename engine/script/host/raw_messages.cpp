@@ -12,7 +12,8 @@ std::optional<int64_t> lengthOf(JSContext *context, JSValueConst array)
 {
     const js::Owned value(context, JS_GetPropertyStr(context, array, "length"));
     int64_t length = 0;
-    return value.isException() || JS_ToInt64(context, &length, value) < 0 ? std::nullopt : std::optional(length);
+    return value.isException() || JS_ToInt64(context, &length, value) < 0 ? std::nullopt
+                                                                          : std::optional(length);
 }
 
 } // namespace
@@ -52,8 +53,10 @@ std::optional<RawMessage> rawMessageFromParts(Host &host, JSValueConst parts)
     if (!map)
         return std::nullopt;
     const auto *scriptObject = map->get<std::shared_ptr<const ScriptObject>>();
-    const auto *record = scriptObject ? dynamic_cast<const ScriptRecord *>(scriptObject->get()) : nullptr;
-    if (const auto *object = (record ? record->members() : *map).get<std::shared_ptr<const ValueObject>>()) {
+    const auto *record = scriptObject ? dynamic_cast<const ScriptRecord *>(scriptObject->get())
+                                      : nullptr;
+    if (const auto *object =
+            (record ? record->members() : *map).get<std::shared_ptr<const ValueObject>>()) {
         for (const auto &[key, value] : **object)
             message.sourceMap.insert(key, value);
     }
@@ -64,8 +67,11 @@ std::optional<std::vector<RawMessage>> rawMessagesFromResult(Host &host, JSValue
 {
     JSContext *context = host.context();
     JSValueConst arguments[] = {result};
-    const js::Owned list(context, JS_Call(context, host.helper(HostHelper::RawMessages), JS_UNDEFINED, 1, arguments));
-    const std::optional<int64_t> count = list.isException() ? std::nullopt : lengthOf(context, list);
+    const js::Owned list(
+        context,
+        JS_Call(context, host.helper(HostHelper::RawMessages), JS_UNDEFINED, 1, arguments));
+    const std::optional<int64_t> count = list.isException() ? std::nullopt
+                                                            : lengthOf(context, list);
     if (!count)
         return std::nullopt;
     std::vector<RawMessage> messages;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/reader_object.h"
 
-#include "engine/script/host/natives.h"
+#include "engine/base/literals.h"
 #include "engine/script/host/host.h"
 #include "engine/script/host/java_errors.h"
+#include "engine/script/host/natives.h"
 #include "engine/script/java/java_box.h"
 
 namespace millrace {
@@ -60,7 +61,9 @@ JSValue read(JSContext *context, JSValueConst self, int argc, JSValueConst *)
     if (!reader)
         return JS_EXCEPTION;
     if (argc > 0)
-        return JS_ThrowTypeError(context, "reader.read into an array is not supported; use reader.read() or reader.readLine()");
+        return JS_ThrowTypeError(
+            context,
+            "reader.read into an array is not supported; use reader.read() or reader.readLine()");
     return checked(context, *reader, JS_NewInt32(context, reader->read()));
 }
 
@@ -70,7 +73,9 @@ JSValue readLine(JSContext *context, JSValueConst self, int, JSValueConst *)
     if (!reader)
         return JS_EXCEPTION;
     const std::optional<QString> line = reader->readLine();
-    return checked(context, *reader, line ? newJavaBox(context, JavaKind::String, js::newString(context, *line)) : JS_NULL);
+    return checked(context, *reader,
+                   line ? newJavaBox(context, JavaKind::String, js::newString(context, *line))
+                        : JS_NULL);
 }
 
 // False, with the exception pending, where the argument is no number.
@@ -89,7 +94,8 @@ JSValue skip(JSContext *context, JSValueConst self, int argc, JSValueConst *argv
     if (!reader || !countArgument(context, argc, argv, count))
         return JS_EXCEPTION;
     if (count < 0)
-        return throwJava(context, "java.lang.IllegalArgumentException", QStringLiteral("skip value is negative"));
+        return throwJava(context, "java.lang.IllegalArgumentException",
+                         u"skip value is negative"_s);
     return checked(context, *reader, JS_NewInt64(context, reader->skip(count)));
 }
 
@@ -100,7 +106,7 @@ JSValue mark(JSContext *context, JSValueConst self, int argc, JSValueConst *argv
     if (!reader || !countArgument(context, argc, argv, limit))
         return JS_EXCEPTION;
     if (limit < 0)
-        return throwJava(context, "java.lang.IllegalArgumentException", QStringLiteral("Read-ahead limit < 0"));
+        return throwJava(context, "java.lang.IllegalArgumentException", u"Read-ahead limit < 0"_s);
     reader->mark(limit);
     return JS_UNDEFINED;
 }
@@ -110,7 +116,7 @@ JSValue reset(JSContext *context, JSValueConst self, int, JSValueConst *)
     TextReader *reader = readerOf(context, self);
     if (!reader)
         return JS_EXCEPTION;
-    return reader->reset() ? JS_UNDEFINED : ioException(context, QStringLiteral("Mark invalid"));
+    return reader->reset() ? JS_UNDEFINED : ioException(context, u"Mark invalid"_s);
 }
 
 // ready() and markSupported() always return true.
@@ -126,8 +132,9 @@ JSValue closeReader(JSContext *context, JSValueConst self, int, JSValueConst *)
 }
 
 constexpr NativeFunction readerMethods[] = {
-    {"read", read, 0}, {"readLine", readLine, 0}, {"skip", skip, 1}, {"mark", mark, 1},
-    {"reset", reset, 0}, {"ready", yes, 0}, {"markSupported", yes, 0}, {"close", closeReader, 0},
+    {"read", read, 0},         {"readLine", readLine, 0}, {"skip", skip, 1},
+    {"mark", mark, 1},         {"reset", reset, 0},       {"ready", yes, 0},
+    {"markSupported", yes, 0}, {"close", closeReader, 0},
 };
 
 } // namespace
@@ -136,12 +143,15 @@ void installReaderObjects(JSContext *context)
 {
     const JSClassID id = readerClass();
     if (!JS_IsRegisteredClass(JS_GetRuntime(context), id)) {
-        const JSClassDef definition{"java.io.BufferedReader", finalizeReaderView, nullptr, nullptr, nullptr};
+        const JSClassDef definition{"java.io.BufferedReader", finalizeReaderView, nullptr, nullptr,
+                                    nullptr};
         JS_NewClass(JS_GetRuntime(context), id, &definition);
     }
     const JSValue prototype = JS_NewObject(context);
     for (const NativeFunction &m : readerMethods)
-        JS_DefinePropertyValueStr(context, prototype, m.name, JS_NewCFunction(context, m.function, m.name, m.length), JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
+        JS_DefinePropertyValueStr(context, prototype, m.name,
+                                  JS_NewCFunction(context, m.function, m.name, m.length),
+                                  JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
     JS_SetClassProto(context, id, prototype);
 }
 

@@ -52,12 +52,9 @@ JSValue getField(JSContext *context, JSValueConst self, int field)
         return JS_EXCEPTION;
     const Response *response = &object->response;
     switch (field) {
-    case FieldStatus:
-        return JS_DupValue(context, Host::of(context).status(response->status));
-    case FieldMessage:
-        return newJavaString(context, response->message);
-    case FieldStatusMessage:
-        return newJavaString(context, response->statusMessage.toUtf8());
+    case FieldStatus: return JS_DupValue(context, Host::of(context).status(response->status));
+    case FieldMessage: return newJavaString(context, response->message);
+    case FieldStatusMessage: return newJavaString(context, response->statusMessage.toUtf8());
     default:
         return object->errorIsNull ? JS_NULL : newJavaString(context, response->error.toUtf8());
     }
@@ -95,10 +92,8 @@ bool assignField(JSContext *context, Response &response, int field, JSValueConst
 {
     QByteArray text;
     switch (field) {
-    case FieldStatus:
-        return assignStatus(context, response.status, value);
-    case FieldMessage:
-        return assignText(context, response.message, value);
+    case FieldStatus: return assignStatus(context, response.status, value);
+    case FieldMessage: return assignText(context, response.message, value);
     case FieldStatusMessage:
         if (!assignText(context, text, value))
             return false;
@@ -144,13 +139,15 @@ JSValue responseToString(JSContext *context, JSValueConst self, int, JSValueCons
     return js::newString(context, text);
 }
 
-// new Response(message) or new Response(status, message, statusMessage, error). Without a status it counts as SENT.
+// new Response(message) or new Response(status, message, statusMessage, error). Without a status it
+// counts as SENT.
 JSValue constructResponse(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     Response response;
     int index = 0;
     if (argc > 0 && (argc > 1 || statusOf(argv[0]))) {
-        if (!JS_IsNull(argv[0]) && !JS_IsUndefined(argv[0]) && !assignStatus(context, response.status, argv[0]))
+        if (!JS_IsNull(argv[0]) && !JS_IsUndefined(argv[0])
+            && !assignStatus(context, response.status, argv[0]))
             return JS_EXCEPTION;
         index = 1;
     } else if (argc == 1 && responseOf(argv[0])) {
@@ -166,12 +163,14 @@ JSValue constructResponse(JSContext *context, JSValueConst, int argc, JSValueCon
 JSValue statusToString(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
     const auto status = statusOf(self);
-    return status ? js::newString(context, statusName(*status)) : JS_ThrowTypeError(context, "not a status");
+    return status ? js::newString(context, statusName(*status))
+                  : JS_ThrowTypeError(context, "not a status");
 }
 
 JSValue statusEquals(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
 {
-    return JS_NewBool(context, argc > 0 && statusOf(argv[0]) && statusOf(argv[0]) == statusOf(self));
+    return JS_NewBool(context,
+                      argc > 0 && statusOf(argv[0]) && statusOf(argv[0]) == statusOf(self));
 }
 
 JSValue statusOrdinal(JSContext *context, JSValueConst self, int, JSValueConst *)
@@ -186,7 +185,8 @@ JSValue statusOrdinal(JSContext *context, JSValueConst self, int, JSValueConst *
 
 void method(JSContext *context, JSValueConst object, const char *name, JSValue function)
 {
-    JS_DefinePropertyValueStr(context, object, name, function, JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
+    JS_DefinePropertyValueStr(context, object, name, function,
+                              JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
 }
 
 void installStatusClass(JSContext *context)
@@ -207,21 +207,30 @@ void installResponseClass(JSContext *context)
     const JSClassDef definition{"Response", finalizeResponse, nullptr, nullptr, nullptr};
     JS_NewClass(JS_GetRuntime(context), responseClasses().response, &definition);
     const JSValue prototype = JS_NewObject(context);
-    struct Property { const char *name, *getter, *setter; };
-    constexpr std::array<Property, 4> properties{{{"status", "getStatus", "setStatus"},
-                                                  {"message", "getMessage", "setMessage"},
-                                                  {"statusMessage", "getStatusMessage", "setStatusMessage"},
-                                                  {"error", "getError", "setError"}}};
+    struct Property
+    {
+        const char *name, *getter, *setter;
+    };
+    constexpr std::array<Property, 4> properties{
+        {{"status", "getStatus", "setStatus"},
+         {"message", "getMessage", "setMessage"},
+         {"statusMessage", "getStatusMessage", "setStatusMessage"},
+         {"error", "getError", "setError"}}};
     for (int field = 0; field < int(properties.size()); ++field) {
         const Property &p = properties[size_t(field)];
-        method(context, prototype, p.getter, JS_NewCFunctionMagic(context, callGetter, p.getter, 0, JS_CFUNC_generic_magic, field));
-        method(context, prototype, p.setter, JS_NewCFunctionMagic(context, callSetter, p.setter, 1, JS_CFUNC_generic_magic, field));
+        method(
+            context, prototype, p.getter,
+            JS_NewCFunctionMagic(context, callGetter, p.getter, 0, JS_CFUNC_generic_magic, field));
+        method(
+            context, prototype, p.setter,
+            JS_NewCFunctionMagic(context, callSetter, p.setter, 1, JS_CFUNC_generic_magic, field));
         const js::OwnedAtom atom(context, p.name);
-        JS_DefinePropertyGetSet(context, prototype, atom,
-                                js::newGetter(context, getField, p.name, field), js::newSetter(context, setField, p.name, field),
-                                JS_PROP_CONFIGURABLE);
+        JS_DefinePropertyGetSet(
+            context, prototype, atom, js::newGetter(context, getField, p.name, field),
+            js::newSetter(context, setField, p.name, field), JS_PROP_CONFIGURABLE);
     }
-    method(context, prototype, "toString", JS_NewCFunction(context, responseToString, "toString", 0));
+    method(context, prototype, "toString",
+           JS_NewCFunction(context, responseToString, "toString", 0));
     JS_SetClassProto(context, responseClasses().response, prototype);
 }
 
@@ -243,7 +252,8 @@ JSValue newResponseObject(JSContext *context, const Response &response)
 
 const Response *responseOf(JSValueConst value)
 {
-    const auto *object = static_cast<const ResponseObject *>(JS_GetOpaque(value, responseClasses().response));
+    const auto *object = static_cast<const ResponseObject *>(
+        JS_GetOpaque(value, responseClasses().response));
     return object ? &object->response : nullptr;
 }
 
@@ -263,7 +273,8 @@ std::optional<MessageStatus> statusOf(JSValueConst value)
 
 JSValue newResponseConstructor(JSContext *context)
 {
-    const JSValue constructor = JS_NewCFunction2(context, constructResponse, "Response", 4, JS_CFUNC_constructor_or_func, 0);
+    const JSValue constructor = JS_NewCFunction2(context, constructResponse, "Response", 4,
+                                                 JS_CFUNC_constructor_or_func, 0);
     const js::Owned prototype(context, JS_GetClassProto(context, responseClasses().response));
     JS_SetConstructor(context, constructor, prototype);
     return constructor;

@@ -44,10 +44,11 @@ private:
     // Windows' western code page; what it adds to Latin-1.
     static QChar latin(char c)
     {
-        static constexpr std::array<char16_t, 32> high{u'\u20AC', u'\uFFFD', u'\u201A', u'\u0192', u'\u201E', u'\u2026', u'\u2020', u'\u2021',
-                                                       u'\u02C6', u'\u2030', u'\u0160', u'\u2039', u'\u0152', u'\uFFFD', u'\u017D', u'\uFFFD',
-                                                       u'\uFFFD', u'\u2018', u'\u2019', u'\u201C', u'\u201D', u'\u2022', u'\u2013', u'\u2014',
-                                                       u'\u02DC', u'\u2122', u'\u0161', u'\u203A', u'\u0153', u'\uFFFD', u'\u017E', u'\u0178'};
+        static constexpr std::array<char16_t, 32> high{
+            u'\u20AC', u'\uFFFD', u'\u201A', u'\u0192', u'\u201E', u'\u2026', u'\u2020', u'\u2021',
+            u'\u02C6', u'\u2030', u'\u0160', u'\u2039', u'\u0152', u'\uFFFD', u'\u017D', u'\uFFFD',
+            u'\uFFFD', u'\u2018', u'\u2019', u'\u201C', u'\u201D', u'\u2022', u'\u2013', u'\u2014',
+            u'\u02DC', u'\u2122', u'\u0161', u'\u203A', u'\u0153', u'\uFFFD', u'\u017E', u'\u0178'};
         const auto code = uchar(c);
         return code >= 0x80 && code < 0xA0 ? QChar(high[code - 0x80]) : QChar(char16_t(code));
     }
@@ -87,34 +88,30 @@ private:
         switch (c) {
         case '\\':
         case '{':
-        case '}':
-            return put(QLatin1Char(c));
-        case '~':
-            return put(QChar(0xA0));
-        case '_':
-            return put(QLatin1Char('-'));
-        case '*':
-            m_groups.back().isHidden = true;
-            return;
+        case '}': return put(QLatin1Char(c));
+        case '~': return put(QChar(0xA0));
+        case '_': return put(QLatin1Char('-'));
+        case '*': m_groups.back().isHidden = true; return;
         case '\'':
             put(latin(char(m_rtf.mid(m_position, 2).toUInt(nullptr, 16))));
             m_position += 2;
             return;
         case '\r':
-        case '\n':
-            return put(QLatin1Char('\n'));
-        default:
-            return;
+        case '\n': return put(QLatin1Char('\n'));
+        default: return;
         }
     }
 
     void apply(QByteArrayView word, int number)
     {
-        static constexpr std::array hidden{QByteArrayView("fonttbl"), QByteArrayView("colortbl"), QByteArrayView("stylesheet"), QByteArrayView("info"),
-                                           QByteArrayView("pict"),    QByteArrayView("header"),   QByteArrayView("footer"),     QByteArrayView("object")};
+        static constexpr std::array hidden{QByteArrayView("fonttbl"),    QByteArrayView("colortbl"),
+                                           QByteArrayView("stylesheet"), QByteArrayView("info"),
+                                           QByteArrayView("pict"),       QByteArrayView("header"),
+                                           QByteArrayView("footer"),     QByteArrayView("object")};
         if (std::find(hidden.begin(), hidden.end(), word) != hidden.end())
             m_groups.back().isHidden = true;
-        else if (word == "par" || word == "line" || word == "row" || word == "sect" || word == "page")
+        else if (word == "par" || word == "line" || word == "row" || word == "sect"
+                 || word == "page")
             put(QLatin1Char('\n'));
         else if (word == "tab" || word == "cell")
             put(QLatin1Char('\t'));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/runtime_code.h"
 
+#include "engine/base/literals.h"
 #include "engine/script/host/js.h"
 #include "engine/script/host/runtime_js.h"
 
@@ -17,9 +18,13 @@ QByteArray compile(const QByteArray &name, const char *source, size_t size)
     JSContext *context = runtime ? JS_NewContext(runtime) : nullptr;
     QByteArray bytecode;
     if (context) {
-        const js::Owned function(context, JS_Eval(context, source, size, (name + ".js").constData(), JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
+        const js::Owned function(context,
+                                 JS_Eval(context, source, size, (name + ".js").constData(),
+                                         JS_EVAL_TYPE_GLOBAL | JS_EVAL_FLAG_COMPILE_ONLY));
         size_t length = 0;
-        uint8_t *bytes = function.isException() ? nullptr : JS_WriteObject(context, &length, function, JS_WRITE_OBJ_BYTECODE);
+        uint8_t *bytes = function.isException()
+            ? nullptr
+            : JS_WriteObject(context, &length, function, JS_WRITE_OBJ_BYTECODE);
         bytecode = QByteArray(reinterpret_cast<const char *>(bytes), qsizetype(length));
         js_free(context, bytes);
     }
@@ -36,7 +41,9 @@ const QByteArray &RuntimeCode::compiled(const QByteArray &name, const char *sour
 {
     const std::lock_guard lock(m_mutex);
     const auto found = m_bytecode.find(name);
-    return found != m_bytecode.end() ? found->second : m_bytecode.emplace(name, compile(name, source, size)).first->second;
+    return found != m_bytecode.end()
+        ? found->second
+        : m_bytecode.emplace(name, compile(name, source, size)).first->second;
 }
 
 const QByteArray &RuntimeCode::startup()
@@ -56,10 +63,14 @@ const QByteArray &RuntimeCode::part(const QByteArray &name)
 
 const QStringList &javaClassNames()
 {
-    // Each class is the key of a table, or the name of an enumeration, in the file of its package; classes.js lists the packages.
+    // Each class is the key of a table, or the name of an enumeration, in the file of its package;
+    // classes.js lists the packages.
     static const QStringList names = [] {
-        static const QRegularExpression quotedPackage(QStringLiteral("'((?:java|javax|org|com)(?:\\.[a-z0-9]+)+)'"));
-        static const QRegularExpression definition(QStringLiteral("(enumeration\\(\\s*)?'((?:java|javax|org|com)(?:\\.[a-z0-9]+)+)\\.([A-Z]\\w*)'(\\s*:)?"));
+        static const QRegularExpression quotedPackage(
+            u"'((?:java|javax|org|com)(?:\\.[a-z0-9]+)+)'"_s);
+        static const QRegularExpression definition(
+            u"(enumeration\\(\\s*)?'((?:java|javax|org|com)(?:\\.[a-z0-9]+)+)\\.([A-"
+            "Z]\\w*)'(\\s*:)?"_s);
         QStringList found;
         QSet<QString> packages;
         for (const RuntimePart &part : runtimeParts) {
@@ -70,7 +81,8 @@ const QStringList &javaClassNames()
             }
             for (auto matches = definition.globalMatch(source); matches.hasNext();) {
                 const QRegularExpressionMatch match = matches.next();
-                if ((match.hasCaptured(1) || match.hasCaptured(4)) && packages.contains(match.captured(2)))
+                if ((match.hasCaptured(1) || match.hasCaptured(4))
+                    && packages.contains(match.captured(2)))
                     found << match.captured(2) + QLatin1Char('.') + match.captured(3);
             }
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/values.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/response.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/host/host.h"
@@ -18,7 +19,8 @@ namespace {
 
 // Objects nested more deeply are replaced by their text.
 constexpr int maxDepth = 100;
-// Objects that share parts grow when they are written out as a tree; past this many values a put is an error.
+// Objects that share parts grow when they are written out as a tree; past this many values a put is
+// an error.
 constexpr int maxValues = 5'000'000;
 
 // A JavaScript Date: stays one in memory, stored as its ISO text.
@@ -38,8 +40,13 @@ private:
 class PatternObject final : public ScriptObject
 {
 public:
-    PatternObject(QString source, QString flags) : m_source(std::move(source)), m_flags(std::move(flags)) {}
-    QString text() const override { return QLatin1Char('/') + m_source + QLatin1Char('/') + m_flags; }
+    PatternObject(QString source, QString flags)
+        : m_source(std::move(source)), m_flags(std::move(flags))
+    {}
+    QString text() const override
+    {
+        return QLatin1Char('/') + m_source + QLatin1Char('/') + m_flags;
+    }
     const QString &source() const { return m_source; }
     const QString &flags() const { return m_flags; }
 
@@ -62,7 +69,8 @@ JSValue listToArray(Host &host, const ValueList &list)
     const JSValue array = JS_NewArray(context);
     uint32_t i = 0;
     for (const Value &item : list)
-        JS_DefinePropertyValueUint32(context, array, i++, nestedToScript(host, item), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, array, i++, nestedToScript(host, item),
+                                     JS_PROP_C_W_E);
     return array;
 }
 
@@ -114,20 +122,13 @@ public:
             return std::nullopt;
         }
         switch (JS_VALUE_GET_NORM_TAG(value)) {
-        case JS_TAG_NULL:
-            return Value();
-        case JS_TAG_UNDEFINED:
-            return Value(QStringLiteral("undefined"));
-        case JS_TAG_BOOL:
-            return Value(bool(JS_VALUE_GET_BOOL(value)));
-        case JS_TAG_INT:
-            return Value(double(JS_VALUE_GET_INT(value)));
-        case JS_TAG_FLOAT64:
-            return Value(JS_VALUE_GET_FLOAT64(value));
-        case JS_TAG_OBJECT:
-            return convertObject(value, depth);
-        default:
-            return text(value);
+        case JS_TAG_NULL: return Value();
+        case JS_TAG_UNDEFINED: return Value(u"undefined"_s);
+        case JS_TAG_BOOL: return Value(bool(JS_VALUE_GET_BOOL(value)));
+        case JS_TAG_INT: return Value(double(JS_VALUE_GET_INT(value)));
+        case JS_TAG_FLOAT64: return Value(JS_VALUE_GET_FLOAT64(value));
+        case JS_TAG_OBJECT: return convertObject(value, depth);
+        default: return text(value);
         }
     }
 
@@ -157,9 +158,10 @@ private:
             return std::nullopt;
         void *const object = JS_VALUE_GET_PTR(value);
         if (std::find(m_path.begin(), m_path.end(), object) != m_path.end())
-            return Value(QStringLiteral("[object Object]")); // A cycle.
+            return Value(u"[object Object]"_s); // A cycle.
         m_path.push_back(object);
-        std::optional<Value> result = isArray ? convertArray(value, depth) : convertSpecial(value, depth);
+        std::optional<Value> result = isArray ? convertArray(value, depth)
+                                              : convertSpecial(value, depth);
         if (!result && !isArray && !JS_HasException(m_context))
             result = convertPlain(value, depth);
         m_path.pop_back();
@@ -170,10 +172,8 @@ private:
     {
         double number = 0;
         switch (kind) {
-        case JavaKind::String:
-            return text(primitive);
-        case JavaKind::Boolean:
-            return Value(bool(JS_VALUE_GET_BOOL(primitive)));
+        case JavaKind::String: return text(primitive);
+        case JavaKind::Boolean: return Value(bool(JS_VALUE_GET_BOOL(primitive)));
         case JavaKind::Double:
         case JavaKind::Integer:
         case JavaKind::Long:
@@ -206,11 +206,14 @@ private:
         if (kind == QLatin1String("JavaSet")) {
             const js::OwnedAtom toArray(m_context, "toArray");
             const js::Owned items(m_context, JS_Invoke(m_context, value, toArray, 0, nullptr));
-            return items.isException() ? std::nullopt : convertArray(items, std::max(depth, 1)); // a list
+            return items.isException() ? std::nullopt
+                                       : convertArray(items, std::max(depth, 1)); // a list
         }
         if (kind == QLatin1String("JavaDate")) {
             JSValueConst arguments[] = {value};
-            const js::Owned inner(m_context, JS_Call(m_context, m_host.helper(HostHelper::Unwrap), JS_UNDEFINED, 1, arguments));
+            const js::Owned inner(
+                m_context,
+                JS_Call(m_context, m_host.helper(HostHelper::Unwrap), JS_UNDEFINED, 1, arguments));
             double time = 0;
             if (inner.isException() || JS_ToFloat64(m_context, &time, inner) < 0)
                 return std::nullopt;
@@ -222,14 +225,17 @@ private:
     std::optional<Value> convertNumber(JSValueConst value)
     {
         double number = 0;
-        return JS_ToFloat64(m_context, &number, value) < 0 ? std::nullopt : std::optional(Value(number));
+        return JS_ToFloat64(m_context, &number, value) < 0 ? std::nullopt
+                                                           : std::optional(Value(number));
     }
 
     std::optional<Value> convertJavaMap(JSValueConst value)
     {
         const js::OwnedAtom flat(m_context, "flat");
-        const js::Owned entries(m_context, JS_Invoke(m_context, value, flat, 0, nullptr)); // key, value, key, value …
-        const std::optional<Value> list = entries.isException() ? std::nullopt : convertArray(entries, 1);
+        const js::Owned entries(
+            m_context, JS_Invoke(m_context, value, flat, 0, nullptr)); // key, value, key, value …
+        const std::optional<Value> list = entries.isException() ? std::nullopt
+                                                                : convertArray(entries, 1);
         if (!list)
             return std::nullopt;
         ValueObject object;
@@ -243,7 +249,7 @@ private:
         double time = 0;
         if (JS_ToFloat64(m_context, &time, value) < 0)
             return std::nullopt;
-        QString iso = QStringLiteral("Invalid Date");
+        QString iso = u"Invalid Date"_s;
         if (!std::isnan(time)) {
             const js::OwnedAtom toIso(m_context, "toISOString");
             const js::Owned isoText(m_context, JS_Invoke(m_context, value, toIso, 0, nullptr));
@@ -258,9 +264,11 @@ private:
         QString source, flags;
         const js::Owned sourceText(m_context, JS_GetPropertyStr(m_context, value, "source"));
         const js::Owned flagsText(m_context, JS_GetPropertyStr(m_context, value, "flags"));
-        if (!js::toQString(m_context, sourceText, source) || !js::toQString(m_context, flagsText, flags))
+        if (!js::toQString(m_context, sourceText, source)
+            || !js::toQString(m_context, flagsText, flags))
             return std::nullopt;
-        return Value(std::shared_ptr<const ScriptObject>(std::make_shared<PatternObject>(source, flags)));
+        return Value(
+            std::shared_ptr<const ScriptObject>(std::make_shared<PatternObject>(source, flags)));
     }
 
     std::optional<Value> convertArray(JSValueConst value, int depth)
@@ -269,10 +277,10 @@ private:
         int64_t length = 0;
         if (lengthValue.isException() || JS_ToInt64(m_context, &length, lengthValue) < 0)
             return std::nullopt;
-        if (length > maxValues - m_values) { // holes count too: a[1e9] = 1 makes an array of that length
+        if (length
+            > maxValues - m_values) { // holes count too: a[1e9] = 1 makes an array of that length
             JS_ThrowRangeError(m_context, "the value is too large for a map");
             return std::nullopt;
-        
         }
         ValueList list;
         for (int64_t i = 0; i < length; ++i) {
@@ -293,7 +301,8 @@ private:
         const QString kind = depth > 0 ? QString() : kindOf(value);
         if (depth > 0 || kind == QLatin1String("JavaList"))
             return Value(std::move(list));
-        return Value(std::shared_ptr<const ScriptObject>(std::make_shared<ScriptArray>(std::move(list))));
+        return Value(
+            std::shared_ptr<const ScriptObject>(std::make_shared<ScriptArray>(std::move(list))));
     }
 
     // Nested byte arrays become lists of numbers, as in JSON.
@@ -312,16 +321,21 @@ private:
     QString kindOf(JSValueConst value)
     {
         JSValueConst arguments[] = {value};
-        const js::Owned kindName(m_context, JS_Call(m_context, m_host.helper(HostHelper::KindOf), JS_UNDEFINED, 1, arguments));
+        const js::Owned kindName(
+            m_context,
+            JS_Call(m_context, m_host.helper(HostHelper::KindOf), JS_UNDEFINED, 1, arguments));
         QString kind;
-        return !kindName.isException() && js::toQString(m_context, kindName, kind) ? kind : QString();
+        return !kindName.isException() && js::toQString(m_context, kindName, kind) ? kind
+                                                                                   : QString();
     }
 
     std::optional<Value> convertPlain(JSValueConst value, int depth)
     {
         JSPropertyEnum *names = nullptr;
         uint32_t count = 0;
-        if (JS_GetOwnPropertyNames(m_context, &names, &count, value, JS_GPN_STRING_MASK | JS_GPN_ENUM_ONLY) < 0)
+        if (JS_GetOwnPropertyNames(m_context, &names, &count, value,
+                                   JS_GPN_STRING_MASK | JS_GPN_ENUM_ONLY)
+            < 0)
             return std::nullopt;
         ValueObject object;
         bool failed = false;
@@ -331,7 +345,8 @@ private:
                 failed = item.isException();
                 if (!failed && !JS_IsUndefined(item) && !JS_IsFunction(m_context, item)) {
                     if (std::optional<Value> converted = convert(item, depth + 1))
-                        object.emplace_back(js::atomText(m_context, names[i].atom), std::move(*converted));
+                        object.emplace_back(js::atomText(m_context, names[i].atom),
+                                            std::move(*converted));
                     else
                         failed = true;
                 }
@@ -343,7 +358,8 @@ private:
             return std::nullopt;
         if (depth > 0)
             return Value(std::move(object)); // Part of its parent's JSON.
-        return Value(std::shared_ptr<const ScriptObject>(std::make_shared<ScriptRecord>(std::move(object))));
+        return Value(
+            std::shared_ptr<const ScriptObject>(std::make_shared<ScriptRecord>(std::move(object))));
     }
 
     Host &m_host;
@@ -358,11 +374,26 @@ struct ToScript
     JSContext *context = host.context();
 
     JSValue operator()(std::monostate) const { return JS_NULL; }
-    JSValue operator()(bool v) const { return newJavaBox(context, JavaKind::Boolean, JS_NewBool(context, v)); }
-    JSValue operator()(qint32 v) const { return newJavaBox(context, JavaKind::Integer, JS_NewInt32(context, v)); }
-    JSValue operator()(qint64 v) const { return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, v)); }
-    JSValue operator()(double v) const { return newJavaBox(context, JavaKind::Double, JS_NewFloat64(context, v)); }
-    JSValue operator()(const QString &v) const { return newJavaBox(context, JavaKind::String, js::newString(context, v)); }
+    JSValue operator()(bool v) const
+    {
+        return newJavaBox(context, JavaKind::Boolean, JS_NewBool(context, v));
+    }
+    JSValue operator()(qint32 v) const
+    {
+        return newJavaBox(context, JavaKind::Integer, JS_NewInt32(context, v));
+    }
+    JSValue operator()(qint64 v) const
+    {
+        return newJavaBox(context, JavaKind::Long, JS_NewInt64(context, v));
+    }
+    JSValue operator()(double v) const
+    {
+        return newJavaBox(context, JavaKind::Double, JS_NewFloat64(context, v));
+    }
+    JSValue operator()(const QString &v) const
+    {
+        return newJavaBox(context, JavaKind::String, js::newString(context, v));
+    }
     JSValue operator()(const QByteArray &v) const { return bytesToScript(host, v); }
     JSValue operator()(DateValue v) const
     {
@@ -370,7 +401,10 @@ struct ToScript
         JSValueConst arguments[] = {time};
         return JS_Call(context, host.helper(HostHelper::JavaDate), JS_UNDEFINED, 1, arguments);
     }
-    JSValue operator()(const std::shared_ptr<const Response> &v) const { return newResponseObject(context, *v); }
+    JSValue operator()(const std::shared_ptr<const Response> &v) const
+    {
+        return newResponseObject(context, *v);
+    }
     JSValue operator()(const std::shared_ptr<const ValueList> &v) const
     {
         const js::Owned array(context, listToArray(host, *v));
@@ -382,12 +416,17 @@ struct ToScript
         const JSValue object = JS_NewObject(context);
         for (const auto &[key, item] : *v) {
             const QByteArray name = key.toUtf8();
-            const js::OwnedAtom atom(context, JS_NewAtomLen(context, name.data(), size_t(name.size())));
-            JS_DefinePropertyValue(context, object, atom, nestedToScript(host, item), JS_PROP_C_W_E);
+            const js::OwnedAtom atom(context,
+                                     JS_NewAtomLen(context, name.data(), size_t(name.size())));
+            JS_DefinePropertyValue(context, object, atom, nestedToScript(host, item),
+                                   JS_PROP_C_W_E);
         }
         return object;
     }
-    JSValue operator()(const std::shared_ptr<const ScriptObject> &v) const { return scriptObjectToScript(host, *v); }
+    JSValue operator()(const std::shared_ptr<const ScriptObject> &v) const
+    {
+        return scriptObjectToScript(host, *v);
+    }
 };
 
 } // namespace
@@ -395,7 +434,10 @@ struct ToScript
 JSValue bytesToScript(Host &host, const QByteArray &bytes)
 {
     JSContext *context = host.context();
-    const js::Owned buffer(context, JS_NewArrayBufferCopy(context, reinterpret_cast<const uint8_t *>(bytes.constData()), size_t(bytes.size())));
+    const js::Owned buffer(
+        context,
+        JS_NewArrayBufferCopy(context, reinterpret_cast<const uint8_t *>(bytes.constData()),
+                              size_t(bytes.size())));
     if (buffer.isException())
         return JS_EXCEPTION;
     JSValueConst arguments[] = {buffer};
@@ -405,8 +447,10 @@ JSValue bytesToScript(Host &host, const QByteArray &bytes)
 std::optional<QByteArray> bytesFromScript(JSContext *context, JSValueConst value)
 {
     size_t offset = 0, length = 0, bufferSize = 0;
-    const js::Owned buffer(context, JS_GetTypedArrayBuffer(context, value, &offset, &length, nullptr));
-    const uint8_t *bytes = buffer.isException() ? nullptr : JS_GetArrayBuffer(context, &bufferSize, buffer);
+    const js::Owned buffer(context,
+                           JS_GetTypedArrayBuffer(context, value, &offset, &length, nullptr));
+    const uint8_t *bytes = buffer.isException() ? nullptr
+                                                : JS_GetArrayBuffer(context, &bufferSize, buffer);
     if (!bytes && JS_HasException(context)) {
         JS_FreeValue(context, JS_GetException(context)); // Not a byte[].
         return std::nullopt;
@@ -428,7 +472,8 @@ bool isLiveInMap(Host &host, JSValueConst value)
 {
     JavaKind kind;
     JSValueConst primitive;
-    return JS_IsObject(value) && !javaBox(value, kind, primitive) && !JS_IsFunction(host.context(), value);
+    return JS_IsObject(value) && !javaBox(value, kind, primitive)
+        && !JS_IsFunction(host.context(), value);
 }
 
 } // namespace millrace

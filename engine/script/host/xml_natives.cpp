@@ -13,13 +13,16 @@ JSValue xslt(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     XsltRequest request;
     QByteArray stylesheet;
-    if (argc < 2 || !js::toUtf8(context, argv[0], request.source) || !js::toUtf8(context, argv[1], stylesheet))
+    if (argc < 2 || !js::toUtf8(context, argv[0], request.source)
+        || !js::toUtf8(context, argv[1], stylesheet))
         return JS_EXCEPTION;
     request.stylesheet = stylesheet;
     if (!Host::of(context).environment().access.allows(AccessKind::Files))
         request.files = XsltFiles::Refused;
     const Result<QByteArray> result = transformXml(request);
-    return result ? js::newUtf8(context, *result) : throwJava(context, "javax.xml.transform.TransformerException", result.error().message);
+    return result
+        ? js::newUtf8(context, *result)
+        : throwJava(context, "javax.xml.transform.TransformerException", result.error().message);
 }
 
 // prettyXml(text): null where it is no XML.

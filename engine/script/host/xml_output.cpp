@@ -14,12 +14,14 @@ QByteArrayView toByteView(const xmlChar *text)
 
 bool isBlank(const xmlNode *node)
 {
-    return (node->type == XML_TEXT_NODE || node->type == XML_CDATA_SECTION_NODE) && toByteView(node->content).trimmed().isEmpty();
+    return (node->type == XML_TEXT_NODE || node->type == XML_CDATA_SECTION_NODE)
+        && toByteView(node->content).trimmed().isEmpty();
 }
 
 bool isText(const xmlNode *node)
 {
-    return node->type == XML_TEXT_NODE || node->type == XML_CDATA_SECTION_NODE || node->type == XML_ENTITY_REF_NODE;
+    return node->type == XML_TEXT_NODE || node->type == XML_CDATA_SECTION_NODE
+        || node->type == XML_ENTITY_REF_NODE;
 }
 
 class TreeWriter
@@ -30,10 +32,8 @@ public:
     void node(const xmlNode *node, int depth)
     {
         switch (node->type) {
-        case XML_ELEMENT_NODE:
-            return element(node, depth);
-        case XML_TEXT_NODE:
-            return text(toByteView(node->content));
+        case XML_ELEMENT_NODE: return element(node, depth);
+        case XML_TEXT_NODE: return text(toByteView(node->content));
         case XML_CDATA_SECTION_NODE:
             out += "<![CDATA[";
             out += toByteView(node->content);
@@ -58,8 +58,7 @@ public:
             out += toByteView(node->name);
             out += ';';
             return;
-        default:
-            return;
+        default: return;
         }
     }
 

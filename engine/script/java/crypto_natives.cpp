@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Digests, message authentication codes and ciphers by OpenSSL, and Base64.
+#include "engine/base/literals.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 
@@ -23,7 +24,8 @@ using Digest = std::unique_ptr<EVP_MD, void (*)(EVP_MD *)>;
 Digest digestNamed(const QByteArray &name)
 {
     const QByteArray upper = name.toUpper();
-    return Digest(EVP_MD_fetch(nullptr, upper == "SHA" ? "SHA1" : upper.constData(), nullptr), EVP_MD_free);
+    return Digest(EVP_MD_fetch(nullptr, upper == "SHA" ? "SHA1" : upper.constData(), nullptr),
+                  EVP_MD_free);
 }
 
 // digest(algorithm, bytes)
@@ -37,8 +39,13 @@ JSValue digest(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const Digest algorithm = digestNamed(*name);
     QByteArray result(EVP_MAX_MD_SIZE, Qt::Uninitialized);
     unsigned length = 0;
-    if (!algorithm || EVP_Digest(bytes->constData(), size_t(bytes->size()), reinterpret_cast<unsigned char *>(result.data()), &length, algorithm.get(), nullptr) != 1)
-        return throwJava(context, "java.security.NoSuchAlgorithmException", QStringLiteral("%1 MessageDigest not available").arg(QString::fromUtf8(*name)));
+    if (!algorithm
+        || EVP_Digest(bytes->constData(), size_t(bytes->size()),
+                      reinterpret_cast<unsigned char *>(result.data()), &length, algorithm.get(),
+                      nullptr)
+            != 1)
+        return throwJava(context, "java.security.NoSuchAlgorithmException",
+                         u"%1 MessageDigest not available"_s.arg(QString::fromUtf8(*name)));
     result.truncate(length);
     return bytesToScript(Host::of(context), result);
 }
@@ -55,8 +62,11 @@ JSValue hmac(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const Digest algorithm = digestNamed(*name);
     QByteArray result(EVP_MAX_MD_SIZE, Qt::Uninitialized);
     unsigned length = 0;
-    if (!algorithm || !HMAC(algorithm.get(), key->constData(), int(key->size()), data(*bytes), size_t(bytes->size()), reinterpret_cast<unsigned char *>(result.data()), &length))
-        return throwJava(context, "java.security.NoSuchAlgorithmException", QStringLiteral("Algorithm Hmac%1 not available").arg(QString::fromUtf8(*name)));
+    if (!algorithm
+        || !HMAC(algorithm.get(), key->constData(), int(key->size()), data(*bytes),
+                 size_t(bytes->size()), reinterpret_cast<unsigned char *>(result.data()), &length))
+        return throwJava(context, "java.security.NoSuchAlgorithmException",
+                         u"Algorithm Hmac%1 not available"_s.arg(QString::fromUtf8(*name)));
     result.truncate(length);
     return bytesToScript(Host::of(context), result);
 }
@@ -81,15 +91,26 @@ QByteArray opensslName(const CipherRequest &request)
 std::optional<QByteArray> runCipher(const CipherRequest &request, const char *&error)
 {
     error = "java.security.InvalidKeyException";
-    const std::unique_ptr<EVP_CIPHER, void (*)(EVP_CIPHER *)> cipher(EVP_CIPHER_fetch(nullptr, opensslName(request).constData(), nullptr), EVP_CIPHER_free);
-    const std::unique_ptr<EVP_CIPHER_CTX, void (*)(EVP_CIPHER_CTX *)> state(EVP_CIPHER_CTX_new(), EVP_CIPHER_CTX_free);
+    const std::unique_ptr<EVP_CIPHER, void (*)(EVP_CIPHER *)> cipher(
+        EVP_CIPHER_fetch(nullptr, opensslName(request).constData(), nullptr), EVP_CIPHER_free);
+    const std::unique_ptr<EVP_CIPHER_CTX, void (*)(EVP_CIPHER_CTX *)> state(EVP_CIPHER_CTX_new(),
+                                                                            EVP_CIPHER_CTX_free);
     const bool isGcm = request.mode == "GCM";
     if (!cipher || !state || request.key.size() != EVP_CIPHER_get_key_length(cipher.get()))
         return std::nullopt;
     error = "java.security.InvalidAlgorithmParameterException";
-    if ((!isGcm && request.iv.size() != EVP_CIPHER_get_iv_length(cipher.get())) || EVP_CipherInit_ex2(state.get(), cipher.get(), nullptr, nullptr, request.encrypts, nullptr) != 1
-        || (isGcm && EVP_CIPHER_CTX_ctrl(state.get(), EVP_CTRL_AEAD_SET_IVLEN, int(request.iv.size()), nullptr) != 1)
-        || EVP_CipherInit_ex2(state.get(), nullptr, data(request.key), request.iv.isEmpty() ? nullptr : data(request.iv), request.encrypts, nullptr) != 1)
+    if ((!isGcm && request.iv.size() != EVP_CIPHER_get_iv_length(cipher.get()))
+        || EVP_CipherInit_ex2(state.get(), cipher.get(), nullptr, nullptr, request.encrypts,
+                              nullptr)
+            != 1
+        || (isGcm
+            && EVP_CIPHER_CTX_ctrl(state.get(), EVP_CTRL_AEAD_SET_IVLEN, int(request.iv.size()),
+                                   nullptr)
+                != 1)
+        || EVP_CipherInit_ex2(state.get(), nullptr, data(request.key),
+                              request.iv.isEmpty() ? nullptr : data(request.iv), request.encrypts,
+                              nullptr)
+            != 1)
         return std::nullopt;
     EVP_CIPHER_CTX_set_padding(state.get(), request.padding == "PKCS5PADDING");
     QByteArray input = request.input;
@@ -105,8 +126,11 @@ std::optional<QByteArray> runCipher(const CipherRequest &request, const char *&e
     int length = 0, rest = 0;
     auto *out = reinterpret_cast<unsigned char *>(output.data());
     if (!isGcm)
-        error = request.encrypts || input.size() % EVP_CIPHER_get_block_size(cipher.get()) ? "javax.crypto.IllegalBlockSizeException" : "javax.crypto.BadPaddingException";
-    if (EVP_CipherUpdate(state.get(), out, &length, data(input), int(input.size())) != 1 || EVP_CipherFinal_ex(state.get(), out + length, &rest) != 1)
+        error = request.encrypts || input.size() % EVP_CIPHER_get_block_size(cipher.get())
+            ? "javax.crypto.IllegalBlockSizeException"
+            : "javax.crypto.BadPaddingException";
+    if (EVP_CipherUpdate(state.get(), out, &length, data(input), int(input.size())) != 1
+        || EVP_CipherFinal_ex(state.get(), out + length, &rest) != 1)
         return std::nullopt;
     output.truncate(length + rest);
     if (isGcm && request.encrypts) {
@@ -117,7 +141,8 @@ std::optional<QByteArray> runCipher(const CipherRequest &request, const char *&e
     return output;
 }
 
-// cipher(encrypts, transformation, key, iv, bytes); the transformation as in "AES/CBC/PKCS5Padding".
+// cipher(encrypts, transformation, key, iv, bytes); the transformation as in
+// "AES/CBC/PKCS5Padding".
 JSValue cipher(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
@@ -129,10 +154,14 @@ JSValue cipher(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return JS_EXCEPTION;
     const QByteArrayList parts = transformation->toUpper().split('/');
     const char *error = nullptr;
-    const std::optional<QByteArray> result
-        = runCipher({JS_ToBool(context, arguments.value(0)) == 1, parts.value(0), parts.value(1), parts.value(2), *key, *iv, *bytes}, error);
+    const std::optional<QByteArray> result = runCipher({JS_ToBool(context, arguments.value(0)) == 1,
+                                                        parts.value(0), parts.value(1),
+                                                        parts.value(2), *key, *iv, *bytes},
+                                                       error);
     if (!result)
-        return throwJava(context, error, QStringLiteral("%1 cannot be done with this key, parameter or data").arg(QString::fromUtf8(*transformation)));
+        return throwJava(context, error,
+                         u"%1 cannot be done with this key, parameter or data"_s.arg(
+                             QString::fromUtf8(*transformation)));
     return bytesToScript(Host::of(context), *result);
 }
 
@@ -144,11 +173,12 @@ JSValue randomBytes(JSContext *context, JSValueConst, int argc, JSValueConst *ar
         return JS_EXCEPTION;
     QByteArray bytes(qsizetype(std::clamp(*count, 0.0, 1e6)), Qt::Uninitialized);
     if (RAND_bytes(reinterpret_cast<unsigned char *>(bytes.data()), int(bytes.size())) != 1)
-        return throwJava(context, "java.security.GeneralSecurityException", QStringLiteral("No random numbers"));
+        return throwJava(context, "java.security.GeneralSecurityException", u"No random numbers"_s);
     return bytesToScript(Host::of(context), bytes);
 }
 
-// base64(bytes, "plain" or "url", length of a line or 0, with padding); lines end with CR and LF, the last one not.
+// base64(bytes, "plain" or "url", length of a line or 0, with padding); lines end with CR and LF,
+// the last one not.
 JSValue base64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
@@ -157,7 +187,8 @@ JSValue base64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto length = alphabet ? arguments.number(2) : std::nullopt;
     if (!length)
         return JS_EXCEPTION;
-    QByteArray::Base64Options options = *alphabet == "url" ? QByteArray::Base64UrlEncoding : QByteArray::Base64Encoding;
+    QByteArray::Base64Options options = *alphabet == "url" ? QByteArray::Base64UrlEncoding
+                                                           : QByteArray::Base64Encoding;
     if (JS_ToBool(context, arguments.value(3)) != 1)
         options |= QByteArray::OmitTrailingEquals;
     const QByteArray encoded = bytes->toBase64(options);
@@ -185,7 +216,12 @@ JSValue bytesOfBase64(JSContext *context, JSValueConst, int argc, JSValueConst *
 void addCryptoNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"digest", digest, 2}, {"hmac", hmac, 3}, {"cipher", cipher, 5}, {"randomBytes", randomBytes, 1}, {"base64", base64, 4}, {"bytesOfBase64", bytesOfBase64, 1}});
+               {{"digest", digest, 2},
+                {"hmac", hmac, 3},
+                {"cipher", cipher, 5},
+                {"randomBytes", randomBytes, 1},
+                {"base64", base64, 4},
+                {"bytesOfBase64", bytesOfBase64, 1}});
 }
 
 } // namespace millrace

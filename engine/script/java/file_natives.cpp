@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // File system access. Failures return -errno, which io.js and nio.js turn into exceptions.
+#include "engine/base/literals.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/script/java/run_resources.h"
@@ -64,7 +65,8 @@ JSValue openFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (!mode)
         return JS_EXCEPTION;
     // Without blocking: a pipe that nobody writes to must not hold the thread.
-    Descriptor file(::open(path->constData(), flagsFor(*mode) | O_CLOEXEC | O_NONBLOCK | O_NOCTTY, 0666));
+    Descriptor file(
+        ::open(path->constData(), flagsFor(*mode) | O_CLOEXEC | O_NONBLOCK | O_NOCTTY, 0666));
     struct stat info{};
     if (!file.isOpen())
         return errnoResult(context, -1);
@@ -79,7 +81,7 @@ int openDescriptor(JSContext *context, const NativeArguments &arguments)
     const auto handle = arguments.number(0);
     const int fd = handle ? Host::of(context).resources().descriptor(int(*handle)) : -1;
     if (handle && fd < 0)
-        throwJava(context, "java.io.IOException", QStringLiteral("Stream Closed"));
+        throwJava(context, "java.io.IOException", u"Stream Closed"_s);
     return fd;
 }
 
@@ -112,7 +114,8 @@ bool writeAll(JSContext *context, int fd, QByteArrayView bytes)
     while (!bytes.isEmpty()) {
         if (!waitFor(context, fd, POLLOUT))
             return false;
-        const ssize_t count = ::write(fd, bytes.data(), size_t(std::min<qsizetype>(bytes.size(), pieceBytes)));
+        const ssize_t count = ::write(fd, bytes.data(),
+                                      size_t(std::min<qsizetype>(bytes.size(), pieceBytes)));
         if (count < 0 && errno != EINTR && errno != EAGAIN) {
             throwIo(context, errno);
             return false;
@@ -168,9 +171,15 @@ JSValue fileInfo(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     if (::stat(path->constData(), &info) != 0)
         return JS_NULL;
     const JSValue result = JS_NewArray(context);
-    append(context, result, 0, JS_NewString(context, S_ISDIR(info.st_mode) ? "folder" : S_ISREG(info.st_mode) ? "file" : "other"));
+    append(context, result, 0,
+           JS_NewString(context,
+                        S_ISDIR(info.st_mode)       ? "folder"
+                            : S_ISREG(info.st_mode) ? "file"
+                                                    : "other"));
     append(context, result, 1, JS_NewInt64(context, info.st_size));
-    append(context, result, 2, JS_NewInt64(context, qint64(info.st_mtim.tv_sec) * 1000 + info.st_mtim.tv_nsec / 1'000'000));
+    append(context, result, 2,
+           JS_NewInt64(context,
+                       qint64(info.st_mtim.tv_sec) * 1000 + info.st_mtim.tv_nsec / 1'000'000));
     append(context, result, 3, JS_NewBool(context, ::access(path->constData(), R_OK) == 0));
     append(context, result, 4, JS_NewBool(context, ::access(path->constData(), W_OK) == 0));
     append(context, result, 5, JS_NewBool(context, ::access(path->constData(), X_OK) == 0));
@@ -244,7 +253,8 @@ JSValue setFileTime(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     if (!time)
         return JS_EXCEPTION;
     const qint64 millis = qint64(*time);
-    const timespec times[2]{{0, UTIME_OMIT}, {time_t(millis / 1000), long(millis % 1000) * 1'000'000}};
+    const timespec times[2]{{0, UTIME_OMIT},
+                            {time_t(millis / 1000), long(millis % 1000) * 1'000'000}};
     return errnoResult(context, ::utimensat(AT_FDCWD, path->constData(), times, 0));
 }
 
@@ -263,9 +273,12 @@ JSValue copyFile(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return errnoResult(context, -1);
     if (S_ISDIR(info.st_mode)) {
         const int made = ::mkdir(to->constData(), 0777);
-        return made != 0 && errno == EEXIST && replaces ? JS_NewInt32(context, 0) : errnoResult(context, made);
+        return made != 0 && errno == EEXIST && replaces ? JS_NewInt32(context, 0)
+                                                        : errnoResult(context, made);
     }
-    Descriptor target(::open(to->constData(), O_WRONLY | O_CREAT | O_CLOEXEC | (replaces ? O_TRUNC : O_EXCL), info.st_mode & 0777));
+    Descriptor target(::open(to->constData(),
+                             O_WRONLY | O_CREAT | O_CLOEXEC | (replaces ? O_TRUNC : O_EXCL),
+                             info.st_mode & 0777));
     if (!target.isOpen())
         return errnoResult(context, -1);
     QByteArray buffer(pieceBytes, Qt::Uninitialized);
@@ -320,13 +333,17 @@ JSValue freeSpace(JSContext *context, JSValueConst, int argc, JSValueConst *argv
     struct statvfs info{};
     if (!path)
         return JS_EXCEPTION;
-    return JS_NewInt64(context, ::statvfs(path->constData(), &info) == 0 ? qint64(info.f_bavail) * qint64(info.f_frsize) : 0);
+    return JS_NewInt64(context,
+                       ::statvfs(path->constData(), &info) == 0
+                           ? qint64(info.f_bavail) * qint64(info.f_frsize)
+                           : 0);
 }
 
 JSValue errorText(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto error = NativeArguments(context, argc, argv).number(0);
-    return error ? js::newString(context, QString::fromLocal8Bit(std::strerror(int(*error)))) : JS_EXCEPTION;
+    return error ? js::newString(context, QString::fromLocal8Bit(std::strerror(int(*error))))
+                 : JS_EXCEPTION;
 }
 
 } // namespace
@@ -334,10 +351,22 @@ JSValue errorText(JSContext *context, JSValueConst, int argc, JSValueConst *argv
 void addFileNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"openFile", openFile, 2},       {"readHandle", readHandle, 2},       {"writeHandle", writeHandle, 2},     {"closeHandle", closeHandle, 1},
-                {"availableIn", availableIn, 1}, {"fileInfo", fileInfo, 1},           {"listFolder", listFolder, 1},       {"makeFolder", makeFolder, 1},
-                {"deletePath", deletePath, 1},   {"renamePath", renamePath, 2},       {"setFileTime", setFileTime, 2},     {"copyFile", copyFile, 3},
-                {"freeSpace", freeSpace, 1},     {"canonicalPath", canonicalPath, 1}, {"temporaryFile", temporaryFile, 3}, {"errorText", errorText, 1}});
+               {{"openFile", openFile, 2},
+                {"readHandle", readHandle, 2},
+                {"writeHandle", writeHandle, 2},
+                {"closeHandle", closeHandle, 1},
+                {"availableIn", availableIn, 1},
+                {"fileInfo", fileInfo, 1},
+                {"listFolder", listFolder, 1},
+                {"makeFolder", makeFolder, 1},
+                {"deletePath", deletePath, 1},
+                {"renamePath", renamePath, 2},
+                {"setFileTime", setFileTime, 2},
+                {"copyFile", copyFile, 3},
+                {"freeSpace", freeSpace, 1},
+                {"canonicalPath", canonicalPath, 1},
+                {"temporaryFile", temporaryFile, 3},
+                {"errorText", errorText, 1}});
 }
 
 } // namespace millrace

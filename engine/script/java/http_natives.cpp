@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // HTTP requests for Apache HttpClient (http.js) and HttpURLConnection (net.js). A request is
 // aborted if the script is stopped or the response exceeds its memory limit.
+#include "engine/base/literals.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 
@@ -84,7 +85,8 @@ Lines linesFrom(const QByteArrayList &headers)
     return {lines, curl_slist_free_all};
 }
 
-void prepare(CURL *easy, const Request &request, const curl_slist *headers, Answer &answer, char *errorText)
+void prepare(CURL *easy, const Request &request, const curl_slist *headers, Answer &answer,
+             char *errorText)
 {
     curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, errorText);
     curl_easy_setopt(easy, CURLOPT_URL, request.url.constData());
@@ -128,7 +130,8 @@ void prepare(CURL *easy, const Request &request, const curl_slist *headers, Answ
 // Returns nullopt if the script is stopped.
 std::optional<CURLcode> perform(CURL *easy, const Host &host)
 {
-    const std::unique_ptr<CURLM, CURLMcode (*)(CURLM *)> multi(curl_multi_init(), curl_multi_cleanup);
+    const std::unique_ptr<CURLM, CURLMcode (*)(CURLM *)> multi(curl_multi_init(),
+                                                               curl_multi_cleanup);
     curl_multi_add_handle(multi.get(), easy);
     std::optional<CURLcode> result;
     for (int running = 1; running > 0 && !host.shouldStop();) {
@@ -155,7 +158,8 @@ std::optional<Request> requestFrom(JSContext *context, JSValueConst object)
     bool failed = false;
     const auto text = [&](const char *name, QByteArray &target) {
         const js::Owned value(context, JS_GetPropertyStr(context, object, name));
-        failed = failed || value.isException() || (!JS_IsUndefined(value) && !JS_IsNull(value) && !js::toUtf8(context, value, target));
+        failed = failed || value.isException()
+            || (!JS_IsUndefined(value) && !JS_IsNull(value) && !js::toUtf8(context, value, target));
     };
     const auto flag = [&](const char *name) {
         const js::Owned value(context, JS_GetPropertyStr(context, object, name));
@@ -195,7 +199,8 @@ std::optional<Request> requestFrom(JSContext *context, JSValueConst object)
 // httpRequest({method, url, headers, body, …}): [status line and header lines, body]
 JSValue httpRequest(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    const std::optional<Request> request = requestFrom(context, NativeArguments(context, argc, argv).value(0));
+    const std::optional<Request> request = requestFrom(
+        context, NativeArguments(context, argc, argv).value(0));
     if (!request || !checkAccess(context, AccessKind::Network, QString::fromUtf8(request->url)))
         return JS_EXCEPTION;
     static std::once_flag once; // libcurl's own state, of the process
@@ -211,16 +216,20 @@ JSValue httpRequest(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     if (!result)
         return JS_ThrowInternalError(context, "interrupted");
     if (answer.isTooLarge)
-        return throwJava(context, "java.lang.OutOfMemoryError", QStringLiteral("Java heap space"));
+        return throwJava(context, "java.lang.OutOfMemoryError", u"Java heap space"_s);
     if (*result != CURLE_OK)
-        return throwJava(context, exceptionFor(*result), QString::fromUtf8(errorText[0] ? errorText : curl_easy_strerror(*result)));
+        return throwJava(context, exceptionFor(*result),
+                         QString::fromUtf8(errorText[0] ? errorText : curl_easy_strerror(*result)));
     const JSValue lines = JS_NewArray(context);
     uint32_t index = 0;
     for (const QByteArray &line : answer.headers)
-        JS_DefinePropertyValueUint32(context, lines, index++, js::newString(context, QString::fromLatin1(line)), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, lines, index++,
+                                     js::newString(context, QString::fromLatin1(line)),
+                                     JS_PROP_C_W_E);
     const JSValue array = JS_NewArray(context);
     JS_DefinePropertyValueUint32(context, array, 0, lines, JS_PROP_C_W_E);
-    JS_DefinePropertyValueUint32(context, array, 1, bytesToScript(host, answer.body), JS_PROP_C_W_E);
+    JS_DefinePropertyValueUint32(context, array, 1, bytesToScript(host, answer.body),
+                                 JS_PROP_C_W_E);
     return array;
 }
 

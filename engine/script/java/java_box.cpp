@@ -42,8 +42,9 @@ void finalizeBox(JSRuntime *runtime, JSValue value)
     }
 }
 
-constexpr std::array<const char *, javaKindCount> classNames{"java.lang.String", "java.lang.Double", "java.lang.Integer",
-                                                            "java.lang.Long", "java.lang.Boolean"};
+constexpr std::array<const char *, javaKindCount> classNames{"java.lang.String", "java.lang.Double",
+                                                             "java.lang.Integer", "java.lang.Long",
+                                                             "java.lang.Boolean"};
 
 JSValue valueOf(JSContext *context, JSValueConst self, int, JSValueConst *)
 {
@@ -70,7 +71,9 @@ JSValue toString(JSContext *context, JSValueConst self, int, JSValueConst *)
     JSValueConst primitive;
     if (!javaBox(self, kind, primitive))
         return JS_ThrowTypeError(context, "not a Java value");
-    return kind == JavaKind::String ? JS_DupValue(context, self) : newJavaBox(context, JavaKind::String, boxedText(context, kind, primitive));
+    return kind == JavaKind::String
+        ? JS_DupValue(context, self)
+        : newJavaBox(context, JavaKind::String, boxedText(context, kind, primitive));
 }
 
 // String(x) gives the Java text, whereas x + '' and x == y use the primitive.
@@ -99,15 +102,21 @@ void installJavaBoxes(JSContext *context)
     for (int i = 0; i < javaKindCount; ++i) {
         const JSClassID id = boxClasses().ids[size_t(i)];
         if (!JS_IsRegisteredClass(JS_GetRuntime(context), id)) {
-            const JSClassDef definition{classNames[size_t(i)], finalizeBox, nullptr, nullptr, nullptr};
+            const JSClassDef definition{classNames[size_t(i)], finalizeBox, nullptr, nullptr,
+                                        nullptr};
             JS_NewClass(JS_GetRuntime(context), id, &definition);
         }
         const JSValue prototype = JS_NewObject(context);
         constexpr int flags = JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE;
-        JS_DefinePropertyValueStr(context, prototype, "valueOf", JS_NewCFunction(context, valueOf, "valueOf", 0), flags);
-        JS_DefinePropertyValueStr(context, prototype, "toJSON", JS_NewCFunction(context, valueOf, "toJSON", 0), flags);
-        JS_DefinePropertyValueStr(context, prototype, "toString", JS_NewCFunction(context, toString, "toString", 0), flags);
-        JS_DefinePropertyValue(context, prototype, toPrimitiveAtom, JS_NewCFunction(context, toPrimitive, "[Symbol.toPrimitive]", 1), flags);
+        JS_DefinePropertyValueStr(context, prototype, "valueOf",
+                                  JS_NewCFunction(context, valueOf, "valueOf", 0), flags);
+        JS_DefinePropertyValueStr(context, prototype, "toJSON",
+                                  JS_NewCFunction(context, valueOf, "toJSON", 0), flags);
+        JS_DefinePropertyValueStr(context, prototype, "toString",
+                                  JS_NewCFunction(context, toString, "toString", 0), flags);
+        JS_DefinePropertyValue(context, prototype, toPrimitiveAtom,
+                               JS_NewCFunction(context, toPrimitive, "[Symbol.toPrimitive]", 1),
+                               flags);
         JS_SetClassProto(context, id, prototype);
     }
 }

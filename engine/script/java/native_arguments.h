@@ -18,15 +18,21 @@ namespace millrace {
 class NativeArguments
 {
 public:
-    NativeArguments(JSContext *context, int argc, JSValueConst *argv) : m_context(context), m_argc(argc), m_argv(argv) {}
+    NativeArguments(JSContext *context, int argc, JSValueConst *argv)
+        : m_context(context), m_argc(argc), m_argv(argv)
+    {}
 
     JSValueConst value(int index) const { return index < m_argc ? m_argv[index] : JS_UNDEFINED; }
-    bool isAbsent(int index) const { return JS_IsUndefined(value(index)) || JS_IsNull(value(index)); }
+    bool isAbsent(int index) const
+    {
+        return JS_IsUndefined(value(index)) || JS_IsNull(value(index));
+    }
 
     std::optional<QString> text(int index) const
     {
         QString result;
-        return js::toQString(m_context, value(index), result) ? std::optional(result) : std::nullopt;
+        return js::toQString(m_context, value(index), result) ? std::optional(result)
+                                                              : std::nullopt;
     }
     std::optional<QByteArray> utf8(int index) const
     {
@@ -36,7 +42,8 @@ public:
     std::optional<double> number(int index) const
     {
         double result = 0;
-        return JS_ToFloat64(m_context, &result, value(index)) == 0 ? std::optional(result) : std::nullopt;
+        return JS_ToFloat64(m_context, &result, value(index)) == 0 ? std::optional(result)
+                                                                   : std::nullopt;
     }
     std::optional<QByteArray> bytes(int index) const
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runtime.exec() and ProcessBuilder. An intermediate process starts each program and reports its
 // exit status, so the engine has no children to reap and a program can outlive the run.
+#include "engine/base/literals.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/script/java/run_resources.h"
@@ -62,8 +63,8 @@ struct Launch
     const char *directory = nullptr;
     bool mergesErrors = false;
     int input = -1, output = -1, error = -1; // The child's pipe ends.
-    int status = -1;                         // takes the program's id, then its exit status
-    int failure = -1;                        // takes errno where it cannot be started; closed by exec
+    int status = -1; // takes the program's id, then its exit status
+    int failure = -1; // takes errno where it cannot be started; closed by exec
 };
 
 [[noreturn]] void runProgram(const Launch &launch)
@@ -118,7 +119,9 @@ bool readWhole(int fd, T &value)
 JSValue cannotRun(JSContext *context, const QByteArray &program, int error)
 {
     return throwJava(context, "java.io.IOException",
-                     QStringLiteral("Cannot run program \"%1\": error=%2, %3").arg(QString::fromUtf8(program)).arg(error).arg(QString::fromLocal8Bit(std::strerror(error))));
+                     u"Cannot run program \"%1\": error=%2, %3"_s.arg(QString::fromUtf8(program))
+                         .arg(error)
+                         .arg(QString::fromLocal8Bit(std::strerror(error))));
 }
 
 // startProcess(command, environment or null, folder or null, errors with the output): its id.
@@ -126,15 +129,17 @@ JSValue startProcess(JSContext *context, JSValueConst, int argc, JSValueConst *a
 {
     const NativeArguments arguments(context, argc, argv);
     auto command = texts(context, arguments.value(0));
-    auto environment = !command || arguments.isAbsent(1) ? std::optional(std::vector<QByteArray>()) : texts(context, arguments.value(1));
+    auto environment = !command || arguments.isAbsent(1) ? std::optional(std::vector<QByteArray>())
+                                                         : texts(context, arguments.value(1));
     const auto directory = arguments.isAbsent(2) ? std::optional(QByteArray()) : arguments.utf8(2);
     if (!command || !environment || !directory)
         return JS_EXCEPTION;
     if (command->empty() || command->front().isEmpty())
-        return throwJava(context, "java.lang.IllegalArgumentException", QStringLiteral("Empty command"));
+        return throwJava(context, "java.lang.IllegalArgumentException", u"Empty command"_s);
     if (!checkAccess(context, AccessKind::Processes, QString::fromUtf8(command->front())))
         return JS_EXCEPTION;
-    auto input = Pipe::make(), output = Pipe::make(), error = Pipe::make(), status = Pipe::make(), failure = Pipe::make();
+    auto input = Pipe::make(), output = Pipe::make(), error = Pipe::make(), status = Pipe::make(),
+         failure = Pipe::make();
     if (!input || !output || !error || !status || !failure)
         return cannotRun(context, command->front(), errno);
     Launch launch;
@@ -169,7 +174,9 @@ JSValue startProcess(JSContext *context, JSValueConst, int argc, JSValueConst *a
     RunResources &resources = Host::of(context).resources();
     for (const Descriptor *end : {&input->write, &output->read, &error->read})
         ::fcntl(end->get(), F_SETFL, ::fcntl(end->get(), F_GETFL) | O_NONBLOCK);
-    const auto in = resources.add(std::move(input->write)), out = resources.add(std::move(output->read)), err = resources.add(std::move(error->read));
+    const auto in = resources.add(std::move(input->write)),
+               out = resources.add(std::move(output->read)),
+               err = resources.add(std::move(error->read));
     if (!in || !out || !err)
         return cannotRun(context, command->front(), EMFILE);
     process.input = *in;
@@ -196,7 +203,8 @@ JSValue processHandles(JSContext *context, JSValueConst, int argc, JSValueConst 
     const JSValue result = JS_NewArray(context);
     uint32_t index = 0;
     for (const int handle : {process->input, process->output, process->error})
-        JS_DefinePropertyValueUint32(context, result, index++, JS_NewInt32(context, handle), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, result, index++, JS_NewInt32(context, handle),
+                                     JS_PROP_C_W_E);
     return result;
 }
 
@@ -208,7 +216,8 @@ JSValue waitForProcess(JSContext *context, JSValueConst, int argc, JSValueConst 
     const auto millis = process ? arguments.number(1) : std::nullopt;
     if (!millis)
         return JS_EXCEPTION;
-    const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(qint64(std::min(*millis, 1e12)));
+    const auto end = std::chrono::steady_clock::now()
+        + std::chrono::milliseconds(qint64(std::min(*millis, 1e12)));
     while (!process->exitStatus) {
         pollfd waiting{process->status.get(), POLLIN, 0};
         if (::poll(&waiting, 1, *millis == 0 ? 0 : 20) > 0) {
@@ -238,7 +247,10 @@ JSValue killProcess(JSContext *context, JSValueConst, int argc, JSValueConst *ar
 void addProcessNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"startProcess", startProcess, 4}, {"processHandles", processHandles, 1}, {"waitForProcess", waitForProcess, 2}, {"killProcess", killProcess, 1}});
+               {{"startProcess", startProcess, 4},
+                {"processHandles", processHandles, 1},
+                {"waitForProcess", waitForProcess, 2},
+                {"killProcess", killProcess, 1}});
 }
 
 } // namespace millrace

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What java.util.regex.Matcher needs beyond replace, split and matches (host/natives.cpp).
+#include "engine/base/literals.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/text/java_regex.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/text/java_regex.h"
 
 namespace millrace {
 
 namespace {
 
-std::optional<QRegularExpression> patternArgument(JSContext *context, const NativeArguments &arguments, int index)
+std::optional<QRegularExpression> patternArgument(JSContext *context,
+                                                  const NativeArguments &arguments, int index)
 {
     const auto pattern = arguments.text(index);
     if (!pattern)
@@ -33,19 +35,23 @@ JSValue regexFind(JSContext *context, JSValueConst, int argc, JSValueConst *argv
         return JS_EXCEPTION;
     QRegularExpression wanted = *expression;
     if (*how == "whole") { // another of the pattern's alternatives may reach the end
-        const Result<QRegularExpression> whole = javaPattern(QStringLiteral("(?:") + *arguments.text(1) + QStringLiteral(")\\z"));
+        const Result<QRegularExpression> whole = javaPattern(u"(?:"_s + *arguments.text(1)
+                                                             + u")\\z"_s);
         if (whole)
             wanted = *whole;
     }
     const auto match = wanted.match(*text, qsizetype(*from), QRegularExpression::NormalMatch,
-                                    *how == "find" ? QRegularExpression::NoMatchOption : QRegularExpression::AnchorAtOffsetMatchOption);
+                                    *how == "find" ? QRegularExpression::NoMatchOption
+                                                   : QRegularExpression::AnchorAtOffsetMatchOption);
     if (!match.hasMatch())
         return JS_NULL;
     const JSValue groups = JS_NewArray(context);
     for (int i = 0; i <= wanted.captureCount(); ++i) {
         const JSValue group = JS_NewArray(context);
-        JS_DefinePropertyValueUint32(context, group, 0, JS_NewInt64(context, match.capturedStart(i)), JS_PROP_C_W_E);
-        JS_DefinePropertyValueUint32(context, group, 1, JS_NewInt64(context, match.capturedEnd(i)), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, group, 0,
+                                     JS_NewInt64(context, match.capturedStart(i)), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, group, 1, JS_NewInt64(context, match.capturedEnd(i)),
+                                     JS_PROP_C_W_E);
         JS_DefinePropertyValueUint32(context, groups, uint32_t(i), group, JS_PROP_C_W_E);
     }
     return groups;
@@ -64,7 +70,8 @@ JSValue regexGroup(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     const NativeArguments arguments(context, argc, argv);
     const auto expression = patternArgument(context, arguments, 0);
     const auto name = expression ? arguments.text(1) : std::nullopt;
-    return name ? JS_NewInt32(context, int(expression->namedCaptureGroups().indexOf(*name, 1))) : JS_EXCEPTION;
+    return name ? JS_NewInt32(context, int(expression->namedCaptureGroups().indexOf(*name, 1)))
+                : JS_EXCEPTION;
 }
 
 // regexExpand(text, pattern, from, replacement): what the first match from there is replaced by.
@@ -78,12 +85,15 @@ JSValue regexExpand(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     if (!replacement)
         return JS_EXCEPTION;
     const auto expression = patternArgument(context, arguments, 1);
-    const auto match = expression ? expression->match(*text, qsizetype(*from)) : QRegularExpressionMatch();
-    const Result<QString> whole = javaReplace(text->mid(qsizetype(*from)), *pattern, *replacement, ReplaceScope::First);
+    const auto match = expression ? expression->match(*text, qsizetype(*from))
+                                  : QRegularExpressionMatch();
+    const Result<QString> whole = javaReplace(text->mid(qsizetype(*from)), *pattern, *replacement,
+                                              ReplaceScope::First);
     if (!whole)
         return throwJava(context, "java.lang.IndexOutOfBoundsException", whole.error().message);
     const qsizetype rest = text->size() - match.capturedEnd();
-    return js::newString(context, whole->mid(match.capturedStart() - qsizetype(*from)).chopped(rest));
+    return js::newString(context,
+                         whole->mid(match.capturedStart() - qsizetype(*from)).chopped(rest));
 }
 
 } // namespace
@@ -91,7 +101,10 @@ JSValue regexExpand(JSContext *context, JSValueConst, int argc, JSValueConst *ar
 void addRegexNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"regexFind", regexFind, 4}, {"regexGroups", regexGroups, 1}, {"regexGroup", regexGroup, 2}, {"regexExpand", regexExpand, 4}});
+               {{"regexFind", regexFind, 4},
+                {"regexGroups", regexGroups, 1},
+                {"regexGroup", regexGroup, 2},
+                {"regexExpand", regexExpand, 4}});
 }
 
 } // namespace millrace

@@ -28,13 +28,16 @@ JSValue environmentAll(JSContext *context, JSValueConst, int, JSValueConst *)
     const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     const JSValue object = JS_NewObject(context);
     for (const QString &name : environment.keys())
-        JS_DefinePropertyValueStr(context, object, name.toUtf8().constData(), js::newString(context, environment.value(name)), JS_PROP_C_W_E);
+        JS_DefinePropertyValueStr(context, object, name.toUtf8().constData(),
+                                  js::newString(context, environment.value(name)), JS_PROP_C_W_E);
     return object;
 }
 
 JSValue nanoTime(JSContext *context, JSValueConst, int, JSValueConst *)
 {
-    return JS_NewInt64(context, std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count());
+    return JS_NewInt64(
+        context,
+        std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count());
 }
 
 JSValue threadName(JSContext *context, JSValueConst, int, JSValueConst *)
@@ -66,8 +69,17 @@ JSValue hostName(JSContext *context, JSValueConst, int, JSValueConst *)
 JSValue charsetName(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     static constexpr std::array<std::pair<const char *, const char *>, 12> names{{
-        {"UTF-8", "UTF-8"}, {"UTF8", "UTF-8"}, {"UTF-16", "UTF-16"}, {"UTF-16BE", "UTF-16BE"}, {"UTF-16LE", "UTF-16LE"}, {"US-ASCII", "US-ASCII"},
-        {"ASCII", "US-ASCII"}, {"ISO-8859-1", "ISO-8859-1"}, {"ISO8859_1", "ISO-8859-1"}, {"ISO8859-1", "ISO-8859-1"}, {"LATIN1", "ISO-8859-1"},
+        {"UTF-8", "UTF-8"},
+        {"UTF8", "UTF-8"},
+        {"UTF-16", "UTF-16"},
+        {"UTF-16BE", "UTF-16BE"},
+        {"UTF-16LE", "UTF-16LE"},
+        {"US-ASCII", "US-ASCII"},
+        {"ASCII", "US-ASCII"},
+        {"ISO-8859-1", "ISO-8859-1"},
+        {"ISO8859_1", "ISO-8859-1"},
+        {"ISO8859-1", "ISO-8859-1"},
+        {"LATIN1", "ISO-8859-1"},
         {"UNICODE", "UTF-16"},
     }};
     const auto wanted = NativeArguments(context, argc, argv).utf8(0);
@@ -89,8 +101,14 @@ JSValue charsetName(JSContext *context, JSValueConst, int argc, JSValueConst *ar
 void addSystemNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"workingDirectory", workingDirectory, 0}, {"environmentAll", environmentAll, 0}, {"nanoTime", nanoTime, 0}, {"threadName", threadName, 0},
-                {"processorCount", processorCount, 0}, {"memoryLimit", memoryLimit, 0}, {"memoryLeft", memoryLeft, 0}, {"charsetName", charsetName, 1},
+               {{"workingDirectory", workingDirectory, 0},
+                {"environmentAll", environmentAll, 0},
+                {"nanoTime", nanoTime, 0},
+                {"threadName", threadName, 0},
+                {"processorCount", processorCount, 0},
+                {"memoryLimit", memoryLimit, 0},
+                {"memoryLeft", memoryLeft, 0},
+                {"charsetName", charsetName, 1},
                 {"hostName", hostName, 0}});
 }
 

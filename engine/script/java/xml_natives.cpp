@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Parsing, XPath, schema validation and XSLT for xml.js and dom.js. Input size is bounded by the
 // script's memory limit. External entities and network access are disabled.
+#include "engine/base/literals.h"
 #include "engine/script/host/xslt.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
@@ -58,7 +59,8 @@ class ErrorScope
 public:
     explicit ErrorScope(Problems &problems)
     {
-        xmlSetStructuredErrorFunc(&problems, [](void *list, auto error) { addProblem(list, error); });
+        xmlSetStructuredErrorFunc(&problems,
+                                  [](void *list, auto error) { addProblem(list, error); });
     }
     ErrorScope(const ErrorScope &) = delete;
     ErrorScope &operator=(const ErrorScope &) = delete;
@@ -76,7 +78,8 @@ const xmlChar *xml(const QByteArray &text)
 }
 
 // Drops external entity declarations so that they are never loaded.
-void declareEntity(void *context, const xmlChar *name, int type, const xmlChar *publicId, const xmlChar *systemId, xmlChar *content)
+void declareEntity(void *context, const xmlChar *name, int type, const xmlChar *publicId,
+                   const xmlChar *systemId, xmlChar *content)
 {
     if (type == XML_INTERNAL_GENERAL_ENTITY || type == XML_INTERNAL_PARAMETER_ENTITY)
         xmlSAX2EntityDecl(context, name, type, publicId, systemId, content);
@@ -90,22 +93,29 @@ Owned<xmlDoc> parse(const QByteArray &text, const char *path, Problems &problems
         return nullptr;
     context->sax->entityDecl = declareEntity;
     // The text is UTF-8 whatever its declaration says.
-    return Owned<xmlDoc>(xmlCtxtReadMemory(context.get(), text.constData(), int(text.size()), path, "UTF-8", XML_PARSE_NONET | XML_PARSE_NOENT | XML_PARSE_NOWARNING));
+    return Owned<xmlDoc>(
+        xmlCtxtReadMemory(context.get(), text.constData(), int(text.size()), path, "UTF-8",
+                          XML_PARSE_NONET | XML_PARSE_NOENT | XML_PARSE_NOWARNING));
 }
 
 // Throws org.xml.sax.SAXParseException with the first of them.
 JSValue throwParseError(JSContext *context, const Problems &problems)
 {
-    const Problem first = problems.empty() ? Problem{0, "The text is not valid XML"} : problems.front();
-    return throwJava(context, "org.xml.sax.SAXParseException", QStringLiteral("lineNumber: %1; %2").arg(first.line).arg(QString::fromUtf8(first.message)));
+    const Problem first = problems.empty() ? Problem{0, "The text is not valid XML"}
+                                           : problems.front();
+    return throwJava(context, "org.xml.sax.SAXParseException",
+                     u"lineNumber: %1; %2"_s.arg(first.line).arg(QString::fromUtf8(first.message)));
 }
 
 // Reads an XML argument. Fails if its tree would not fit in the script's remaining memory.
-std::optional<QByteArray> xmlArgument(JSContext *context, const NativeArguments &arguments, int index)
+std::optional<QByteArray> xmlArgument(JSContext *context, const NativeArguments &arguments,
+                                      int index)
 {
     std::optional<QByteArray> text = arguments.utf8(index);
-    if (text && (size_t(text->size()) * treeFactor > Host::of(context).environment().memoryLeft() || text->size() > INT_MAX)) {
-        throwJava(context, "java.lang.OutOfMemoryError", QStringLiteral("Java heap space"));
+    if (text
+        && (size_t(text->size()) * treeFactor > Host::of(context).environment().memoryLeft()
+            || text->size() > INT_MAX)) {
+        throwJava(context, "java.lang.OutOfMemoryError", u"Java heap space"_s);
         return std::nullopt;
     }
     return text;
@@ -138,10 +148,12 @@ JSValue attributesOf(JSContext *context, const xmlNode *element)
         put(context, array, index++, attribute);
     };
     for (const xmlNs *ns = element->nsDef; ns; ns = ns->next)
-        add(ns->prefix ? "xmlns:" + textOf(ns->prefix) : QByteArray("xmlns"), textOf(ns->href), JS_NewString(context, "http://www.w3.org/2000/xmlns/"));
+        add(ns->prefix ? "xmlns:" + textOf(ns->prefix) : QByteArray("xmlns"), textOf(ns->href),
+            JS_NewString(context, "http://www.w3.org/2000/xmlns/"));
     for (xmlAttr *attribute = element->properties; attribute; attribute = attribute->next) {
         const Owned<xmlChar> value(xmlNodeListGetString(element->doc, attribute->children, 1));
-        add(qualifiedName(attribute->ns, attribute->name), textOf(value.get()), uriOf(context, attribute->ns));
+        add(qualifiedName(attribute->ns, attribute->name), textOf(value.get()),
+            uriOf(context, attribute->ns));
     }
     return array;
 }
@@ -149,10 +161,13 @@ JSValue attributesOf(JSContext *context, const xmlNode *element)
 // [type, name or text, attributes, children, namespace]; undefined for what the DOM leaves out.
 JSValue treeOf(JSContext *context, const xmlNode *node)
 {
-    if (node->type != XML_ELEMENT_NODE && node->type != XML_TEXT_NODE && node->type != XML_CDATA_SECTION_NODE && node->type != XML_COMMENT_NODE && node->type != XML_PI_NODE)
+    if (node->type != XML_ELEMENT_NODE && node->type != XML_TEXT_NODE
+        && node->type != XML_CDATA_SECTION_NODE && node->type != XML_COMMENT_NODE
+        && node->type != XML_PI_NODE)
         return JS_UNDEFINED;
     const JSValue array = JS_NewArray(context);
-    put(context, array, 0, JS_NewInt32(context, node->type)); // libxml2 numbers them as the DOM does
+    put(context, array, 0,
+        JS_NewInt32(context, node->type)); // libxml2 numbers them as the DOM does
     if (node->type == XML_PI_NODE) {
         put(context, array, 1, js::newUtf8(context, textOf(node->name)));
         put(context, array, 2, js::newUtf8(context, textOf(node->content)));
@@ -163,7 +178,8 @@ JSValue treeOf(JSContext *context, const xmlNode *node)
         put(context, array, 2, attributesOf(context, node));
         const JSValue children = JS_NewArray(context);
         uint32_t index = 0;
-        for (const xmlNode *child = node->children; child; child = child->next) { // as deep as libxml2 parses: 256
+        for (const xmlNode *child = node->children; child;
+             child = child->next) { // as deep as libxml2 parses: 256
             const JSValue tree = treeOf(context, child);
             if (!JS_IsUndefined(tree))
                 put(context, children, index++, tree);
@@ -220,9 +236,13 @@ JSValue placeOf(JSContext *context, xmlNode *node, const std::vector<xmlNode *> 
     const xmlNode *element = node->type == XML_ELEMENT_NODE ? node : node->parent;
     const auto found = std::find(elements.begin(), elements.end(), element);
     const JSValue place = JS_NewArray(context);
-    const char *kind = node->type == XML_ATTRIBUTE_NODE ? "attribute" : node->type == XML_ELEMENT_NODE ? "element" : node->type == XML_DOCUMENT_NODE ? "document" : "child";
+    const char *kind = node->type == XML_ATTRIBUTE_NODE ? "attribute"
+        : node->type == XML_ELEMENT_NODE                ? "element"
+        : node->type == XML_DOCUMENT_NODE               ? "document"
+                                                        : "child";
     put(context, place, 0, JS_NewString(context, kind));
-    put(context, place, 1, JS_NewInt64(context, found == elements.end() ? -1 : found - elements.begin()));
+    put(context, place, 1,
+        JS_NewInt64(context, found == elements.end() ? -1 : found - elements.begin()));
     if (node->type == XML_ATTRIBUTE_NODE) {
         put(context, place, 2, js::newUtf8(context, qualifiedName(node->ns, node->name)));
     } else if (qstrcmp(kind, "child") == 0) {
@@ -234,7 +254,8 @@ JSValue placeOf(JSContext *context, xmlNode *node, const std::vector<xmlNode *> 
     return place;
 }
 
-JSValue resultOf(JSContext *context, const xmlXPathObject &result, const std::vector<xmlNode *> &elements)
+JSValue resultOf(JSContext *context, const xmlXPathObject &result,
+                 const std::vector<xmlNode *> &elements)
 {
     const JSValue array = JS_NewArray(context);
     switch (result.type) {
@@ -251,7 +272,8 @@ JSValue resultOf(JSContext *context, const xmlXPathObject &result, const std::ve
         uint32_t index = 0;
         for (int i = 0; result.nodesetval && i < result.nodesetval->nodeNr; ++i) {
             if (result.nodesetval->nodeTab[i]->type != XML_NAMESPACE_DECL)
-                put(context, nodes, index++, placeOf(context, result.nodesetval->nodeTab[i], elements));
+                put(context, nodes, index++,
+                    placeOf(context, result.nodesetval->nodeTab[i], elements));
         }
         put(context, array, 0, JS_NewString(context, "nodes"));
         put(context, array, 1, nodes);
@@ -264,7 +286,8 @@ JSValue resultOf(JSContext *context, const xmlXPathObject &result, const std::ve
     return array;
 }
 
-// xpath(document, number of the context element or -1, expression, [prefix, namespace …]): ["nodes", places], ["string", text] …
+// xpath(document, number of the context element or -1, expression, [prefix, namespace …]):
+// ["nodes", places], ["string", text] …
 JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
@@ -280,12 +303,15 @@ JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const std::vector<xmlNode *> elements = elementsOf(document.get());
     const Owned<xmlXPathContext> evaluation(xmlXPathNewContext(document.get()));
     evaluation->opLimit = maxXPathSteps;
-    evaluation->node = *number >= 0 && size_t(*number) < elements.size() ? elements[size_t(*number)] : reinterpret_cast<xmlNode *>(document.get());
+    evaluation->node = *number >= 0 && size_t(*number) < elements.size()
+        ? elements[size_t(*number)]
+        : reinterpret_cast<xmlNode *>(document.get());
     for (uint32_t i = 0;; i += 2) {
         const js::Owned prefix(context, JS_GetPropertyUint32(context, arguments.value(3), i));
         const js::Owned uri(context, JS_GetPropertyUint32(context, arguments.value(3), i + 1));
         QByteArray prefixText, uriText;
-        if (JS_IsUndefined(prefix) || JS_IsException(prefix) || !js::toUtf8(context, prefix, prefixText) || !js::toUtf8(context, uri, uriText))
+        if (JS_IsUndefined(prefix) || JS_IsException(prefix)
+            || !js::toUtf8(context, prefix, prefixText) || !js::toUtf8(context, uri, uriText))
             break;
         xmlXPathRegisterNs(evaluation.get(), xml(prefixText), xml(uriText));
     }
@@ -293,7 +319,9 @@ JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const Owned<xmlXPathObject> result(xmlXPathEvalExpression(xml(*expression), evaluation.get()));
     if (!result)
         return throwJava(context, "javax.xml.xpath.XPathExpressionException",
-                         problems.empty() ? QStringLiteral("Wrong expression: %1").arg(QString::fromUtf8(*expression)) : QString::fromUtf8(problems.front().message));
+                         problems.empty()
+                             ? u"Wrong expression: %1"_s.arg(QString::fromUtf8(*expression))
+                             : QString::fromUtf8(problems.front().message));
     return resultOf(context, *result, elements);
 }
 
@@ -302,7 +330,10 @@ JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 bool reads(const xmlNode *schema)
 {
     for (const xmlNode *child = schema ? schema->children : nullptr; child; child = child->next) {
-        if (child->type == XML_ELEMENT_NODE && (xmlStrEqual(child->name, BAD_CAST "include") || xmlStrEqual(child->name, BAD_CAST "import") || xmlStrEqual(child->name, BAD_CAST "redefine")))
+        if (child->type == XML_ELEMENT_NODE
+            && (xmlStrEqual(child->name, BAD_CAST "include")
+                || xmlStrEqual(child->name, BAD_CAST "import")
+                || xmlStrEqual(child->name, BAD_CAST "redefine")))
             return true;
     }
     return false;
@@ -312,20 +343,24 @@ bool reads(const xmlNode *schema)
 Owned<xmlSchema> schemaFrom(JSContext *context, const NativeArguments &arguments)
 {
     const auto text = xmlArgument(context, arguments, 0);
-    const auto path = text && !arguments.isAbsent(1) ? arguments.utf8(1) : std::optional(QByteArray());
+    const auto path = text && !arguments.isAbsent(1) ? arguments.utf8(1)
+                                                     : std::optional(QByteArray());
     if (!text || !path)
         return nullptr;
     Problems problems;
-    const Owned<xmlDoc> document = parse(*text, path->isEmpty() ? nullptr : path->constData(), problems);
+    const Owned<xmlDoc> document = parse(*text, path->isEmpty() ? nullptr : path->constData(),
+                                         problems);
     if (!document) {
         throwParseError(context, problems);
         return nullptr;
     }
-    if (reads(xmlDocGetRootElement(document.get())) && !checkAccess(context, AccessKind::Files, QStringLiteral("a schema that includes others")))
+    if (reads(xmlDocGetRootElement(document.get()))
+        && !checkAccess(context, AccessKind::Files, u"a schema that includes others"_s))
         return nullptr;
     const ErrorScope errors(problems);
     const Owned<xmlSchemaParserCtxt> parser(xmlSchemaNewDocParserCtxt(document.get()));
-    xmlSchemaSetParserStructuredErrors(parser.get(), [](void *list, auto error) { addProblem(list, error); }, &problems);
+    xmlSchemaSetParserStructuredErrors(
+        parser.get(), [](void *list, auto error) { addProblem(list, error); }, &problems);
     Owned<xmlSchema> schema(xmlSchemaParse(parser.get()));
     if (!schema)
         throwParseError(context, problems);
@@ -386,17 +421,24 @@ JSValue validateXml(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     const Owned<xmlDoc> document = parse(*text, nullptr, problems);
     if (document) {
         const Owned<xmlSchemaValidCtxt> validation(xmlSchemaNewValidCtxt(schema.get()));
-        xmlSchemaSetValidStructuredErrors(validation.get(), [](void *list, auto error) { addProblem(list, error); }, &problems);
+        xmlSchemaSetValidStructuredErrors(
+            validation.get(), [](void *list, auto error) { addProblem(list, error); }, &problems);
         const QByteArray bare = withoutDeclaration(*text);
         TextInPieces pieces{bare, Host::of(context)};
         const int result = document->intSubset // the tree has its entities replaced
             ? xmlSchemaValidateDoc(validation.get(), document.get())
-            : xmlSchemaValidateStream(validation.get(), xmlParserInputBufferCreateIO(readPiece, nullptr, &pieces, XML_CHAR_ENCODING_NONE), // takes it over
-                                      XML_CHAR_ENCODING_UTF8, nullptr, nullptr);
+            : xmlSchemaValidateStream(
+                  validation.get(),
+                  xmlParserInputBufferCreateIO(readPiece, nullptr, &pieces,
+                                               XML_CHAR_ENCODING_NONE), // takes it over
+                  XML_CHAR_ENCODING_UTF8, nullptr, nullptr);
         if (pieces.isStopped)
-            return JS_ThrowInternalError(context, "interrupted"); // the next poll of QuickJS ends the script
-        if (result < 0 || (result > 0 && problems.empty())) // else the document would be taken for valid
-            return throwJava(context, "org.xml.sax.SAXException", QStringLiteral("The document could not be validated (libxml2: %1)").arg(result));
+            return JS_ThrowInternalError(context,
+                                         "interrupted"); // the next poll of QuickJS ends the script
+        if (result < 0
+            || (result > 0 && problems.empty())) // else the document would be taken for valid
+            return throwJava(context, "org.xml.sax.SAXException",
+                             u"The document could not be validated (libxml2: %1)"_s.arg(result));
     }
     const JSValue array = JS_NewArray(context);
     uint32_t index = 0;
@@ -414,11 +456,13 @@ JSValue validateXml(JSContext *context, JSValueConst, int argc, JSValueConst *ar
 
 XsltFiles filesAllowed(JSContext *context)
 {
-    return Host::of(context).environment().access.allows(AccessKind::Files) ? XsltFiles::Readable : XsltFiles::Refused;
+    return Host::of(context).environment().access.allows(AccessKind::Files) ? XsltFiles::Readable
+                                                                            : XsltFiles::Refused;
 }
 
 // [name, value, name, value …]. False with an exception pending.
-bool pairsFrom(JSContext *context, JSValueConst array, std::vector<std::pair<QByteArray, QByteArray>> &pairs)
+bool pairsFrom(JSContext *context, JSValueConst array,
+               std::vector<std::pair<QByteArray, QByteArray>> &pairs)
 {
     for (uint32_t i = 0;; i += 2) {
         const js::Owned name(context, JS_GetPropertyUint32(context, array, i));
@@ -438,7 +482,9 @@ JSValue checkStylesheetText(JSContext *context, JSValueConst, int argc, JSValueC
     if (!text)
         return JS_EXCEPTION;
     const Result<void> result = checkStylesheet(*text, filesAllowed(context));
-    return result ? JS_UNDEFINED : throwJava(context, "javax.xml.transform.TransformerConfigurationException", result.error().message);
+    return result ? JS_UNDEFINED
+                  : throwJava(context, "javax.xml.transform.TransformerConfigurationException",
+                              result.error().message);
 }
 
 // transformXml(source, stylesheet or null, [parameter, value …], [output property, value …])
@@ -456,10 +502,13 @@ JSValue transform(JSContext *context, JSValueConst, int argc, JSValueConst *argv
         if (!request.stylesheet)
             return JS_EXCEPTION;
     }
-    if (!pairsFrom(context, arguments.value(2), request.parameters) || !pairsFrom(context, arguments.value(3), request.outputProperties))
+    if (!pairsFrom(context, arguments.value(2), request.parameters)
+        || !pairsFrom(context, arguments.value(3), request.outputProperties))
         return JS_EXCEPTION;
     const Result<QByteArray> result = transformXml(request);
-    return result ? js::newUtf8(context, *result) : throwJava(context, "javax.xml.transform.TransformerException", result.error().message);
+    return result
+        ? js::newUtf8(context, *result)
+        : throwJava(context, "javax.xml.transform.TransformerException", result.error().message);
 }
 
 } // namespace
@@ -467,8 +516,12 @@ JSValue transform(JSContext *context, JSValueConst, int argc, JSValueConst *argv
 void addXmlNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"parseXml", parseXml, 1}, {"xpath", xpath, 4}, {"checkSchema", checkSchema, 2}, {"validateXml", validateXml, 3},
-                {"checkStylesheet", checkStylesheetText, 1}, {"transformXml", transform, 4}});
+               {{"parseXml", parseXml, 1},
+                {"xpath", xpath, 4},
+                {"checkSchema", checkSchema, 2},
+                {"validateXml", validateXml, 3},
+                {"checkStylesheet", checkStylesheetText, 1},
+                {"transformXml", transform, 4}});
 }
 
 } // namespace millrace

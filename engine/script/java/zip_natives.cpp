@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zlib: what java.util.zip needs.
+#include "engine/base/literals.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 
@@ -20,7 +21,8 @@ int windowBits(QByteArrayView format)
 
 JSValue wrongData(JSContext *context, const char *message)
 {
-    return throwJava(context, "java.util.zip.ZipException", QString::fromLatin1(message ? message : "invalid compressed data"));
+    return throwJava(context, "java.util.zip.ZipException",
+                     QString::fromLatin1(message ? message : "invalid compressed data"));
 }
 
 // inflate(bytes, start, format): [what was in it, how many bytes it took]
@@ -50,17 +52,20 @@ JSValue inflateBytes(JSContext *context, JSValueConst, int argc, JSValueConst *a
         result = inflate(&stream, Z_NO_FLUSH);
         output.truncate(size + zlibChunkBytes - stream.avail_out);
         if (result == Z_BUF_ERROR)
-            return throwJava(context, "java.io.EOFException", QStringLiteral("Unexpected end of ZLIB input stream"));
+            return throwJava(context, "java.io.EOFException",
+                             u"Unexpected end of ZLIB input stream"_s);
         if (result != Z_OK && result != Z_STREAM_END)
             return wrongData(context, stream.msg);
         if (size_t(output.size()) > most)
-            return throwJava(context, "java.lang.OutOfMemoryError", QStringLiteral("Java heap space"));
+            return throwJava(context, "java.lang.OutOfMemoryError", u"Java heap space"_s);
         if (host.shouldStop())
             return JS_ThrowInternalError(context, "interrupted");
     }
     const JSValue array = JS_NewArray(context);
     JS_DefinePropertyValueUint32(context, array, 0, bytesToScript(host, output), JS_PROP_C_W_E);
-    JS_DefinePropertyValueUint32(context, array, 1, JS_NewInt64(context, bytes->size() - from - stream.avail_in), JS_PROP_C_W_E);
+    JS_DefinePropertyValueUint32(context, array, 1,
+                                 JS_NewInt64(context, bytes->size() - from - stream.avail_in),
+                                 JS_PROP_C_W_E);
     return array;
 }
 
@@ -73,14 +78,17 @@ JSValue deflateBytes(JSContext *context, JSValueConst, int argc, JSValueConst *a
     if (!format)
         return JS_EXCEPTION;
     z_stream stream{};
-    if (deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, windowBits(*format), 8, Z_DEFAULT_STRATEGY) != Z_OK)
+    if (deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, windowBits(*format), 8,
+                     Z_DEFAULT_STRATEGY)
+        != Z_OK)
         return wrongData(context, stream.msg);
     const std::unique_ptr<z_stream, int (*)(z_stream *)> end(&stream, deflateEnd);
     QByteArray output;
     qsizetype done = 0;
     for (int result = Z_OK; result != Z_STREAM_END;) {
         if (stream.avail_in == 0 && done < bytes->size()) {
-            stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(bytes->constData() + done));
+            stream.next_in = reinterpret_cast<Bytef *>(
+                const_cast<char *>(bytes->constData() + done));
             stream.avail_in = uInt(std::min<qsizetype>(zlibChunkBytes, bytes->size() - done));
             done += stream.avail_in;
         }
@@ -107,7 +115,10 @@ JSValue checksum(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto start = bytes ? arguments.number(1) : std::nullopt;
     if (!start)
         return JS_EXCEPTION;
-    return JS_NewInt64(context, qint64(function(uLong(*start), reinterpret_cast<const Bytef *>(bytes->constData()), size_t(bytes->size()))));
+    return JS_NewInt64(
+        context,
+        qint64(function(uLong(*start), reinterpret_cast<const Bytef *>(bytes->constData()),
+                        size_t(bytes->size()))));
 }
 
 } // namespace
@@ -115,7 +126,10 @@ JSValue checksum(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 void addZipNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"inflate", inflateBytes, 3}, {"deflate", deflateBytes, 2}, {"crc32", checksum<crc32_z>, 2}, {"adler32", checksum<adler32_z>, 2}});
+               {{"inflate", inflateBytes, 3},
+                {"deflate", deflateBytes, 2},
+                {"crc32", checksum<crc32_z>, 2},
+                {"adler32", checksum<adler32_z>, 2}});
 }
 
 } // namespace millrace

@@ -56,7 +56,8 @@ JSValue zoneIds(JSContext *context, JSValueConst, int, JSValueConst *)
     const JSValue array = JS_NewArray(context);
     uint32_t index = 0;
     for (const QByteArray &id : QTimeZone::availableTimeZoneIds())
-        JS_DefinePropertyValueUint32(context, array, index++, js::newUtf8(context, id), JS_PROP_C_W_E);
+        JS_DefinePropertyValueUint32(context, array, index++, js::newUtf8(context, id),
+                                     JS_PROP_C_W_E);
     return array;
 }
 
@@ -82,7 +83,9 @@ JSValue zoneInstant(JSContext *context, JSValueConst, int argc, JSValueConst *ar
         return JS_EXCEPTION;
     const qint64 millis = wall->time.toMSecsSinceEpoch();
     // The offsets a day before and after are the two that can be meant.
-    const auto offset = [&](qint64 at) { return qint64(wall->zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(at, Qt::UTC))) * 1000; };
+    const auto offset = [&](qint64 at) {
+        return qint64(wall->zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(at, Qt::UTC))) * 1000;
+    };
     const qint64 before = offset(millis - 86'400'000), after = offset(millis + 86'400'000);
     const bool earlierFits = offset(millis - before) == before;
     const bool laterFits = offset(millis - after) == after;
@@ -99,7 +102,10 @@ JSValue zoneName(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         return JS_EXCEPTION;
     if (at->zone == QTimeZone::utc())
         return JS_NewString(context, *letters >= 4 ? "Coordinated Universal Time" : "UTC");
-    return js::newString(context, *letters >= 4 ? at->zone.displayName(at->time, QTimeZone::LongName, QLocale::c()) : at->zone.abbreviation(at->time));
+    return js::newString(context,
+                         *letters >= 4
+                             ? at->zone.displayName(at->time, QTimeZone::LongName, QLocale::c())
+                             : at->zone.abbreviation(at->time));
 }
 
 } // namespace
@@ -107,8 +113,13 @@ JSValue zoneName(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 void addZoneNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"localZone", localZone, 0}, {"zoneExists", zoneExists, 1}, {"zoneIds", zoneIds, 0}, {"zoneOffset", zoneOffset, 2},
-                {"zoneStandardOffset", zoneStandardOffset, 2}, {"zoneInstant", zoneInstant, 2}, {"zoneName", zoneName, 3}});
+               {{"localZone", localZone, 0},
+                {"zoneExists", zoneExists, 1},
+                {"zoneIds", zoneIds, 0},
+                {"zoneOffset", zoneOffset, 2},
+                {"zoneStandardOffset", zoneStandardOffset, 2},
+                {"zoneInstant", zoneInstant, 2},
+                {"zoneName", zoneName, 3}});
 }
 
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/job_panel.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/stage_content.h"
 #include "ui/theme/fonts.h"
@@ -41,7 +42,7 @@ enum What { WholeMessages, SingleContent }; // Export.
 QString asFileName(QString name)
 {
     for (QChar &c : name) {
-        if (QStringLiteral("/\\:*?\"<>|").contains(c))
+        if (u"/\\:*?\"<>|"_s.contains(c))
             c = QLatin1Char('_');
     }
     return name;
@@ -49,7 +50,8 @@ QString asFileName(QString name)
 
 QString counted(int messages)
 {
-    return messages == 1 ? JobPanel::tr("1 message") : JobPanel::tr("%1 messages").arg(grouped(messages));
+    return messages == 1 ? JobPanel::tr("1 message")
+                         : JobPanel::tr("%1 messages").arg(grouped(messages));
 }
 
 QWidget *inRow(QWidget *first, QWidget *second)
@@ -67,7 +69,7 @@ QWidget *inRow(QWidget *first, QWidget *second)
 
 JobPanel::JobPanel(QWidget *parent) : QFrame(parent)
 {
-    setObjectName(QStringLiteral("jobPanel"));
+    setObjectName(u"jobPanel"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     hide();
@@ -93,14 +95,16 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelConfig &channel
     m_scope = scope;
     m_channel = channel;
     m_files.clear();
-    static constexpr const char *titles[] = {QT_TR_NOOP("Reprocess"), QT_TR_NOOP("Delete messages"), QT_TR_NOOP("Export messages"),
+    static constexpr const char *titles[] = {QT_TR_NOOP("Reprocess"), QT_TR_NOOP("Delete messages"),
+                                             QT_TR_NOOP("Export messages"),
                                              QT_TR_NOOP("Import messages")};
     const QString title = tr(titles[int(job)]);
     setAccessibleName(title);
     m_body = new QWidget(this);
     layout()->addWidget(m_body);
     auto *column = new QVBoxLayout(m_body);
-    column->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this), scaled(10, this));
+    column->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this),
+                               scaled(10, this));
     column->setSpacing(scaled(8, this));
     auto *heading = new QLabel(title);
     heading->setFont(semibold(font()));
@@ -111,7 +115,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelConfig &channel
     m_rows->setColumnStretch(1, 1);
     column->addLayout(m_rows);
     m_meaning = new QLabel;
-    m_meaning->setObjectName(QStringLiteral("jobMeaning"));
+    m_meaning->setObjectName(u"jobMeaning"_s);
     m_meaning->setWordWrap(true);
     m_meaning->setTextFormat(Qt::PlainText);
     if (job != Job::Import)
@@ -147,7 +151,8 @@ void JobPanel::addRow(const QString &label, QWidget *widget)
     m_rows->addWidget(name, row, 0);
 }
 
-QButtonGroup *JobPanel::addChoices(const QString &label, const QString &objectName, const QStringList &choices)
+QButtonGroup *JobPanel::addChoices(const QString &label, const QString &objectName,
+                                   const QStringList &choices)
 {
     auto *row = new QWidget;
     auto *layout = new QHBoxLayout(row);
@@ -171,10 +176,14 @@ QButtonGroup *JobPanel::addChoices(const QString &label, const QString &objectNa
 void JobPanel::addScope()
 {
     const int count = int(m_scope.selected.size());
-    const QString selected = count == 1 ? tr("Message %1").arg(grouped(m_scope.selected.front())) : tr("The %1 selected messages").arg(grouped(count));
-    const QString number = m_scope.isCounted ? grouped(m_scope.found) : tr("more than %1").arg(grouped(m_scope.found));
-    const QString all = m_scope.filter.isEmpty() ? tr("All messages of the channel") : tr("All that match %1 (%2)").arg(m_scope.filter.left(60), number);
-    m_which = addChoices(tr("Scope"), QStringLiteral("which"), {selected, all});
+    const QString selected = count == 1 ? tr("Message %1").arg(grouped(m_scope.selected.front()))
+                                        : tr("The %1 selected messages").arg(grouped(count));
+    const QString number = m_scope.isCounted ? grouped(m_scope.found)
+                                             : tr("more than %1").arg(grouped(m_scope.found));
+    const QString all = m_scope.filter.isEmpty()
+        ? tr("All messages of the channel")
+        : tr("All that match %1 (%2)").arg(m_scope.filter.left(60), number);
+    m_which = addChoices(tr("Scope"), u"which"_s, {selected, all});
     if (count == 0) {
         m_which->button(Selected)->hide();
         m_which->button(Matching)->setChecked(true);
@@ -183,7 +192,9 @@ void JobPanel::addScope()
 
 void JobPanel::addReprocess()
 {
-    m_how = addChoices(tr("As"), QStringLiteral("how"), {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
+    m_how = addChoices(
+        tr("As"), u"how"_s,
+        {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
     if (m_channel.destinations.empty())
         return;
     // Many destinations scroll, so that the panel neither crowds out the table nor widens the page.
@@ -194,9 +205,10 @@ void JobPanel::addReprocess()
     layout->setVerticalSpacing(scaled(4, this));
     layout->setColumnStretch(destinationColumns, 1);
     for (const ConnectorConfig &destination : m_channel.destinations) {
-        auto *box = new QCheckBox(fontMetrics().elidedText(destination.name, Qt::ElideMiddle, scaled(widestName, this)));
+        auto *box = new QCheckBox(
+            fontMetrics().elidedText(destination.name, Qt::ElideMiddle, scaled(widestName, this)));
         box->setToolTip(destination.name);
-        box->setObjectName(QStringLiteral("destination%1").arg(destination.metaDataId));
+        box->setObjectName(u"destination%1"_s.arg(destination.metaDataId));
         box->setAccessibleName(tr("Destination %1").arg(destination.name));
         box->setChecked(destination.enabled);
         box->setEnabled(destination.enabled);
@@ -214,14 +226,15 @@ void JobPanel::addReprocess()
     scroll->setWidget(boxes);
     boxes->setAutoFillBackground(false);
     const int rows = std::min(destinationRows, layout->rowCount());
-    scroll->setFixedHeight(rows * m_destinations.front().second->sizeHint().height() + (rows - 1) * layout->verticalSpacing());
+    scroll->setFixedHeight(rows * m_destinations.front().second->sizeHint().height()
+                           + (rows - 1) * layout->verticalSpacing());
     addRow(tr("Destinations"), scroll);
 }
 
 void JobPanel::addDelete()
 {
     m_clearCounters = new QCheckBox(tr("Also clear current statistics"));
-    m_clearCounters->setObjectName(QStringLiteral("clearCounters"));
+    m_clearCounters->setObjectName(u"clearCounters"_s);
     m_clearCounters->setAccessibleName(m_clearCounters->text());
     addRow({}, m_clearCounters);
 }
@@ -229,11 +242,13 @@ void JobPanel::addDelete()
 void JobPanel::addPath(const QString &label)
 {
     m_path = new QLineEdit;
-    m_path->setObjectName(QStringLiteral("jobPath"));
+    m_path->setObjectName(u"jobPath"_s);
     m_path->setAccessibleName(label);
     auto *browse = new QPushButton(tr("Browse…"));
-    browse->setObjectName(QStringLiteral("jobBrowse"));
-    connect(browse, &QPushButton::clicked, this, [this] { Q_EMIT browseRequested(m_job, m_how && m_how->checkedId() == SingleContent); });
+    browse->setObjectName(u"jobBrowse"_s);
+    connect(browse, &QPushButton::clicked, this, [this] {
+        Q_EMIT browseRequested(m_job, m_how && m_how->checkedId() == SingleContent);
+    });
     connect(m_path, &QLineEdit::textChanged, this, &JobPanel::describe);
     connect(m_path, &QLineEdit::returnPressed, this, &JobPanel::start);
     addRow(label, inRow(m_path, browse));
@@ -241,21 +256,25 @@ void JobPanel::addPath(const QString &label)
 
 void JobPanel::addExport()
 {
-    m_how = addChoices(tr("Format"), QStringLiteral("how"), {tr("Complete messages (can be imported)"), tr("One content type, one file per message")});
+    m_how = addChoices(
+        tr("Format"), u"how"_s,
+        {tr("Complete messages (can be imported)"), tr("One content type, one file per message")});
     m_content = new QComboBox;
-    m_content->setObjectName(QStringLiteral("jobContent"));
+    m_content->setObjectName(u"jobContent"_s);
     m_content->setAccessibleName(tr("Content"));
     std::vector<MetaDataId> connectors{sourceMetaDataId};
     for (const ConnectorConfig &destination : m_channel.destinations)
         connectors.push_back(destination.metaDataId);
     for (const MetaDataId connector : connectors) {
         for (const ContentType type : stagesOf(connector))
-            m_content->addItem(stageTitle(m_channel, {connector, type}), QVariant::fromValue(QPair<int, int>(connector, int(type))));
+            m_content->addItem(stageTitle(m_channel, {connector, type}),
+                               QVariant::fromValue(QPair<int, int>(connector, int(type))));
     }
-    m_fileName = new QLineEdit(QStringLiteral("${messageId}.txt"));
-    m_fileName->setObjectName(QStringLiteral("jobFileName"));
+    m_fileName = new QLineEdit(u"${messageId}.txt"_s);
+    m_fileName->setObjectName(u"jobFileName"_s);
     m_fileName->setAccessibleName(tr("File name pattern"));
-    m_fileName->setToolTip(tr("May contain ${messageId}, ${connector}, ${channelId} and ${channelName}"));
+    m_fileName->setToolTip(
+        tr("May contain ${messageId}, ${connector}, ${channelId} and ${channelName}"));
     connect(m_fileName, &QLineEdit::textChanged, this, &JobPanel::describe);
     auto *one = new QWidget;
     auto *layout = new QHBoxLayout(one);
@@ -269,11 +288,12 @@ void JobPanel::addExport()
     one->hide();
     addRow({}, one);
     addPath(tr("To"));
-    m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + QStringLiteral(".messages")));
+    m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + u".messages"_s));
     connect(m_how, &QButtonGroup::idToggled, this, [this, one](int id, bool isChecked) {
         one->setVisible(m_how->checkedId() == SingleContent);
         if (isChecked) // Files and folders need different default names.
-            m_path->setText(QDir::home().filePath(asFileName(m_channel.name) + (id == SingleContent ? QString() : QStringLiteral(".messages"))));
+            m_path->setText(QDir::home().filePath(
+                asFileName(m_channel.name) + (id == SingleContent ? QString() : u".messages"_s)));
     });
 }
 
@@ -288,11 +308,11 @@ void JobPanel::addButtons()
     auto *row = new QHBoxLayout;
     row->setSpacing(scaled(12, this));
     m_start = new QPushButton;
-    m_start->setObjectName(QStringLiteral("jobStart"));
+    m_start->setObjectName(u"jobStart"_s);
     m_start->setProperty("primary", true);
     m_start->setAutoDefault(true);
     auto *cancel = new LinkButton(tr("Cancel"));
-    cancel->setObjectName(QStringLiteral("jobCancel"));
+    cancel->setObjectName(u"jobCancel"_s);
     row->addWidget(m_start);
     row->addWidget(cancel);
     row->addStretch();
@@ -309,7 +329,9 @@ bool JobPanel::worksOnSelection() const
 QString JobPanel::messagesText() const
 {
     if (worksOnSelection())
-        return m_scope.selected.size() == 1 ? tr("message %1").arg(grouped(m_scope.selected.front())) : counted(int(m_scope.selected.size()));
+        return m_scope.selected.size() == 1
+            ? tr("message %1").arg(grouped(m_scope.selected.front()))
+            : counted(int(m_scope.selected.size()));
     if (m_scope.filter.isEmpty())
         return tr("all messages");
     return m_scope.isCounted ? counted(m_scope.found) : tr("all messages that match");
@@ -337,7 +359,9 @@ QString JobPanel::destinationsText() const
 {
     const std::vector<MetaDataId> chosen = chosenDestinations();
     if (chosen.size() > maxNames)
-        return chosen.size() == m_destinations.size() ? tr("all destinations") : tr("%n destinations", nullptr, int(chosen.size()));
+        return chosen.size() == m_destinations.size()
+            ? tr("all destinations")
+            : tr("%n destinations", nullptr, int(chosen.size()));
     QStringList names;
     for (const MetaDataId id : chosen)
         names += tr("“%1”").arg(m_channel.connector(id)->name);
@@ -365,8 +389,10 @@ QString JobPanel::describeReprocess()
         return tr("Select at least one destination.");
     }
     QString text = m_how->checkedId() == Overwrite
-        ? tr("Each message is reprocessed under its existing ID. Its previous results are permanently replaced.")
-        : tr("Each message is reprocessed as a new message linked to the original. The originals are not changed.");
+        ? tr("Each message is reprocessed under its existing ID. Its previous results are "
+             "permanently replaced.")
+        : tr("Each message is reprocessed as a new message linked to the original. The originals "
+             "are not changed.");
     if (!m_destinations.empty())
         text += QLatin1Char(' ') + tr("Sends to %1.").arg(destinationsText());
     if (!m_scope.isRunning)
@@ -380,10 +406,15 @@ QString JobPanel::describeDelete()
     m_start->setText(tr("Delete %1").arg(messagesText()));
     m_clearCounters->setVisible(isAll);
     if (isAll)
-        return m_scope.isRunning ? tr("All stored messages of the channel are permanently deleted. The channel is stopped and restarted.")
-                                 : tr("All stored messages of the channel are permanently deleted.");
-    return m_scope.isRunning ? tr("The messages are permanently deleted with their content, attachments and metadata. Statistics and unfinished messages are kept.")
-                             : tr("The messages are permanently deleted with their content, attachments and metadata. Statistics are kept.");
+        return m_scope.isRunning
+            ? tr("All stored messages of the channel are permanently deleted. The channel is "
+                 "stopped and restarted.")
+            : tr("All stored messages of the channel are permanently deleted.");
+    return m_scope.isRunning
+        ? tr("The messages are permanently deleted with their content, attachments and metadata. "
+             "Statistics and unfinished messages are kept.")
+        : tr("The messages are permanently deleted with their content, attachments and metadata. "
+             "Statistics are kept.");
 }
 
 QString JobPanel::describeExport()
@@ -392,17 +423,21 @@ QString JobPanel::describeExport()
     const QString path = m_path->text().trimmed();
     const QFileInfo target(path);
     const bool isOneContent = m_how->checkedId() == SingleContent;
-    const bool isWrong = isOneContent ? target.isFile() || m_fileName->text().trimmed().isEmpty() : target.isDir();
+    const bool isWrong = isOneContent ? target.isFile() || m_fileName->text().trimmed().isEmpty()
+                                      : target.isDir();
     m_start->setEnabled(!path.isEmpty() && !isWrong);
     if (path.isEmpty())
-        return isOneContent ? tr("Choose a folder to export to.") : tr("Choose a file to export to.");
+        return isOneContent ? tr("Choose a folder to export to.")
+                            : tr("Choose a file to export to.");
     if (isOneContent)
         return target.isFile() ? tr("%1 is a file: a folder is needed.").arg(path)
-                               : tr("Writes the stored bytes, one file per message, in ID order. Existing files with the same name are replaced.");
+                               : tr("Writes the stored bytes, one file per message, in ID order. "
+                                    "Existing files with the same name are replaced.");
     if (target.isDir())
         return tr("%1 is a folder: a file is needed.").arg(path);
-    return target.isFile() ? tr("The file already exists and will be replaced.")
-                           : tr("Writes complete messages, including attachments, to one file in ID order.");
+    return target.isFile()
+        ? tr("The file already exists and will be replaced.")
+        : tr("Writes complete messages, including attachments, to one file in ID order.");
 }
 
 QString JobPanel::describeImport()
@@ -410,7 +445,8 @@ QString JobPanel::describeImport()
     m_start->setText(tr("Import"));
     const QString path = m_path->text().trimmed();
     m_start->setEnabled(!path.isEmpty());
-    return tr("Each message gets a new ID and records its previous one. Unfinished messages are imported as errors.");
+    return tr("Each message gets a new ID and records its previous one. Unfinished messages are "
+              "imported as errors.");
 }
 
 void JobPanel::setPath(const QString &path)
@@ -435,9 +471,12 @@ void JobPanel::start()
     switch (m_job) {
     case Job::Reprocess: {
         ReprocessRequest request{messages};
-        request.target = m_how->checkedId() == Overwrite ? ReprocessRequest::Target::Overwrite : ReprocessRequest::Target::NewMessages;
-        const bool toAll = std::all_of(m_destinations.begin(), m_destinations.end(),
-                                       [](const auto &choice) { return choice.second->isChecked() || !choice.second->isEnabled(); });
+        request.target = m_how->checkedId() == Overwrite ? ReprocessRequest::Target::Overwrite
+                                                         : ReprocessRequest::Target::NewMessages;
+        const bool toAll = std::all_of(
+            m_destinations.begin(), m_destinations.end(), [](const auto &choice) {
+                return choice.second->isChecked() || !choice.second->isEnabled();
+            });
         if (!toAll)
             request.destinations = chosenDestinations();
         dismiss();
@@ -449,7 +488,8 @@ void JobPanel::start()
         const bool clears = m_clearCounters->isChecked();
         dismiss();
         if (isAll)
-            Q_EMIT deleteAllRequested({m_channel.id, DeleteAllRequest::WhenRunning::StopAndRestart, clears});
+            Q_EMIT deleteAllRequested(
+                {m_channel.id, DeleteAllRequest::WhenRunning::StopAndRestart, clears});
         else
             Q_EMIT deleteRequested({messages});
         return;
@@ -458,14 +498,16 @@ void JobPanel::start()
         ExportRequest request{messages, path};
         if (m_how->checkedId() == SingleContent) {
             const auto [connector, type] = m_content->currentData().value<QPair<int, int>>();
-            request.content = ExportRequest::SingleContent{ContentType(type), connector, m_fileName->text().trimmed()};
+            request.content = ExportRequest::SingleContent{ContentType(type), connector,
+                                                           m_fileName->text().trimmed()};
         }
         dismiss();
         Q_EMIT exportRequested(request);
         return;
     }
     case Job::Import: {
-        const QStringList files = path == m_files.join(QLatin1String("; ")) ? m_files : QStringList(path);
+        const QStringList files = path == m_files.join(QLatin1String("; ")) ? m_files
+                                                                            : QStringList(path);
         dismiss();
         Q_EMIT importRequested(files);
         return;

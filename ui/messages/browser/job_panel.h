@@ -67,7 +67,8 @@ protected:
 
 private:
     /// Adds a row of radio buttons whose IDs count from 0.
-    QButtonGroup *addChoices(const QString &label, const QString &objectName, const QStringList &choices);
+    QButtonGroup *addChoices(const QString &label, const QString &objectName,
+                             const QStringList &choices);
     void addRow(const QString &label, QWidget *widget);
     void addScope();
     void addReprocess();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/message_actions.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/services/engine.h"
 #include "ui/theme/icons.h"
@@ -20,25 +21,30 @@ namespace {
 
 QString counted(qint64 messages)
 {
-    return messages == 1 ? MessageActions::tr("1 message") : MessageActions::tr("%1 messages").arg(grouped(messages));
+    return messages == 1 ? MessageActions::tr("1 message")
+                         : MessageActions::tr("%1 messages").arg(grouped(messages));
 }
 
 } // namespace
 
-MessageActions::MessageActions(Engine &engine, const ChannelId &channel, std::function<JobScope()> scope, QWidget *browser)
-    : QObject(browser), m_engine(engine), m_scope(std::move(scope)), m_browser(browser), m_panel(new JobPanel), m_bar(new MessageBar)
+MessageActions::MessageActions(Engine &engine, const ChannelId &channel,
+                               std::function<JobScope()> scope, QWidget *browser)
+    : QObject(browser), m_engine(engine), m_scope(std::move(scope)), m_browser(browser),
+      m_panel(new JobPanel), m_bar(new MessageBar)
 {
     m_channel.id = channel;
-    m_bar->setObjectName(QStringLiteral("jobBar"));
-    addAction(Command::Reprocess, tr("&Reprocess…"), QStringLiteral("reprocess"), QKeySequence(Qt::CTRL | Qt::Key_R),
-              tr("Run messages through the channel again"));
-    addAction(Command::Resend, tr("Edit and re&send…"), QStringLiteral("send"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
+    m_bar->setObjectName(u"jobBar"_s);
+    addAction(Command::Reprocess, tr("&Reprocess…"), u"reprocess"_s,
+              QKeySequence(Qt::CTRL | Qt::Key_R), tr("Run messages through the channel again"));
+    addAction(Command::Resend, tr("Edit and re&send…"), u"send"_s,
+              QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
               tr("Change the raw content and send it as a new message"));
-    addAction(Command::Export, tr("&Export…"), QStringLiteral("export"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X),
+    addAction(Command::Export, tr("&Export…"), u"export"_s,
+              QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_X),
               tr("Write messages or their contents to files"));
-    addAction(Command::Import, tr("&Import…"), QStringLiteral("import"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I),
-              tr("Import exported messages"));
-    addAction(Command::Delete, tr("De&lete…"), QStringLiteral("trash"), QKeySequence(Qt::CTRL | Qt::Key_Delete),
+    addAction(Command::Import, tr("&Import…"), u"import"_s,
+              QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I), tr("Import exported messages"));
+    addAction(Command::Delete, tr("De&lete…"), u"trash"_s, QKeySequence(Qt::CTRL | Qt::Key_Delete),
               tr("Delete messages permanently"));
     connect(m_panel, &JobPanel::reprocessRequested, this, &MessageActions::reprocess);
     connect(m_panel, &JobPanel::deleteRequested, this, &MessageActions::deleteMessages);
@@ -48,10 +54,12 @@ MessageActions::MessageActions(Engine &engine, const ChannelId &channel, std::fu
     connect(m_panel, &JobPanel::browseRequested, this, &MessageActions::browse);
 }
 
-void MessageActions::addAction(Command command, const QString &text, const QString &iconName, const QKeySequence &key, const QString &what)
+void MessageActions::addAction(Command command, const QString &text, const QString &iconName,
+                               const QKeySequence &key, const QString &what)
 {
     auto *action = new QAction(icon(iconName), text, m_browser);
-    static constexpr const char *ids[] = {"messages.reprocess", "messages.resend", "messages.export", "messages.import", "messages.delete"};
+    static constexpr const char *ids[] = {"messages.reprocess", "messages.resend",
+                                          "messages.export", "messages.import", "messages.delete"};
     action->setObjectName(QLatin1String(ids[int(command)]));
     action->setShortcut(key);
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -89,22 +97,28 @@ void MessageActions::browse(JobPanel::Job job, bool isFolder)
             m_panel->setFiles(files);
         return;
     }
-    const QString path = isFolder ? QFileDialog::getExistingDirectory(m_browser, tr("Export to a folder"))
-                                  : QFileDialog::getSaveFileName(m_browser, tr("Export to a file"), {}, {}, nullptr, QFileDialog::DontConfirmOverwrite);
+    const QString path = isFolder
+        ? QFileDialog::getExistingDirectory(m_browser, tr("Export to a folder"))
+        : QFileDialog::getSaveFileName(m_browser, tr("Export to a file"), {}, {}, nullptr,
+                                       QFileDialog::DontConfirmOverwrite);
     if (!path.isEmpty())
         m_panel->setPath(path);
 }
 
 template<typename T>
-void MessageActions::run(const QString &running, const QFuture<Result<T>> &job, std::function<void(const T &)> succeeded, const QString &whenCancelled)
+void MessageActions::run(const QString &running, const QFuture<Result<T>> &job,
+                         std::function<void(const T &)> succeeded, const QString &whenCancelled)
 {
-    m_bar->show(MessageBar::Kind::Info, running, tr("The job continues if you close this page."), {{tr("Cancel"), [job] { QFuture<Result<T>>(job).cancel(); }}});
+    m_bar->show(MessageBar::Kind::Info, running, tr("The job continues if you close this page."),
+                {{tr("Cancel"), [job] { QFuture<Result<T>>(job).cancel(); }}});
     auto *progress = new QFutureWatcher<Result<T>>(this);
-    connect(progress, &QFutureWatcherBase::progressValueChanged, this, [this, progress, running](int value) {
-        // The bar may show another message by now.
-        if (progress->progressMaximum() > 0 && m_bar->text().startsWith(running))
-            m_bar->setLead(tr("%1 %2 %").arg(running).arg(value * 100LL / progress->progressMaximum()));
-    });
+    connect(progress, &QFutureWatcherBase::progressValueChanged, this,
+            [this, progress, running](int value) {
+                // The bar may show another message by now.
+                if (progress->progressMaximum() > 0 && m_bar->text().startsWith(running))
+                    m_bar->setLead(tr("%1 %2 %").arg(running).arg(value * 100LL
+                                                                  / progress->progressMaximum()));
+            });
     connect(progress, &QFutureWatcherBase::finished, progress, &QObject::deleteLater);
     progress->setFuture(job);
     const auto ended = [this, succeeded = std::move(succeeded)](const Result<T> &result) {
@@ -125,35 +139,41 @@ void MessageActions::showFailure(const Error &error)
 {
     std::vector<MessageBar::Link> links;
     if (error.code == ErrorCode::Stopped)
-        links.push_back({tr("Deploy the channel"), [this] {
-                             m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
-                             whenReady(this, m_engine.deploy(m_channel.id), [this](const Result<void> &result) {
-                                 if (result)
-                                     m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."), {},
-                                                 {{tr("Reprocess…"), [this] { trigger(Command::Reprocess); }}});
-                                 else
-                                     m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."), result.error().message);
-                             });
-                         }});
-    m_bar->show(MessageBar::Kind::Error, tr("The operation failed."), error.message, std::move(links));
+        links.push_back(
+            {tr("Deploy the channel"), [this] {
+                 m_bar->show(MessageBar::Kind::Info, tr("Deploying…"));
+                 whenReady(this, m_engine.deploy(m_channel.id), [this](const Result<void> &result) {
+                     if (result)
+                         m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."), {},
+                                     {{tr("Reprocess…"), [this] { trigger(Command::Reprocess); }}});
+                     else
+                         m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."),
+                                     result.error().message);
+                 });
+             }});
+    m_bar->show(MessageBar::Kind::Error, tr("The operation failed."), error.message,
+                std::move(links));
 }
 
 void MessageActions::showOutcome(const QString &doneText, const JobOutcome &outcome)
 {
     if (outcome.failed == 0 && outcome.abortReason.isEmpty()) {
-        m_bar->show(MessageBar::Kind::Good, doneText, {}, {{tr("Close"), [this] { m_bar->dismiss(); }}});
+        m_bar->show(MessageBar::Kind::Good, doneText, {},
+                    {{tr("Close"), [this] { m_bar->dismiss(); }}});
         return;
     }
     constexpr size_t shown = 5;
     QStringList reasons;
     QStringList ids;
     for (size_t i = 0; i < std::min(shown, outcome.failures.size()); ++i)
-        reasons += tr("Message %1: %2").arg(grouped(outcome.failures[i].messageId), outcome.failures[i].reason);
+        reasons += tr("Message %1: %2")
+                       .arg(grouped(outcome.failures[i].messageId), outcome.failures[i].reason);
     if (outcome.failed > qint64(shown))
         reasons += tr("and %1 more; see the log.").arg(grouped(outcome.failed - qint64(shown)));
     if (!outcome.abortReason.isEmpty())
         reasons.prepend(tr("Stopped early: %1").arg(outcome.abortReason));
-    m_bar->show(MessageBar::Kind::Error, tr("%1 %2 failed.").arg(doneText, counted(outcome.failed)), reasons.join(QLatin1Char('\n')));
+    m_bar->show(MessageBar::Kind::Error, tr("%1 %2 failed.").arg(doneText, counted(outcome.failed)),
+                reasons.join(QLatin1Char('\n')));
 }
 
 void MessageActions::reprocess(const ReprocessRequest &request)
@@ -166,25 +186,31 @@ void MessageActions::reprocess(const ReprocessRequest &request)
     // Earlier runs may have created messages from the same originals, so the link also requires an
     // ID above the current newest.
     const auto [first, last] = std::minmax_element(ids->begin(), ids->end());
-    const QString originals = *first == *last ? QString::number(*first) : QStringLiteral("%1..%2").arg(*first).arg(*last);
+    const QString originals = *first == *last ? QString::number(*first)
+                                              : u"%1..%2"_s.arg(*first).arg(*last);
     MessageQuery newest;
     newest.channelId = m_channel.id;
     newest.limit = 1;
-    whenReady(this, m_engine.findMessages(newest), [this, request, originals](const Result<MessagePage> &page) {
-        const MessageId known = page ? page->newestId : 0;
-        runAgain(request, QStringLiteral("original:%1 id:%2..").arg(originals).arg(known + 1));
-    });
+    whenReady(this, m_engine.findMessages(newest),
+              [this, request, originals](const Result<MessagePage> &page) {
+                  const MessageId known = page ? page->newestId : 0;
+                  runAgain(request, u"original:%1 id:%2.."_s.arg(originals).arg(known + 1));
+              });
 }
 
 void MessageActions::runAgain(const ReprocessRequest &request, const QString &newOnes)
 {
-    run<JobOutcome>(tr("Reprocessing…"), m_engine.reprocess(request), [this, newOnes](const JobOutcome &outcome) {
-        const QString done = tr("%1 reprocessed.").arg(counted(outcome.done));
-        if (newOnes.isEmpty() || outcome.failed > 0 || outcome.done == 0 || !outcome.abortReason.isEmpty())
-            showOutcome(done, outcome);
-        else
-            m_bar->show(MessageBar::Kind::Good, done, {}, {{tr("Show new messages"), [this, newOnes] { Q_EMIT filterRequested(newOnes); }}});
-    });
+    run<JobOutcome>(tr("Reprocessing…"), m_engine.reprocess(request),
+                    [this, newOnes](const JobOutcome &outcome) {
+                        const QString done = tr("%1 reprocessed.").arg(counted(outcome.done));
+                        if (newOnes.isEmpty() || outcome.failed > 0 || outcome.done == 0
+                            || !outcome.abortReason.isEmpty())
+                            showOutcome(done, outcome);
+                        else
+                            m_bar->show(MessageBar::Kind::Good, done, {},
+                                        {{tr("Show new messages"),
+                                          [this, newOnes] { Q_EMIT filterRequested(newOnes); }}});
+                    });
 }
 
 void MessageActions::deleteMessages(const DeleteRequest &request)
@@ -209,17 +235,23 @@ void MessageActions::deleteAll(const DeleteAllRequest &request)
 void MessageActions::exportMessages(const ExportRequest &request)
 {
     const QString folder = request.content ? request.path : QFileInfo(request.path).absolutePath();
-    run<qint64>(tr("Exporting…"), m_engine.exportMessages(request), [this, path = request.path, folder](const qint64 &count) {
-        m_bar->show(MessageBar::Kind::Good, tr("%1 exported to %2.").arg(counted(count), path), {},
-                    {{tr("Open the folder"), [folder] { QDesktopServices::openUrl(QUrl::fromLocalFile(folder)); }}});
-    }, request.content ? tr("Files already written are kept.") : tr("The file was not written."));
+    run<qint64>(
+        tr("Exporting…"), m_engine.exportMessages(request),
+        [this, path = request.path, folder](const qint64 &count) {
+            m_bar->show(MessageBar::Kind::Good, tr("%1 exported to %2.").arg(counted(count), path),
+                        {}, {{tr("Open the folder"), [folder] {
+                                  QDesktopServices::openUrl(QUrl::fromLocalFile(folder));
+                              }}});
+        },
+        request.content ? tr("Files already written are kept.") : tr("The file was not written."));
 }
 
 void MessageActions::importMessages(const QStringList &files)
 {
-    run<JobOutcome>(tr("Importing…"), m_engine.importMessages(m_channel.id, files), [this](const JobOutcome &outcome) {
-        showOutcome(tr("%1 imported.").arg(counted(outcome.done)), outcome);
-    });
+    run<JobOutcome>(tr("Importing…"), m_engine.importMessages(m_channel.id, files),
+                    [this](const JobOutcome &outcome) {
+                        showOutcome(tr("%1 imported.").arg(counted(outcome.done)), outcome);
+                    });
 }
 
 } // namespace millrace::ui

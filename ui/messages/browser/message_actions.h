@@ -33,7 +33,8 @@ public:
 
     /// Creates the actions, whose shortcuts work while the focus is within `browser`, their owner.
     /// `scope` is called to learn which messages a command can apply to.
-    MessageActions(Engine &engine, const ChannelId &channel, std::function<JobScope()> scope, QWidget *browser);
+    MessageActions(Engine &engine, const ChannelId &channel, std::function<JobScope()> scope,
+                   QWidget *browser);
 
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
     QList<QAction *> actions() const { return {m_actions.begin(), m_actions.end()}; }
@@ -54,12 +55,14 @@ Q_SIGNALS:
     void filterRequested(const QString &terms);
 
 private:
-    void addAction(Command command, const QString &text, const QString &iconName, const QKeySequence &key, const QString &what);
+    void addAction(Command command, const QString &text, const QString &iconName,
+                   const QKeySequence &key, const QString &what);
     void trigger(Command command);
     void browse(JobPanel::Job job, bool isFolder);
     /// Shows the progress and result of `job`. `whenCancelled` explains the state after canceling.
     template<typename T>
-    void run(const QString &running, const QFuture<Result<T>> &job, std::function<void(const T &)> succeeded,
+    void run(const QString &running, const QFuture<Result<T>> &job,
+             std::function<void(const T &)> succeeded,
              const QString &whenCancelled = tr("Completed changes are not undone."));
     void reprocess(const ReprocessRequest &request);
     /// `newOnes` holds the filter terms for the new messages. If it is empty, no link is offered.

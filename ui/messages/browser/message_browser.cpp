@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/message_browser.h"
 
+#include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "engine/services/engine.h"
-#include "ui/messages/filter/filter_line.h"
-#include "ui/widgets/menu_button.h"
+#include "ui/core/message_text.h"
 #include "ui/messages/browser/message_actions.h"
+#include "ui/messages/browser/message_table_model.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/status_legend.h"
+#include "ui/messages/filter/filter_line.h"
+#include "ui/messages/filter/search_bar.h"
 #include "ui/messages/viewer/attachments_page.h"
 #include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/message_panes.h"
-#include "ui/messages/browser/message_table_model.h"
-#include "ui/messages/browser/message_table_view.h"
-#include "ui/core/message_text.h"
-#include "ui/messages/filter/search_bar.h"
-#include "ui/messages/browser/status_legend.h"
-#include "engine/base/when_ready.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/header_state.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/menu_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -45,14 +46,16 @@ constexpr int slowSearchMillis = 300;
 
 QString idTerm(MessageId id)
 {
-    return QStringLiteral("id:%1").arg(id);
+    return u"id:%1"_s.arg(id);
 }
 
 } // namespace
 
 MessageBrowser::MessageBrowser(Engine &engine, const ChannelId &channel, QWidget *parent)
-    : QWidget(parent), m_engine(engine), m_channelId(channel), m_searchBar(new SearchBar(channel)), m_filterLine(m_searchBar->line()),
-      m_actions(new MessageActions(engine, channel, [this] { return jobScope(); }, this)), m_refreshPause(new QTimer(this))
+    : QWidget(parent), m_engine(engine), m_channelId(channel), m_searchBar(new SearchBar(channel)),
+      m_filterLine(m_searchBar->line()), m_actions(new MessageActions(
+                                             engine, channel, [this] { return jobScope(); }, this)),
+      m_refreshPause(new QTimer(this))
 {
     if (const Result<ChannelConfig> config = engine.channelConfig(channel))
         m_channel = *config;
@@ -61,8 +64,12 @@ MessageBrowser::MessageBrowser(Engine &engine, const ChannelId &channel, QWidget
     layout->setSpacing(0);
     m_splitter = new QSplitter(Qt::Vertical, this);
     m_panes = new MessagePanes;
-    m_panes->setConversions({[&engine](const DataTypeConfig &type, const QByteArray &content) { return engine.serialized(type, content); },
-                             [&engine](const DataTypeConfig &type, const QByteArray &form) { return engine.deserialized(type, form); },
+    m_panes->setConversions({[&engine](const DataTypeConfig &type, const QByteArray &content) {
+                                 return engine.serialized(type, content);
+                             },
+                             [&engine](const DataTypeConfig &type, const QByteArray &form) {
+                                 return engine.deserialized(type, form);
+                             },
                              &m_conversions});
     auto *upper = new QWidget;
     auto *upperLayout = new QVBoxLayout(upper);
@@ -93,12 +100,13 @@ MessageBrowser::MessageBrowser(Engine &engine, const ChannelId &channel, QWidget
         if (channels.contains(m_channelId))
             refresh();
     });
-    connect(&m_engine, &Engine::channelsChanged, this, [this](const std::vector<ChannelSnapshot> &changed) {
-        for (const ChannelSnapshot &snapshot : changed) {
-            if (snapshot.id == m_channelId)
-                refresh();
-        }
-    });
+    connect(&m_engine, &Engine::channelsChanged, this,
+            [this](const std::vector<ChannelSnapshot> &changed) {
+                for (const ChannelSnapshot &snapshot : changed) {
+                    if (snapshot.id == m_channelId)
+                        refresh();
+                }
+            });
     connect(&m_engine, &Engine::channelListChanged, this, &MessageBrowser::loadChannel);
     loadChannel();
     restoreLayout();
@@ -121,10 +129,12 @@ void MessageBrowser::connectSearchBar()
         updateSearchState();
     });
     connect(m_searchBar, &SearchBar::cancelled, this, [this] { m_model->cancel(); });
-    connect(m_searchBar, &SearchBar::liveChanged, this,
-            [this](bool isLive) { m_model->setLive(isLive ? MessageTableModel::Live::On : MessageTableModel::Live::Off); });
+    connect(m_searchBar, &SearchBar::liveChanged, this, [this](bool isLive) {
+        m_model->setLive(isLive ? MessageTableModel::Live::On : MessageTableModel::Live::Off);
+    });
     connect(m_filterLine, &FilterLine::run, this, &MessageBrowser::runFilter);
-    m_filterLine->setColumnValues([this](const QString &column) { return m_model->valuesOf(column); });
+    m_filterLine->setColumnValues(
+        [this](const QString &column) { return m_model->valuesOf(column); });
     auto *focusFilter = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_L), this);
     focusFilter->setContext(Qt::WidgetWithChildrenShortcut);
     connect(focusFilter, &QShortcut::activated, this, [this] {
@@ -141,7 +151,7 @@ void MessageBrowser::connectActions()
     using Command = MessageActions::Command;
     m_table->setActions(m_actions->actions());
     auto *more = new MenuButton(tr("More"));
-    more->setObjectName(QStringLiteral("moreActions"));
+    more->setObjectName(u"moreActions"_s);
     more->setAccessibleName(tr("More message actions"));
     auto *menu = new QMenu(more);
     for (const Command command : {Command::Resend, Command::Export, Command::Import})
@@ -149,44 +159,57 @@ void MessageBrowser::connectActions()
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));
     more->setMenu(menu);
-    auto *reprocess = new QPushButton(m_actions->action(Command::Reprocess)->icon(), tr("Reprocess…"));
-    reprocess->setObjectName(QStringLiteral("reprocess"));
+    auto *reprocess = new QPushButton(m_actions->action(Command::Reprocess)->icon(),
+                                      tr("Reprocess…"));
+    reprocess->setObjectName(u"reprocess"_s);
     reprocess->setToolTip(m_actions->action(Command::Reprocess)->toolTip());
-    connect(reprocess, &QPushButton::clicked, m_actions->action(Command::Reprocess), &QAction::trigger);
-    connect(m_actions->action(Command::Reprocess), &QAction::changed, reprocess,
-            [this, reprocess] { reprocess->setEnabled(m_actions->action(Command::Reprocess)->isEnabled()); });
+    connect(reprocess, &QPushButton::clicked, m_actions->action(Command::Reprocess),
+            &QAction::trigger);
+    connect(m_actions->action(Command::Reprocess), &QAction::changed, reprocess, [this, reprocess] {
+        reprocess->setEnabled(m_actions->action(Command::Reprocess)->isEnabled());
+    });
     m_panes->tools()->addTool(more);
     m_panes->tools()->addTool(reprocess);
     for (QAction *action : m_panes->tools()->hitActions())
         addAction(action); // Makes the shortcuts work in the table and filter too.
 
     connect(m_actions, &MessageActions::resendRequested, this, [this] {
-        const ConnectorMessage *source = m_panes->message() ? findConnector(*m_panes->message(), sourceMetaDataId) : nullptr;
+        const ConnectorMessage *source = m_panes->message()
+            ? findConnector(*m_panes->message(), sourceMetaDataId)
+            : nullptr;
         if (!source || !source->raw)
             return;
         ValueMap sourceMap = source->sourceMap;
         sourceMap.remove(MapKey::destinationSet); // The new message chooses its own destinations.
         Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap);
     });
-    connect(m_panes, &MessagePanes::navigationRequested, this, [this](const ErrorPlace &place) { Q_EMIT scriptPlaceRequested(m_channelId, place); });
+    connect(m_panes, &MessagePanes::navigationRequested, this,
+            [this](const ErrorPlace &place) { Q_EMIT scriptPlaceRequested(m_channelId, place); });
     connect(m_panes, &MessagePanes::maskChanged, m_model, [this](bool isOn) {
-        m_model->setTexts(isOn ? MessageTableModel::Texts::Masked : MessageTableModel::Texts::Shown);
+        m_model->setTexts(isOn ? MessageTableModel::Texts::Masked
+                               : MessageTableModel::Texts::Shown);
     });
-    connect(m_panes, &MessagePanes::storageRequested, this, [this] { Q_EMIT storageRequested(m_channelId); });
-    connect(m_panes, &MessagePanes::attachmentRequested, this, [this](MessageId message, const QString &id) {
-        whenReady(this, m_engine.attachment(m_channelId, message, id), [this, message, id](const Result<Attachment> &attachment) {
-            m_panes->details()->attachments()->showContent(message, id, attachment);
-        });
-    });
-    connect(m_actions, &MessageActions::filterRequested, m_filterLine, [this](const QString &terms) {
-        m_filterLine->setText(terms);
-        runFilter();
-    });
+    connect(m_panes, &MessagePanes::storageRequested, this,
+            [this] { Q_EMIT storageRequested(m_channelId); });
+    connect(m_panes, &MessagePanes::attachmentRequested, this,
+            [this](MessageId message, const QString &id) {
+                whenReady(this, m_engine.attachment(m_channelId, message, id),
+                          [this, message, id](const Result<Attachment> &attachment) {
+                              m_panes->details()->attachments()->showContent(message, id,
+                                                                             attachment);
+                          });
+            });
+    connect(m_actions, &MessageActions::filterRequested, m_filterLine,
+            [this](const QString &terms) {
+                m_filterLine->setText(terms);
+                runFilter();
+            });
     connect(m_actions, &MessageActions::done, this, [this] {
         refresh();
         loadAgain();
     });
-    connect(m_actions->panel(), &JobPanel::dismissed, m_table, [this] { m_table->setFocus(Qt::OtherFocusReason); });
+    connect(m_actions->panel(), &JobPanel::dismissed, m_table,
+            [this] { m_table->setFocus(Qt::OtherFocusReason); });
     const auto update = [this] { updateActions(); };
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, update);
     connect(m_model, &MessageTableModel::pageLoaded, this, update);
@@ -196,8 +219,11 @@ void MessageBrowser::connectActions()
 
 void MessageBrowser::updateActions()
 {
-    const ConnectorMessage *source = m_panes->message() ? findConnector(*m_panes->message(), sourceMetaDataId) : nullptr;
-    m_actions->update(source && source->raw ? MessageActions::Message::Shown : MessageActions::Message::None);
+    const ConnectorMessage *source = m_panes->message()
+        ? findConnector(*m_panes->message(), sourceMetaDataId)
+        : nullptr;
+    m_actions->update(source && source->raw ? MessageActions::Message::Shown
+                                            : MessageActions::Message::None);
 }
 
 JobScope MessageBrowser::jobScope() const
@@ -207,10 +233,12 @@ JobScope MessageBrowser::jobScope() const
     scope.matching = m_model->query();
     scope.filter = m_ranLine;
     scope.found = m_model->rowCount();
-    scope.isCounted = !m_model->hasOlder() && !m_model->isLoading() && m_model->searchedPercent() == 100;
+    scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
+        && m_model->searchedPercent() == 100;
     for (const ChannelSnapshot &snapshot : m_engine.channels()) {
         if (snapshot.id == m_channelId)
-            scope.isRunning = snapshot.state == ChannelState::Started || snapshot.state == ChannelState::Paused;
+            scope.isRunning = snapshot.state == ChannelState::Started
+                || snapshot.state == ChannelState::Paused;
     }
     return scope;
 }
@@ -224,22 +252,24 @@ QWidget *MessageBrowser::buildTable()
     m_newBar = new MessageBar;
     m_newBar->setDismissable(false);
     m_failedBar = new MessageBar;
-    m_model = new MessageTableModel([this](const MessageQuery &query) { return m_engine.findMessages(query); },
-                                    m_channel.metaDataColumns, this);
+    m_model = new MessageTableModel(
+        [this](const MessageQuery &query) { return m_engine.findMessages(query); },
+        m_channel.metaDataColumns, this);
     m_table = new MessageTableView;
     m_table->setModel(m_model);
     m_emptyPage = new QWidget;
     m_emptyPage->setBackgroundRole(QPalette::Base);
     m_emptyPage->setAutoFillBackground(true);
     auto *empty = new QVBoxLayout(m_emptyPage);
-    empty->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this), scaled(16, this));
+    empty->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
+                              scaled(16, this));
     m_emptyText = new QLabel;
-    m_emptyText->setObjectName(QStringLiteral("emptyText"));
+    m_emptyText->setObjectName(u"emptyText"_s);
     m_emptyText->setWordWrap(true);
     m_emptyText->setTextFormat(Qt::PlainText);
     m_emptyText->setContentsMargins(scaled(4, this), 0, 0, 0); // Aligns with the link.
     m_emptyAction = new LinkButton({});
-    m_emptyAction->setObjectName(QStringLiteral("emptyAction"));
+    m_emptyAction->setObjectName(u"emptyAction"_s);
     empty->addWidget(m_emptyText);
     empty->addWidget(m_emptyAction, 0, Qt::AlignLeft);
     empty->addStretch();
@@ -256,7 +286,8 @@ QWidget *MessageBrowser::buildTable()
     legend->setCheckable(true);
     legend->setChecked(true);
     connect(legend, &QAction::toggled, m_legend, &QWidget::setVisible);
-    connect(m_legend, &StatusLegend::hideRequested, legend, [legend] { legend->setChecked(false); });
+    connect(m_legend, &StatusLegend::hideRequested, legend,
+            [legend] { legend->setChecked(false); });
     m_table->header()->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->header()->addAction(legend);
     return box;
@@ -266,7 +297,8 @@ void MessageBrowser::connectTable()
 {
     connect(m_model, &MessageTableModel::pageLoaded, this, &MessageBrowser::rowsArrived);
     connect(m_model, &MessageTableModel::loadingChanged, this, &MessageBrowser::updateSearchState);
-    connect(m_model, &MessageTableModel::searchProgressed, this, &MessageBrowser::updateSearchState);
+    connect(m_model, &MessageTableModel::searchProgressed, this,
+            &MessageBrowser::updateSearchState);
     connect(m_model, &MessageTableModel::loadFailed, this, [this](const QString &message) {
         m_failedBar->show(MessageBar::Kind::Error, tr("Messages could not be read."), message,
                           {{tr("Try again"), [this] { runFilter(); }}});
@@ -278,17 +310,19 @@ void MessageBrowser::connectTable()
             m_newBar->dismiss();
         else
             m_newBar->show(MessageBar::Kind::Info,
-                           count == 1 ? tr("1 new message") : tr("%1 new messages").arg(grouped(count)), {},
-                           {{tr("Show"), [this] { m_model->showWaiting(); }}});
+                           count == 1 ? tr("1 new message")
+                                      : tr("%1 new messages").arg(grouped(count)),
+                           {}, {{tr("Show"), [this] { m_model->showWaiting(); }}});
     });
     // The displayed message may have changed, for example from queued to sent.
-    connect(m_model, &QAbstractItemModel::dataChanged, this, [this](const QModelIndex &first, const QModelIndex &last) {
-        const QModelIndex shown = m_model->indexOf(m_shown);
-        const bool isWithin =
-            shown.isValid() && !first.parent().isValid() && first.row() <= shown.row() && shown.row() <= last.row();
-        if (isWithin && !m_shownIsFinal)
-            loadAgain();
-    });
+    connect(m_model, &QAbstractItemModel::dataChanged, this,
+            [this](const QModelIndex &first, const QModelIndex &last) {
+                const QModelIndex shown = m_model->indexOf(m_shown);
+                const bool isWithin = shown.isValid() && !first.parent().isValid()
+                    && first.row() <= shown.row() && shown.row() <= last.row();
+                if (isWithin && !m_shownIsFinal)
+                    loadAgain();
+            });
     connect(m_table, &MessageTableView::currentMessageChanged, this, &MessageBrowser::loadMessage);
     connect(m_table, &MessageTableView::connectorChosen, this,
             [this](MessageId, MetaDataId connector) { m_panes->setDestination(connector); });
@@ -300,7 +334,8 @@ void MessageBrowser::loadChannel()
 {
     const Result<ChannelConfig> config = m_engine.channelConfig(m_channelId);
     if (!config) {
-        m_failedBar->show(MessageBar::Kind::Error, tr("The channel no longer exists."), config.error().message);
+        m_failedBar->show(MessageBar::Kind::Error, tr("The channel no longer exists."),
+                          config.error().message);
         return;
     }
     m_channel = *config;
@@ -309,7 +344,9 @@ void MessageBrowser::loadChannel()
     m_actions->setChannel(m_channel);
     m_legend->setChannel(m_channel);
     m_panes->setChannel(m_channel);
-    const auto sameName = [](const MetaDataColumn &a, const MetaDataColumn &b) { return a.name == b.name; };
+    const auto sameName = [](const MetaDataColumn &a, const MetaDataColumn &b) {
+        return a.name == b.name;
+    };
     const auto &columns = m_model->metaDataColumns();
     if (!std::equal(columns.begin(), columns.end(), m_channel.metaDataColumns.begin(),
                     m_channel.metaDataColumns.end(), sameName)) {
@@ -387,7 +424,9 @@ void MessageBrowser::updateSearchState()
         }
         const bool isSearch = m_model->query().isSearch();
         const int percent = m_model->searchedPercent();
-        m_searchBar->showProgress(isSearch ? tr("%1 found, %2 % read").arg(found).arg(percent) : tr("Reading…"), isSearch ? percent : -1);
+        m_searchBar->showProgress(isSearch ? tr("%1 found, %2 % read").arg(found).arg(percent)
+                                           : tr("Reading…"),
+                                  isSearch ? percent : -1);
         return;
     }
     m_slowSearch->stop();
@@ -395,9 +434,11 @@ void MessageBrowser::updateSearchState()
     if (m_filterLine->text().trimmed().isEmpty())
         m_searchBar->showResult({});
     else if (m_model->searchedPercent() < 100 && !m_model->hasOlder())
-        m_searchBar->showResult(tr("%1 found, stopped at %2 %").arg(found).arg(m_model->searchedPercent()));
+        m_searchBar->showResult(
+            tr("%1 found, stopped at %2 %").arg(found).arg(m_model->searchedPercent()));
     else
-        m_searchBar->showResult(m_model->hasOlder() ? tr("More than %1 found").arg(found) : tr("%1 found").arg(found));
+        m_searchBar->showResult(m_model->hasOlder() ? tr("More than %1 found").arg(found)
+                                                    : tr("%1 found").arg(found));
 }
 
 void MessageBrowser::updateEmptyState()
@@ -409,11 +450,14 @@ void MessageBrowser::updateEmptyState()
     const bool isFiltered = !m_filterLine->text().trimmed().isEmpty();
     const bool keepsNothing = m_channel.storageMode == StorageMode::Disabled;
     if (isFiltered)
-        m_emptyText->setText(tr("No messages match: all are hidden by %1.").arg(m_filterLine->text().trimmed()));
+        m_emptyText->setText(
+            tr("No messages match: all are hidden by %1.").arg(m_filterLine->text().trimmed()));
     else if (keepsNothing)
-        m_emptyText->setText(tr("No messages: message storage is DISABLED for this channel. New messages are counted, but not stored."));
+        m_emptyText->setText(tr("No messages: message storage is DISABLED for this channel. New "
+                                "messages are counted, but not stored."));
     else
-        m_emptyText->setText(tr("No messages yet. They appear here as soon as the channel receives one."));
+        m_emptyText->setText(
+            tr("No messages yet. They appear here as soon as the channel receives one."));
     m_emptyAction->setText(tr("Clear the filter"));
     m_emptyAction->setVisible(isFiltered);
     if (!m_shownFailed) {
@@ -438,7 +482,8 @@ void MessageBrowser::showMessage(MessageId id)
     loadMessage(id);
 }
 
-void MessageBrowser::setFilter(const std::vector<MessageStatus> &statuses, std::optional<MetaDataId> connector)
+void MessageBrowser::setFilter(const std::vector<MessageStatus> &statuses,
+                               std::optional<MetaDataId> connector)
 {
     setFilterText(messageFilterLine(statuses, connector, m_channel));
 }
@@ -448,7 +493,8 @@ void MessageBrowser::setFilterText(const QString &line)
     m_filterLine->setText(line);
     if (!m_filterLine->text().isEmpty()) // Clearing the text has already run the filter.
         runFilter();
-    if (const std::vector<MetaDataId> connectors = m_filterLine->filter().conditions.connectors; connectors.size() == 1)
+    if (const std::vector<MetaDataId> connectors = m_filterLine->filter().conditions.connectors;
+        connectors.size() == 1)
         m_panes->setDestination(connectors.front());
 }
 
@@ -493,7 +539,8 @@ void MessageBrowser::messageArrived(MessageId id, const Message &message)
     m_shownFailed = false;
     m_shownIsFinal = message.processed;
     for (const ConnectorMessage &connector : message.connectorMessages)
-        m_shownIsFinal = m_shownIsFinal && (isCompleted(connector.status) || connector.status == MessageStatus::Error);
+        m_shownIsFinal = m_shownIsFinal
+            && (isCompleted(connector.status) || connector.status == MessageStatus::Error);
     m_panes->setMessage(message);
     updateActions();
     Q_EMIT shownChanged();
@@ -510,7 +557,7 @@ void MessageBrowser::messageFailed(MessageId id, const Error &error)
 
 QString MessageBrowser::settingsKey(const char *name) const
 {
-    return QStringLiteral("messages/%1/%2").arg(m_channelId, QLatin1String(name));
+    return u"messages/%1/%2"_s.arg(m_channelId, QLatin1String(name));
 }
 
 void MessageBrowser::restoreLayout()

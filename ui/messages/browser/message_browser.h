@@ -67,7 +67,8 @@ Q_SIGNALS:
     /// shownMessage() changed.
     void shownChanged();
     /// The user wants to edit `content` and send it as a new message.
-    void resendRequested(const QString &channelId, const QByteArray &content, const millrace::ValueMap &sourceMap);
+    void resendRequested(const QString &channelId, const QByteArray &content,
+                         const millrace::ValueMap &sourceMap);
     /// The user wants to open the script line that an error refers to.
     void scriptPlaceRequested(const QString &channelId, const millrace::ui::ErrorPlace &place);
     /// The user wants to open the channel's message storage settings.

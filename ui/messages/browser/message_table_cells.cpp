@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the cells of the table say.
+#include "engine/base/literals.h"
 #include "ui/messages/browser/message_table_model.h"
 
 #include "ui/core/message_text.h"
@@ -33,7 +34,8 @@ QVariant MessageTableModel::data(const QModelIndex &index, int role) const
     }
     switch (role) {
     case Qt::DisplayRole:
-        return child ? connectorText(*message, *child, index.column()) : messageText(*message, index.column());
+        return child ? connectorText(*message, *child, index.column())
+                     : messageText(*message, index.column());
     case Qt::EditRole: // Used for copying, so numbers have no group separators.
         if (kind == Column::Id && !child)
             return qlonglong(message->messageId);
@@ -48,7 +50,7 @@ QVariant MessageTableModel::data(const QModelIndex &index, int role) const
         if (kind == Column::Note && data(index, IsErrorRole).toBool())
             return int(Token::Error);
         const bool isQuiet = kind == Column::Received || kind == Column::Size
-            || data(index, Qt::DisplayRole).toString() == QStringLiteral("–");
+            || data(index, Qt::DisplayRole).toString() == u"–"_s;
         return int(isQuiet ? Token::Text2 : Token::Text);
     }
     case IsErrorRole: return child ? child->errorCode != 0 : !message->note.isEmpty();
@@ -67,37 +69,42 @@ QVariant MessageTableModel::messageText(const MessageSummary &message, int colum
             return QString();
         if (const DateValue *date = value->get<DateValue>())
             return shortTime(date->time);
-        return m_texts == Texts::Masked && value->get<QString>() ? masked(value->toText()) : value->toText();
+        return m_texts == Texts::Masked && value->get<QString>() ? masked(value->toText())
+                                                                 : value->toText();
     }
     case Column::Source:
-        return message.connectors.empty() || message.connectors.front().metaDataId != sourceMetaDataId
+        return message.connectors.empty()
+                || message.connectors.front().metaDataId != sourceMetaDataId
             ? QString()
             : messageStatusLabel(message.connectors.front().status);
     case Column::Destinations: return destinationsText(message);
     case Column::Time: {
         const qint64 duration = messageDuration(message);
-        return duration < 0 ? QStringLiteral("–") : grouped(duration) + QStringLiteral("\u202fms");
+        return duration < 0 ? u"–"_s : grouped(duration) + u"\u202fms"_s;
     }
-    case Column::Size: return message.rawSize < 0 ? QStringLiteral("–") : byteSize(message.rawSize);
-    case Column::Note: return m_texts == Texts::Masked && !message.note.isEmpty() ? masked(message.note) : messageNote(message);
+    case Column::Size: return message.rawSize < 0 ? u"–"_s : byteSize(message.rawSize);
+    case Column::Note:
+        return m_texts == Texts::Masked && !message.note.isEmpty() ? masked(message.note)
+                                                                   : messageNote(message);
     }
     return {};
 }
 
-QVariant MessageTableModel::connectorText(const MessageSummary &message, const ConnectorSummary &connector,
-                                          int column) const
+QVariant MessageTableModel::connectorText(const MessageSummary &message,
+                                          const ConnectorSummary &connector, int column) const
 {
     const bool isSource = connector.metaDataId == sourceMetaDataId;
     switch (kindOf(column)) {
-    case Column::Id: return isSource ? tr("Source") : QStringLiteral("D%1").arg(connector.metaDataId);
+    case Column::Id: return isSource ? tr("Source") : u"D%1"_s.arg(connector.metaDataId);
     case Column::Received: return connector.sendDate ? shortTime(connector.sendDate) : QString();
     case Column::Source: return isSource ? messageStatusLabel(connector.status) : QString();
     case Column::Destinations:
-        return isSource ? QString() : connector.connectorName + QStringLiteral(": ") + messageStatusLabel(connector.status);
+        return isSource ? QString()
+                        : connector.connectorName + u": "_s + messageStatusLabel(connector.status);
     case Column::Time: {
         const Timestamp end = connector.responseDate ? connector.responseDate : connector.sendDate;
         const Timestamp begin = connector.sendDate ? connector.sendDate : message.receivedDate;
-        return end >= begin && end ? grouped(end - begin) + QStringLiteral("\u202fms") : QStringLiteral("–");
+        return end >= begin && end ? grouped(end - begin) + u"\u202fms"_s : u"–"_s;
     }
     case Column::Note: return connectorNote(connector);
     case Column::MetaData:

@@ -14,7 +14,7 @@ namespace {
 constexpr int pageSize = 200;
 constexpr int maxRefreshPages = 10; // With more new pages, reload from the newest.
 constexpr int maxSummaries = 10000; // Beyond this, summaries far from the viewport are evicted.
-constexpr int nearRows = 2500;         // on either side
+constexpr int nearRows = 2500; // on either side
 constexpr size_t maxLiveRows = 3000; // QTreeView lays out all rows on each insertion.
 constexpr size_t rowsAfterDrop = 2750; // Enough to keep the rows in use across a refresh.
 constexpr int maxWantedRow = 500;
@@ -26,10 +26,11 @@ constexpr MessageId recheckedIds = 1000;
 
 } // namespace
 
-MessageTableModel::MessageTableModel(Loader loader, std::vector<MetaDataColumn> metaDataColumns, QObject *parent)
-    : QAbstractItemModel(parent), m_loader(std::move(loader)), m_metaDataColumns(std::move(metaDataColumns))
-{
-}
+MessageTableModel::MessageTableModel(Loader loader, std::vector<MetaDataColumn> metaDataColumns,
+                                     QObject *parent)
+    : QAbstractItemModel(parent), m_loader(std::move(loader)),
+      m_metaDataColumns(std::move(metaDataColumns))
+{}
 
 MessageTableModel::~MessageTableModel() = default;
 
@@ -44,12 +45,14 @@ void MessageTableModel::setMetaDataColumns(std::vector<MetaDataColumn> columns)
     endResetModel();
 }
 
-void MessageTableModel::ask(const MessageQuery &query, std::function<void(const Result<MessagePage> &)> answer) const
+void MessageTableModel::ask(const MessageQuery &query,
+                            std::function<void(const Result<MessagePage> &)> answer) const
 {
     auto *self = const_cast<MessageTableModel *>(this); // Used only as the callback's context.
     whenReady(
         self, m_loader(query),
-        [self, generation = m_generation, answer = std::move(answer)](const Result<MessagePage> &page) {
+        [self, generation = m_generation,
+         answer = std::move(answer)](const Result<MessagePage> &page) {
             if (generation == self->m_generation)
                 answer(page);
         },
@@ -105,12 +108,14 @@ void MessageTableModel::loadOlder()
         loadSlice();
 }
 
-void MessageTableModel::askOlder(const MessageQuery &query, std::function<void(const Result<MessagePage> &)> answer)
+void MessageTableModel::askOlder(const MessageQuery &query,
+                                 std::function<void(const Result<MessagePage> &)> answer)
 {
     m_older = m_loader(query);
     whenReady(
         this, m_older,
-        [this, generation = m_generation, answer = std::move(answer)](const Result<MessagePage> &page) {
+        [this, generation = m_generation,
+         answer = std::move(answer)](const Result<MessagePage> &page) {
             if (generation == m_generation)
                 answer(page);
         },
@@ -278,7 +283,8 @@ void MessageTableModel::setTexts(Texts texts)
 {
     m_texts = texts;
     if (!m_rows.empty())
-        Q_EMIT dataChanged(index(0, 0), index(int(m_rows.size()) - 1, columnCount() - 1), {Qt::DisplayRole, Qt::EditRole});
+        Q_EMIT dataChanged(index(0, 0), index(int(m_rows.size()) - 1, columnCount() - 1),
+                           {Qt::DisplayRole, Qt::EditRole});
 }
 
 void MessageTableModel::setLive(Live live)
@@ -307,7 +313,8 @@ void MessageTableModel::dropOldest()
         return;
     beginRemoveRows({}, int(rowsAfterDrop), int(m_rows.size()) - 1);
     m_rows.resize(rowsAfterDrop);
-    m_loadedCount = int(std::count_if(m_rows.begin(), m_rows.end(), [](const Row &row) { return row.summary != nullptr; }));
+    m_loadedCount = int(std::count_if(m_rows.begin(), m_rows.end(),
+                                      [](const Row &row) { return row.summary != nullptr; }));
     m_more = true;
     endRemoveRows();
 }
@@ -346,7 +353,8 @@ void MessageTableModel::loadHead(std::optional<MessageId> before)
     // Searching and counting read only new messages. Otherwise the newest page is reloaded, because
     // its statuses may have changed.
     if (m_purpose == Head::Count || m_query.isSearch())
-        query.since = std::max({m_headKnown + 1, m_searchTop, m_lowest, m_newestSeen - recheckedIds});
+        query.since = std::max(
+            {m_headKnown + 1, m_searchTop, m_lowest, m_newestSeen - recheckedIds});
     else if (m_lowest > 1)
         query.since = m_lowest;
     m_headLoading = true;
@@ -396,15 +404,17 @@ void MessageTableModel::takeHead(const Result<MessagePage> &page)
         refresh(m_visibleRow, m_lastWantedRow);
 }
 
-void MessageTableModel::reconcile(std::vector<MessageSummary> messages, MessageId low, MessageId high)
+void MessageTableModel::reconcile(std::vector<MessageSummary> messages, MessageId low,
+                                  MessageId high)
 {
     removeMissing(messages, low, high);
     std::vector<Row> fresh; // Adjacent rows, inserted together.
     size_t place = 0;
     for (MessageSummary &message : messages) {
         const MessageId id = message.messageId;
-        const auto found = std::lower_bound(m_rows.begin(), m_rows.end(), id,
-                                            [](const Row &row, MessageId wanted) { return row.id > wanted; });
+        const auto found = std::lower_bound(
+            m_rows.begin(), m_rows.end(), id,
+            [](const Row &row, MessageId wanted) { return row.id > wanted; });
         const auto at = size_t(found - m_rows.begin());
         if (found != m_rows.end() && found->id == id) {
             insertMessageRows(place, std::exchange(fresh, {}));
@@ -413,9 +423,10 @@ void MessageTableModel::reconcile(std::vector<MessageSummary> messages, MessageI
                    || m_rows.empty()) { // else it belongs to a page that is not loaded yet
             if (at != place)
                 insertMessageRows(place, std::exchange(fresh, {}));
-            place = size_t(std::lower_bound(m_rows.begin(), m_rows.end(), id,
-                                            [](const Row &row, MessageId wanted) { return row.id > wanted; })
-                           - m_rows.begin());
+            place = size_t(
+                std::lower_bound(m_rows.begin(), m_rows.end(), id,
+                                 [](const Row &row, MessageId wanted) { return row.id > wanted; })
+                - m_rows.begin());
             fresh.push_back({id, std::make_unique<MessageSummary>(std::move(message))});
         }
     }
@@ -423,7 +434,8 @@ void MessageTableModel::reconcile(std::vector<MessageSummary> messages, MessageI
 }
 
 // Removes the rows of messages that were deleted or no longer match.
-void MessageTableModel::removeMissing(const std::vector<MessageSummary> &messages, MessageId low, MessageId high)
+void MessageTableModel::removeMissing(const std::vector<MessageSummary> &messages, MessageId low,
+                                      MessageId high)
 {
     for (size_t i = m_rows.size(); i-- > 0;) {
         const MessageId id = m_rows[i].id;
@@ -431,9 +443,10 @@ void MessageTableModel::removeMissing(const std::vector<MessageSummary> &message
             continue;
         if (id >= high)
             return;
-        const auto found = std::lower_bound(
-            messages.begin(), messages.end(), id,
-            [](const MessageSummary &message, MessageId wanted) { return message.messageId > wanted; });
+        const auto found = std::lower_bound(messages.begin(), messages.end(), id,
+                                            [](const MessageSummary &message, MessageId wanted) {
+                                                return message.messageId > wanted;
+                                            });
         if (found != messages.end() && found->messageId == id)
             continue;
         beginRemoveRows({}, int(i), int(i));
@@ -466,8 +479,9 @@ void MessageTableModel::updateRow(int row, MessageSummary message)
 
 int MessageTableModel::rowOf(MessageId id) const
 {
-    const auto found = std::lower_bound(m_rows.begin(), m_rows.end(), id,
-                                        [](const Row &row, MessageId wanted) { return row.id > wanted; });
+    const auto found = std::lower_bound(
+        m_rows.begin(), m_rows.end(), id,
+        [](const Row &row, MessageId wanted) { return row.id > wanted; });
     return found != m_rows.end() && found->id == id ? int(found - m_rows.begin()) : -1;
 }
 
@@ -512,7 +526,8 @@ const MessageSummary *MessageTableModel::summary(const QModelIndex &index) const
 {
     if (!index.isValid())
         return nullptr;
-    const int row = index.internalId() == messageRow ? index.row() : rowOf(MessageId(index.internalId()));
+    const int row = index.internalId() == messageRow ? index.row()
+                                                     : rowOf(MessageId(index.internalId()));
     if (row < 0 || row >= int(m_rows.size()))
         return nullptr;
     const MessageSummary *found = m_rows[size_t(row)].summary.get();
@@ -526,8 +541,9 @@ const ConnectorSummary *MessageTableModel::connector(const QModelIndex &index) c
     if (!index.isValid() || index.internalId() == messageRow)
         return nullptr;
     const MessageSummary *message = summary(index);
-    return message && size_t(index.row()) < message->connectors.size() ? &message->connectors[size_t(index.row())]
-                                                                       : nullptr;
+    return message && size_t(index.row()) < message->connectors.size()
+        ? &message->connectors[size_t(index.row())]
+        : nullptr;
 }
 
 QModelIndex MessageTableModel::index(int row, int column, const QModelIndex &parent) const
@@ -550,7 +566,8 @@ int MessageTableModel::rowCount(const QModelIndex &parent) const
 {
     if (!parent.isValid())
         return int(m_rows.size());
-    if (parent.internalId() != messageRow || parent.column() != 0 || parent.row() >= int(m_rows.size()))
+    if (parent.internalId() != messageRow || parent.column() != 0
+        || parent.row() >= int(m_rows.size()))
         return 0;
     const auto &message = m_rows[size_t(parent.row())].summary;
     return message ? int(message->connectors.size()) : 0;

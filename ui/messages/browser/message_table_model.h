@@ -33,17 +33,9 @@ public:
     using Loader = std::function<QFuture<Result<MessagePage>>(const MessageQuery &)>;
 
     /// The kinds of column. MetaData occurs once per custom metadata column.
-    enum class Column { Id,
-                        Received,
-                        MetaData,
-                        Source,
-                        Destinations,
-                        Time,
-                        Size,
-                        Note };
+    enum class Column { Id, Received, MetaData, Source, Destinations, Time, Size, Note };
     /// Whether new messages are inserted (On) or only counted (Off).
-    enum class Live { Off,
-                      On };
+    enum class Live { Off, On };
     /// Additional roles of data().
     enum Role {
         MessageIdRole = Qt::UserRole + 1, ///< qlonglong.
@@ -51,7 +43,8 @@ public:
         IsErrorRole, ///< bool: whether the note describes an error.
     };
 
-    MessageTableModel(Loader loader, std::vector<MetaDataColumn> metaDataColumns, QObject *parent = nullptr);
+    MessageTableModel(Loader loader, std::vector<MetaDataColumn> metaDataColumns,
+                      QObject *parent = nullptr);
     ~MessageTableModel() override;
 
     /// Sets the custom metadata columns and discards all rows.
@@ -103,7 +96,8 @@ public:
     int columnCount(const QModelIndex &parent = {}) const override;
     bool hasChildren(const QModelIndex &parent = {}) const override;
     QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    QVariant headerData(int section, Qt::Orientation orientation,
+                        int role = Qt::DisplayRole) const override;
     bool canFetchMore(const QModelIndex &parent) const override;
     void fetchMore(const QModelIndex &parent) override;
 
@@ -131,11 +125,11 @@ private:
     void loadSlice();
     void takeSlice(const Result<MessagePage> &page, MessageId low);
     void endOlder(const Result<MessagePage> &page, bool more);
-    void askOlder(const MessageQuery &query, std::function<void(const Result<MessagePage> &)> answer);
+    void askOlder(const MessageQuery &query,
+                  std::function<void(const Result<MessagePage> &)> answer);
     void appendOlder(const std::vector<MessageSummary> &messages);
     /// The purpose of loading the newest messages: to insert or to count them.
-    enum class Head { TakeIn,
-                      Count };
+    enum class Head { TakeIn, Count };
     void beginHead(Head purpose);
     void loadHead(std::optional<MessageId> before);
     void takeHead(const Result<MessagePage> &page);
@@ -150,8 +144,10 @@ private:
     void dropOldest();
     int rowOf(MessageId id) const; ///< Returns -1 if there is none.
     QVariant messageText(const MessageSummary &message, int column) const;
-    QVariant connectorText(const MessageSummary &message, const ConnectorSummary &connector, int column) const;
-    void ask(const MessageQuery &query, std::function<void(const Result<MessagePage> &)> answer) const;
+    QVariant connectorText(const MessageSummary &message, const ConnectorSummary &connector,
+                           int column) const;
+    void ask(const MessageQuery &query,
+             std::function<void(const Result<MessagePage> &)> answer) const;
 
     const Loader m_loader;
     std::vector<MetaDataColumn> m_metaDataColumns;

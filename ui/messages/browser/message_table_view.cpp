@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/message_table_view.h"
 
-#include "ui/messages/filter/message_filter.h"
+#include "engine/base/literals.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/filter/message_filter.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/cell_delegates.h"
@@ -45,7 +46,8 @@ Chips destinationChips(const MessageSummary &message)
     });
     Chips chips;
     for (const ConnectorSummary *destination : destinations) {
-        if (chips.connectors.empty() || chips.connectors.back().back()->chainId != destination->chainId) {
+        if (chips.connectors.empty()
+            || chips.connectors.back().back()->chainId != destination->chainId) {
             chips.chains.emplace_back();
             chips.connectors.emplace_back();
         }
@@ -77,7 +79,8 @@ class ChipDelegate : public RowDelegate<TextDelegate>
 public:
     using RowDelegate::RowDelegate;
 
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
     {
         const auto *model = static_cast<const MessageTableModel *>(index.model());
         const bool isSourceColumn = model->kindOf(index.column()) == Column::Source;
@@ -98,11 +101,14 @@ public:
                 painter->setPen(tokens[Token::Text]);
                 const QRect text = rect.adjusted(chip.width() + scaled(8, option.font), 0, 0, 0);
                 painter->drawText(text, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine,
-                                  option.fontMetrics.elidedText(child->connectorName, Qt::ElideRight, text.width()));
+                                  option.fontMetrics.elidedText(child->connectorName,
+                                                                Qt::ElideRight, text.width()));
             }
         } else if (isSourceColumn) {
-            if (!message->connectors.empty() && message->connectors.front().metaDataId == sourceMetaDataId)
-                paintStatusChip(painter, topLeft, message->connectors.front().status, option.font, tokens);
+            if (!message->connectors.empty()
+                && message->connectors.front().metaDataId == sourceMetaDataId)
+                paintStatusChip(painter, topLeft, message->connectors.front().status, option.font,
+                                tokens);
         } else {
             painter->save();
             painter->setClipRect(option.rect, Qt::IntersectClip);
@@ -134,10 +140,11 @@ protected:
         if (section == 0) {
             const Tokens &tokens = Tokens::of(palette());
             painter->fillRect(rect, tokens[Token::Header]);
-            painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1), tokens[Token::Line]);
+            painter->fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1),
+                              tokens[Token::Line]);
         }
-        QHeaderView::paintSection(painter, section == 0 ? rect.adjusted(m_view->indentation(), 0, 0, 0) : rect,
-                                  section);
+        QHeaderView::paintSection(
+            painter, section == 0 ? rect.adjusted(m_view->indentation(), 0, 0, 0) : rect, section);
     }
 
 private:
@@ -147,9 +154,10 @@ private:
 } // namespace
 
 MessageTableView::MessageTableView(QWidget *parent)
-    : QTreeView(parent), m_chips(new ChipDelegate(this)), m_figures(new RowDelegate<CountDelegate>(this))
+    : QTreeView(parent), m_chips(new ChipDelegate(this)),
+      m_figures(new RowDelegate<CountDelegate>(this))
 {
-    setObjectName(QStringLiteral("messageTable"));
+    setObjectName(u"messageTable"_s);
     setAccessibleName(tr("Messages"));
     setItemDelegate(new RowDelegate<TextDelegate>(this));
     setHeader(new Header(this));
@@ -178,12 +186,13 @@ void MessageTableView::setModel(QAbstractItemModel *model)
         return;
     setDelegates();
     applyMetrics();
-    connect(m_messages, &QAbstractItemModel::modelReset, this, [this, columns = m_messages->columnCount()]() mutable {
-        if (std::exchange(columns, m_messages->columnCount()) == m_messages->columnCount())
-            return;
-        setDelegates();
-        applyMetrics();
-    });
+    connect(m_messages, &QAbstractItemModel::modelReset, this,
+            [this, columns = m_messages->columnCount()]() mutable {
+                if (std::exchange(columns, m_messages->columnCount()) == m_messages->columnCount())
+                    return;
+                setDelegates();
+                applyMetrics();
+            });
 }
 
 void MessageTableView::setDelegates()
@@ -205,17 +214,21 @@ void MessageTableView::applyMetrics()
         return;
     const QFontMetrics metrics(font());
     const int padding = scaled(18, this);
-    const auto text = [&](const QString &sample) { return metrics.horizontalAdvance(sample) + padding; };
+    const auto text = [&](const QString &sample) {
+        return metrics.horizontalAdvance(sample) + padding;
+    };
     for (int column = 0; column < m_messages->columnCount(); ++column) {
         int width = 0;
         switch (m_messages->kindOf(column)) {
         case Column::Id: width = text(grouped(88888888)) + indentation(); break;
-        case Column::Received: width = text(QStringLiteral("00-00 00:00:00.000")); break;
-        case Column::MetaData: width = text(QStringLiteral("MMMMMMMMM")); break;
+        case Column::Received: width = text(u"00-00 00:00:00.000"_s); break;
+        case Column::MetaData: width = text(u"MMMMMMMMM"_s); break;
         case Column::Source: width = text(tr("Source")); break;
-        case Column::Destinations: width = std::max(text(tr("Destinations by chain")), scaled(170, this)); break;
-        case Column::Time: width = text(QStringLiteral("888 888 ms")); break;
-        case Column::Size: width = text(QStringLiteral("888.8 MB")); break;
+        case Column::Destinations:
+            width = std::max(text(tr("Destinations by chain")), scaled(170, this));
+            break;
+        case Column::Time: width = text(u"888 888 ms"_s); break;
+        case Column::Size: width = text(u"888.8 MB"_s); break;
         case Column::Note: width = scaled(320, this); break;
         }
         header()->resizeSection(column, width);
@@ -224,7 +237,9 @@ void MessageTableView::applyMetrics()
 
 MessageId MessageTableView::currentMessage() const
 {
-    return currentIndex().isValid() ? currentIndex().data(MessageTableModel::MessageIdRole).toLongLong() : 0;
+    return currentIndex().isValid()
+        ? currentIndex().data(MessageTableModel::MessageIdRole).toLongLong()
+        : 0;
 }
 
 int MessageTableView::firstVisibleRow() const
@@ -294,7 +309,8 @@ const ConnectorSummary *MessageTableView::chipAt(const QPoint &position) const
     const Column kind = m_messages->kindOf(index.column());
     const QRect rect = chipsRect(visualRect(index), font());
     if (kind == Column::Source) {
-        const bool hit = QRect(rect.topLeft(), QSize(statusChipSize(font()).width(), rect.height())).contains(position);
+        const bool hit = QRect(rect.topLeft(), QSize(statusChipSize(font()).width(), rect.height()))
+                             .contains(position);
         return hit && !message->connectors.empty() ? &message->connectors.front() : nullptr;
     }
     if (kind != Column::Destinations)
@@ -319,10 +335,10 @@ bool MessageTableView::viewportEvent(QEvent *event)
         auto *help = static_cast<QHelpEvent *>(event);
         if (const ConnectorSummary *connector = chipAt(help->pos())) {
             const QString note = connectorNote(*connector);
-            QString text = connectorLabel(connector->metaDataId, connector->connectorName) + QStringLiteral(": ")
+            QString text = connectorLabel(connector->metaDataId, connector->connectorName) + u": "_s
                 + messageStatusLabel(connector->status);
             if (connector->status != MessageStatus::Filtered && !note.isEmpty())
-                text += QStringLiteral(" · ") + note;
+                text += u" · "_s + note;
             QToolTip::showText(help->globalPos(), text, this);
             return true;
         }
@@ -379,13 +395,14 @@ std::vector<MessageId> MessageTableView::selectedMessages() const
 
 void MessageTableView::addFilterAction(QMenu *menu, const QString &text, const QString &terms)
 {
-    QAction *action = menu->addAction(QString(text).replace(QLatin1Char('&'), QLatin1String("&&")), this,
-                                      [this, terms] { Q_EMIT filterRequested(terms); });
+    QAction *action = menu->addAction(QString(text).replace(QLatin1Char('&'), QLatin1String("&&")),
+                                      this, [this, terms] { Q_EMIT filterRequested(terms); });
     action->setData(terms);
 }
 
 // Adds actions that filter for and exclude the cell's value.
-void MessageTableView::addFilterActions(QMenu *menu, const QModelIndex &index, const ConnectorSummary *connector)
+void MessageTableView::addFilterActions(QMenu *menu, const QModelIndex &index,
+                                        const ConnectorSummary *connector)
 {
     menu->addSeparator();
     const MessageSummary *message = m_messages->summary(index);
@@ -394,38 +411,52 @@ void MessageTableView::addFilterActions(QMenu *menu, const QModelIndex &index, c
     if (connector) {
         const QString status = QLatin1String("status:") + QLatin1Char(char(connector->status));
         const QString word = messageStatusLabel(connector->status);
-        addFilterAction(menu, tr("Only %1 at %2").arg(word, connectorLabel(connector->metaDataId, connector->connectorName)),
-                        status + QLatin1Char(' ') + connectorTerm(connector->metaDataId, m_channel));
-        addFilterAction(menu, tr("Only %1 anywhere").arg(word), status + QStringLiteral(" connector:"));
+        addFilterAction(
+            menu,
+            tr("Only %1 at %2")
+                .arg(word, connectorLabel(connector->metaDataId, connector->connectorName)),
+            status + QLatin1Char(' ') + connectorTerm(connector->metaDataId, m_channel));
+        addFilterAction(menu, tr("Only %1 anywhere").arg(word), status + u" connector:"_s);
         addFilterAction(menu, tr("Exclude %1").arg(word), QLatin1Char('-') + status);
         return;
     }
     const QDateTime received = QDateTime::fromMSecsSinceEpoch(message->receivedDate);
-    const QString time = QLatin1Char('"') + received.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")) + QLatin1Char('"');
+    const QString time = QLatin1Char('"') + received.toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s)
+        + QLatin1Char('"');
     switch (m_messages->kindOf(index.column())) {
     case Column::Id:
-        addFilterAction(menu, tr("From %1 on").arg(grouped(message->messageId)), QStringLiteral("id:%1..").arg(message->messageId));
-        addFilterAction(menu, tr("Up to %1").arg(grouped(message->messageId)), QStringLiteral("id:..%1").arg(message->messageId));
+        addFilterAction(menu, tr("From %1 on").arg(grouped(message->messageId)),
+                        u"id:%1.."_s.arg(message->messageId));
+        addFilterAction(menu, tr("Up to %1").arg(grouped(message->messageId)),
+                        u"id:..%1"_s.arg(message->messageId));
         break;
     case Column::Received:
         addFilterAction(menu, tr("Only from this time"), QLatin1String("after:") + time);
         addFilterAction(menu, tr("Only before this time"), QLatin1String("before:") + time);
-        addFilterAction(menu, tr("Only on that day"), QLatin1String("on:") + received.date().toString(Qt::ISODate));
+        addFilterAction(menu, tr("Only on that day"),
+                        QLatin1String("on:") + received.date().toString(Qt::ISODate));
         break;
     case Column::MetaData: {
-        const MetaDataColumn &column = m_messages->metaDataColumns()[size_t(index.column() - m_messages->columnOf(Column::MetaData))];
+        const MetaDataColumn &column = m_messages->metaDataColumns()[size_t(
+            index.column() - m_messages->columnOf(Column::MetaData))];
         const Value value = message->metaData.value(column.name);
         const QString text = index.data(Qt::DisplayRole).toString();
-        addFilterAction(menu, value.isNull() ? tr("Only without %1").arg(column.name) : tr("Only %1 = %2").arg(column.name, text),
+        addFilterAction(menu,
+                        value.isNull() ? tr("Only without %1").arg(column.name)
+                                       : tr("Only %1 = %2").arg(column.name, text),
                         columnTerm(column, value, Wanted::Present));
-        addFilterAction(menu, value.isNull() ? tr("Only with %1").arg(column.name) : tr("Exclude %1 = %2").arg(column.name, text),
+        addFilterAction(menu,
+                        value.isNull() ? tr("Only with %1").arg(column.name)
+                                       : tr("Exclude %1 = %2").arg(column.name, text),
                         columnTerm(column, value, Wanted::Absent));
         break;
     }
     case Column::Note:
         if (!message->note.isEmpty()) {
-            addFilterAction(menu, tr("Only with this error"), contentTerm(QStringLiteral("error"), message->note, Wanted::Present));
-            addFilterAction(menu, tr("Exclude this error"), contentTerm(QStringLiteral("error"), message->note, Wanted::Absent));
+            addFilterAction(menu, tr("Only with this error"),
+                            contentTerm(u"error"_s, message->note, Wanted::Present));
+            addFilterAction(menu, tr("Exclude this error"),
+                            contentTerm(u"error"_s, message->note, Wanted::Absent));
         }
         break;
     default: break;
@@ -439,7 +470,8 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
         return;
     QMenu menu(this);
     menu.addAction(tr("Copy cell"), this, &MessageTableView::copyCell);
-    menu.addAction(tr("Copy rows"), this, &MessageTableView::copyRows)->setShortcut(QKeySequence::Copy);
+    menu.addAction(tr("Copy rows"), this, &MessageTableView::copyRows)
+        ->setShortcut(QKeySequence::Copy);
     menu.addAction(tr("Copy ID"), this, &MessageTableView::copyId);
     const ConnectorSummary *connector = chipAt(viewport()->mapFromGlobal(event->globalPos()));
     addFilterActions(&menu, index, connector ? connector : m_messages->connector(index));
@@ -447,8 +479,9 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
         menu.addSeparator();
         menu.addActions(m_actions);
     }
-    menu.exec(event->reason() == QContextMenuEvent::Keyboard ? viewport()->mapToGlobal(visualRect(index).bottomLeft())
-                                                             : event->globalPos());
+    menu.exec(event->reason() == QContextMenuEvent::Keyboard
+                  ? viewport()->mapToGlobal(visualRect(index).bottomLeft())
+                  : event->globalPos());
 }
 
 void MessageTableView::changeEvent(QEvent *event)

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/messages_page.h"
 
-#include "engine/services/engine.h"
+#include "engine/base/literals.h"
 #include "engine/model/code_template.h"
 #include "engine/model/script_text.h"
+#include "engine/services/engine.h"
+#include "ui/core/channel_list.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/filter/message_filter.h"
 #include "ui/messages/viewer/message_panes.h"
-#include "ui/core/channel_list.h"
 
 #include <QVBoxLayout>
 
@@ -16,9 +17,9 @@ namespace millrace::ui {
 
 namespace {
 
-const QString pageName = QStringLiteral("messages");
-const QString filterSpot = QStringLiteral("filter");
-const QString messageSpot = QStringLiteral("message");
+const QString pageName = u"messages"_s;
+const QString filterSpot = u"filter"_s;
+const QString messageSpot = u"message"_s;
 
 // Errors identify a step by its index, but the editor uses its sequence number.
 NavigationTarget stepPlace(const ChannelConfig &channel, const ErrorPlace &place)
@@ -35,18 +36,23 @@ NavigationTarget stepPlace(const ChannelConfig &channel, const ErrorPlace &place
                                                           : connector->transformer.steps;
     if (place.element < 0 || size_t(place.element) >= elements.size())
         return {};
-    return {QStringLiteral("steps"), channel.id,
-            {QString::number(place.connector), isFilter ? QStringLiteral("filter") : isResponse ? QStringLiteral("response") : QStringLiteral("transformer"),
+    return {u"steps"_s,
+            channel.id,
+            {QString::number(place.connector),
+             isFilter         ? u"filter"_s
+                 : isResponse ? u"response"_s
+                              : u"transformer"_s,
              elements[size_t(place.element)].sequenceNumber, QString::number(place.line)}};
 }
 
 // Errors in global scripts look like those in channel scripts. Assume the global script if the
 // channel has none.
-NavigationTarget channelScriptPlace(const ChannelConfig &channel, const QString &name, const QString &script, int line)
+NavigationTarget channelScriptPlace(const ChannelConfig &channel, const QString &name,
+                                    const QString &script, int line)
 {
     if (isEmptyScript(script))
-        return {QStringLiteral("globalScripts"), {}, {name, QString::number(line)}};
-    return {QStringLiteral("channel"), channel.id, {QStringLiteral("scripts"), name, QString::number(line)}};
+        return {u"globalScripts"_s, {}, {name, QString::number(line)}};
+    return {u"channel"_s, channel.id, {u"scripts"_s, name, QString::number(line)}};
 }
 
 // Returns the editor target for an error, or a null target if the script no longer exists.
@@ -57,13 +63,15 @@ NavigationTarget scriptPlace(const Engine &engine, const ChannelId &id, const Er
         return {};
     switch (place.script) {
     case ErrorPlace::Script::Preprocessor:
-        return channelScriptPlace(*channel, QStringLiteral("preprocessor"), channel->scripts.preprocessing, place.line);
+        return channelScriptPlace(*channel, u"preprocessor"_s, channel->scripts.preprocessing,
+                                  place.line);
     case ErrorPlace::Script::Postprocessor:
-        return channelScriptPlace(*channel, QStringLiteral("postprocessor"), channel->scripts.postprocessing, place.line);
+        return channelScriptPlace(*channel, u"postprocessor"_s, channel->scripts.postprocessing,
+                                  place.line);
     case ErrorPlace::Script::CodeTemplate:
         for (const CodeTemplate &one : codeTemplatesOf(engine.codeTemplateLibraries())) {
             if (one.name == place.codeTemplate)
-                return {QStringLiteral("codeTemplates"), {}, {one.id, QString::number(place.line)}};
+                return {u"codeTemplates"_s, {}, {one.id, QString::number(place.line)}};
         }
         return {};
     default: return stepPlace(*channel, place);
@@ -82,20 +90,27 @@ NavigationTarget messagePlace(const ChannelId &channel, MessageId message)
     return {pageName, channel, {messageSpot, QString::number(message)}};
 }
 
-NavigationTarget messagesPlace(const Engine &engine, const ChannelId &channel, const std::vector<MessageStatus> &statuses,
-                    std::optional<MetaDataId> connector)
+NavigationTarget messagesPlace(const Engine &engine, const ChannelId &channel,
+                               const std::vector<MessageStatus> &statuses,
+                               std::optional<MetaDataId> connector)
 {
     const Result<ChannelConfig> config = engine.channelConfig(channel);
-    return {pageName, channel, {filterSpot, messageFilterLine(statuses, connector, config ? *config : ChannelConfig())}};
+    return {
+        pageName,
+        channel,
+        {filterSpot, messageFilterLine(statuses, connector, config ? *config : ChannelConfig())}};
 }
 
-NavigationTarget messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector, const QString &connectorName)
+NavigationTarget messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector,
+                               const QString &connectorName)
 {
     return {pageName, channel, {filterSpot, messageFilterLine({status}, connector, connectorName)}};
 }
 
-MessagesPage::MessagesPage(Engine &engine, const ChannelList &channels, const ChannelId &channel, QWidget *parent)
-    : Page(parent), m_channels(channels), m_browser(new MessageBrowser(engine, channel, this)), m_name(channels.name(channel))
+MessagesPage::MessagesPage(Engine &engine, const ChannelList &channels, const ChannelId &channel,
+                           QWidget *parent)
+    : Page(parent), m_channels(channels), m_browser(new MessageBrowser(engine, channel, this)),
+      m_name(channels.name(channel))
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -105,11 +120,15 @@ MessagesPage::MessagesPage(Engine &engine, const ChannelList &channels, const Ch
         m_wanted = 0;
         Q_EMIT moved();
     });
-    connect(m_browser, &MessageBrowser::storageRequested, this,
-            [this](const QString &id) { Q_EMIT navigationRequested({QStringLiteral("channel"), id, {QStringLiteral("summary")}}); });
+    connect(m_browser, &MessageBrowser::storageRequested, this, [this](const QString &id) {
+        Q_EMIT navigationRequested({u"channel"_s, id, {u"summary"_s}});
+    });
     connect(m_browser, &MessageBrowser::scriptPlaceRequested, this,
-            [this, &engine](const QString &id, const ErrorPlace &place) { Q_EMIT navigationRequested(scriptPlace(engine, id, place)); });
-    for (QAction *action : m_browser->messageActions()->actions() + m_browser->panes()->tools()->hitActions())
+            [this, &engine](const QString &id, const ErrorPlace &place) {
+                Q_EMIT navigationRequested(scriptPlace(engine, id, place));
+            });
+    for (QAction *action :
+         m_browser->messageActions()->actions() + m_browser->panes()->tools()->hitActions())
         addAction(action);
     connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
 }
@@ -131,7 +150,8 @@ void MessagesPage::goTo(const NavigationTarget &place)
         const QString &value = place.subpath[at + 1];
         if (place.subpath[at] == filterSpot && value != m_browser->filterText()) {
             m_browser->setFilterText(value);
-        } else if (place.subpath[at] == messageSpot && value.toLongLong() != m_browser->shownMessage()) {
+        } else if (place.subpath[at] == messageSpot
+                   && value.toLongLong() != m_browser->shownMessage()) {
             m_wanted = value.toLongLong();
             m_browser->showMessage(m_wanted);
         }
@@ -145,7 +165,7 @@ QString MessagesPage::title() const
 
 QString MessagesPage::iconName() const
 {
-    return QStringLiteral("search");
+    return u"search"_s;
 }
 
 void MessagesPage::listChanged()

@@ -22,10 +22,12 @@ NavigationTarget messagesPlace(const ChannelId &channel);
 /// Returns the target that shows one message.
 NavigationTarget messagePlace(const ChannelId &channel, MessageId message);
 /// Returns the target that filters by `statuses`, at `connector` if given.
-NavigationTarget messagesPlace(const Engine &engine, const ChannelId &channel, const std::vector<MessageStatus> &statuses,
-                    std::optional<MetaDataId> connector);
+NavigationTarget messagesPlace(const Engine &engine, const ChannelId &channel,
+                               const std::vector<MessageStatus> &statuses,
+                               std::optional<MetaDataId> connector);
 /// Returns the target that filters by `status` at a connector whose name the caller knows.
-NavigationTarget messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector, const QString &connectorName);
+NavigationTarget messagesPlace(const ChannelId &channel, MessageStatus status, MetaDataId connector,
+                               const QString &connectorName);
 
 /// The page that hosts a channel's MessageBrowser, which displays any errors.
 ///
@@ -36,7 +38,8 @@ class MessagesPage : public Page
     Q_OBJECT
 
 public:
-    MessagesPage(Engine &engine, const ChannelList &channels, const ChannelId &channel, QWidget *parent = nullptr);
+    MessagesPage(Engine &engine, const ChannelList &channels, const ChannelId &channel,
+                 QWidget *parent = nullptr);
 
     MessageBrowser *browser() const { return m_browser; }
 

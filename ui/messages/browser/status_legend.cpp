@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/status_legend.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/pane_panels.h"
 #include "ui/theme/fonts.h"
@@ -34,7 +35,7 @@ StatusLegend::StatusLegend(QWidget *parent) : QWidget(parent), m_chains(new Elid
     m_chains->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     layout->addWidget(m_chains, 1);
     auto *hide = new QToolButton(this);
-    hide->setIcon(icon(QStringLiteral("close"), Token::Text2));
+    hide->setIcon(icon(u"close"_s, Token::Text2));
     hide->setAutoRaise(true);
     hide->setToolTip(tr("Hide the legend"));
     hide->setAccessibleName(hide->toolTip());
@@ -52,9 +53,9 @@ void StatusLegend::setChannel(const ChannelConfig &channel)
             const ConnectorConfig *config = channel.connector(place.metaDataId);
             names += connectorLabel(place.metaDataId, config ? config->name : QString());
         }
-        chains += names.join(QStringLiteral(", "));
+        chains += names.join(u", "_s);
     }
-    m_chains->setText(chains.join(QStringLiteral("  |  ")));
+    m_chains->setText(chains.join(u"  |  "_s));
     m_chains->setToolTip(chains.join(QLatin1Char('\n')));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/filter/filter_completion.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/message_status.h"
 #include "ui/messages/filter/filter_words.h"
 #include "ui/messages/filter/message_filter.h"
@@ -23,15 +24,18 @@ std::vector<FilterChoice> words(const ChannelConfig &channel, bool isNegated)
 {
     std::vector<FilterChoice> choices;
     for (const FilterKeyword &word : filterKeywords()) {
-        const bool takesNot = word.key == FilterKey::Status || word.key == FilterKey::Has || word.key == FilterKey::Content;
+        const bool takesNot = word.key == FilterKey::Status || word.key == FilterKey::Has
+            || word.key == FilterKey::Content;
         if (!isNegated || takesNot)
             choices.push_back({word.word() + QLatin1Char(':'), word.helpText()});
     }
-    const auto contents = std::find_if(choices.begin(), choices.end(),
-                                       [](const FilterChoice &choice) { return choice.text == QLatin1String("text:"); });
+    const auto contents = std::find_if(
+        choices.begin(), choices.end(),
+        [](const FilterChoice &choice) { return choice.text == QLatin1String("text:"); });
     std::vector<FilterChoice> columns;
     for (const MetaDataColumn &column : channel.metaDataColumns)
-        columns.push_back({columnKey(column.name).toLower() + QLatin1Char('='), FilterCompletionTr::tr("the column %1").arg(column.name)});
+        columns.push_back({columnKey(column.name).toLower() + QLatin1Char('='),
+                           FilterCompletionTr::tr("the column %1").arg(column.name)});
     choices.insert(contents, columns.begin(), columns.end());
     return choices;
 }
@@ -45,24 +49,29 @@ std::vector<FilterChoice> valuesOfWord(const FilterKeyword &word, const ChannelC
             choices.push_back({statusName(status).toLower(), QString(QLatin1Char(char(status)))});
         break;
     case FilterKey::Connector:
-        choices.push_back({QStringLiteral("Source"), {}});
+        choices.push_back({u"Source"_s, {}});
         for (const ConnectorConfig &destination : channel.destinations)
-            choices.push_back({quotedFilterValue(destination.name), FilterCompletionTr::tr("destination %1").arg(destination.metaDataId)});
+            choices.push_back(
+                {quotedFilterValue(destination.name),
+                 FilterCompletionTr::tr("destination %1").arg(destination.metaDataId)});
         break;
     case FilterKey::After:
     case FilterKey::Before:
     case FilterKey::On:
-        choices = {{QStringLiteral("today"), {}}, {QStringLiteral("yesterday"), {}}};
+        choices = {{u"today"_s, {}}, {u"yesterday"_s, {}}};
         if (word.key != FilterKey::On) {
-            choices.push_back({QStringLiteral("15m"), FilterCompletionTr::tr("15 minutes ago")});
-            choices.push_back({QStringLiteral("1h"), FilterCompletionTr::tr("an hour ago")});
-            choices.push_back({QStringLiteral("24h"), FilterCompletionTr::tr("24 hours ago")});
-            choices.push_back({QStringLiteral("7d"), FilterCompletionTr::tr("7 days ago")});
+            choices.push_back({u"15m"_s, FilterCompletionTr::tr("15 minutes ago")});
+            choices.push_back({u"1h"_s, FilterCompletionTr::tr("an hour ago")});
+            choices.push_back({u"24h"_s, FilterCompletionTr::tr("24 hours ago")});
+            choices.push_back({u"7d"_s, FilterCompletionTr::tr("7 days ago")});
         }
-        choices.push_back({QDate::currentDate().toString(Qt::ISODate), FilterCompletionTr::tr("a date, or \"date time\"")});
+        choices.push_back({QDate::currentDate().toString(Qt::ISODate),
+                           FilterCompletionTr::tr("a date, or \"date time\"")});
         break;
-    case FilterKey::Has: choices = {{QStringLiteral("error"), {}}, {QStringLiteral("attachment"), {}}}; break;
-    case FilterKey::Processed: choices = {{QStringLiteral("yes"), {}}, {QStringLiteral("no"), FilterCompletionTr::tr("still processing")}}; break;
+    case FilterKey::Has: choices = {{u"error"_s, {}}, {u"attachment"_s, {}}}; break;
+    case FilterKey::Processed:
+        choices = {{u"yes"_s, {}}, {u"no"_s, FilterCompletionTr::tr("still processing")}};
+        break;
     default: break;
     }
     return choices;
@@ -72,7 +81,7 @@ std::vector<FilterChoice> valuesOfColumn(const MetaDataColumn &column, const Col
 {
     std::vector<FilterChoice> choices;
     if (column.type == MetaDataColumnType::Boolean)
-        return {{QStringLiteral("true"), {}}, {QStringLiteral("false"), {}}};
+        return {{u"true"_s, {}}, {u"false"_s, {}}};
     for (const QString &value : valuesOf ? valuesOf(column.name) : QStringList())
         choices.push_back({quotedFilterValue(value), {}});
     return choices;
@@ -81,18 +90,25 @@ std::vector<FilterChoice> valuesOfColumn(const MetaDataColumn &column, const Col
 void keepMatching(std::vector<FilterChoice> &choices, QString typed)
 {
     typed.remove(QLatin1Char('"'));
-    const auto bare = [](const FilterChoice &choice) { return QString(choice.text).remove(QLatin1Char('"')); };
-    std::erase_if(choices, [&](const FilterChoice &choice) { return !bare(choice).contains(typed, Qt::CaseInsensitive); });
-    std::stable_partition(choices.begin(), choices.end(),
-                          [&](const FilterChoice &choice) { return bare(choice).startsWith(typed, Qt::CaseInsensitive); });
+    const auto bare = [](const FilterChoice &choice) {
+        return QString(choice.text).remove(QLatin1Char('"'));
+    };
+    std::erase_if(choices, [&](const FilterChoice &choice) {
+        return !bare(choice).contains(typed, Qt::CaseInsensitive);
+    });
+    std::stable_partition(choices.begin(), choices.end(), [&](const FilterChoice &choice) {
+        return bare(choice).startsWith(typed, Qt::CaseInsensitive);
+    });
 }
 
 } // namespace
 
-FilterChoices filterChoices(const QString &before, const ChannelConfig &channel, const ColumnValues &valuesOf)
+FilterChoices filterChoices(const QString &before, const ChannelConfig &channel,
+                            const ColumnValues &valuesOf)
 {
     const std::vector<FilterTerm> terms = splitFilter(before);
-    const bool isInTerm = !terms.empty() && terms.back().start + terms.back().length == before.size();
+    const bool isInTerm = !terms.empty()
+        && terms.back().start + terms.back().length == before.size();
     if (!isInTerm)
         return {int(before.size()), words(channel, false)};
     const FilterTerm &term = terms.back();
@@ -106,11 +122,14 @@ FilterChoices filterChoices(const QString &before, const ChannelConfig &channel,
             ++result.start;
     } else {
         result.start = term.start + term.keyLength;
-        const FilterKeyword *keyword = term.op == FilterOperator::Colon ? filterKeyword(term.key) : nullptr;
+        const FilterKeyword *keyword = term.op == FilterOperator::Colon ? filterKeyword(term.key)
+                                                                        : nullptr;
         if (keyword) {
             result.choices = valuesOfWord(*keyword, channel);
-            const bool isList = keyword->key == FilterKey::Status || keyword->key == FilterKey::Connector;
-            if (const qsizetype comma = before.lastIndexOf(QLatin1Char(',')); isList && comma >= result.start)
+            const bool isList = keyword->key == FilterKey::Status
+                || keyword->key == FilterKey::Connector;
+            if (const qsizetype comma = before.lastIndexOf(QLatin1Char(','));
+                isList && comma >= result.start)
                 result.start = int(comma) + 1;
         } else {
             for (const MetaDataColumn &column : channel.metaDataColumns) {

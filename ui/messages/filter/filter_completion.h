@@ -31,6 +31,7 @@ using ColumnValues = std::function<QStringList(const QString &column)>;
 /// Returns the keywords, column names or values that can complete `before`, the filter text up to
 /// the caret. Prefix matches come before substring matches. The list is empty if nothing fits.
 /// Thread-safe if `valuesOf` is.
-FilterChoices filterChoices(const QString &before, const ChannelConfig &channel, const ColumnValues &valuesOf);
+FilterChoices filterChoices(const QString &before, const ChannelConfig &channel,
+                            const ColumnValues &valuesOf);
 
 } // namespace millrace::ui

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/filter/filter_line.h"
 
+#include "engine/base/literals.h"
 #include "ui/messages/filter/filter_words.h"
-#include "ui/widgets/small_rows.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/small_rows.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>
@@ -29,11 +30,13 @@ class ChoiceDelegate : public SmallRowDelegate
 public:
     using SmallRowDelegate::SmallRowDelegate;
 
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
     {
         SmallRowDelegate::paint(painter, option, index);
         const QString help = index.data(helpRole).toString();
-        const int left = option.fontMetrics.horizontalAdvance(index.data().toString()) + scaled(24, option.font);
+        const int left = option.fontMetrics.horizontalAdvance(index.data().toString())
+            + scaled(24, option.font);
         const QRect rect = option.rect.adjusted(left, 0, -scaled(8, option.font), 0);
         painter->setFont(option.font);
         painter->setPen(Tokens::of(option.palette)[Token::Text2]);
@@ -45,20 +48,22 @@ public:
 } // namespace
 
 FilterLine::FilterLine(QWidget *parent)
-    : FilterEdit(QStringLiteral("filter"),
-                 tr("status:error  after:today  raw:…  or any text; press Down for keywords"), parent),
+    : FilterEdit(u"filter"_s,
+                 tr("status:error  after:today  raw:…  or any text; press Down for keywords"),
+                 parent),
       m_completer(new QCompleter(this)), m_choices(new QStandardItemModel(this))
 {
-    setObjectName(QStringLiteral("filterLine"));
+    setObjectName(u"filterLine"_s);
     setAccessibleName(tr("Filter the messages"));
     m_completer->setModel(m_choices);
     m_completer->setWidget(this);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     m_completer->setMaxVisibleItems(12);
     m_completer->popup()->setItemDelegate(new ChoiceDelegate(m_completer->popup()));
-    m_completer->popup()->setObjectName(QStringLiteral("filterChoices"));
+    m_completer->popup()->setObjectName(u"filterChoices"_s);
     m_completer->popup()->setAccessibleName(tr("Suggestions"));
-    connect(m_completer, QOverload<const QString &>::of(&QCompleter::activated), this, &FilterLine::insertCompletion);
+    connect(m_completer, QOverload<const QString &>::of(&QCompleter::activated), this,
+            &FilterLine::insertCompletion);
     connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
         read();
         if (text.isEmpty())
@@ -117,7 +122,8 @@ void FilterLine::highlight()
             format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
             format.setUnderlineColor(tokens[Token::Error]);
         }
-        attributes.append({QInputMethodEvent::TextFormat, word.start - cursorPosition(), word.length, format});
+        attributes.append(
+            {QInputMethodEvent::TextFormat, word.start - cursorPosition(), word.length, format});
     }
     QInputMethodEvent event(QString(), attributes);
     QCoreApplication::sendEvent(this, &event);
@@ -139,7 +145,7 @@ void FilterLine::paintEvent(QPaintEvent *event)
     const int textLeft = right - fontMetrics().horizontalAdvance(text);
     painter.drawText(QRect(textLeft, 0, right - textLeft, height()), Qt::AlignVCenter, text);
     paintIcon(&painter, QRect(textLeft - side - scaled(3, this), (height() - side) / 2, side, side),
-              isValid ? QStringLiteral("check") : QStringLiteral("error"), ink);
+              isValid ? u"check"_s : u"error"_s, ink);
 }
 
 void FilterLine::complete(Ask ask)
@@ -147,7 +153,8 @@ void FilterLine::complete(Ask ask)
     const QString before = text().first(cursorPosition());
     FilterChoices choices = filterChoices(before, m_channel, m_valuesOf);
     const QString typed = before.sliced(choices.start);
-    const bool isDone = choices.choices.size() == 1 && choices.choices.front().text.compare(typed, Qt::CaseInsensitive) == 0;
+    const bool isDone = choices.choices.size() == 1
+        && choices.choices.front().text.compare(typed, Qt::CaseInsensitive) == 0;
     const bool isBlank = typed.isEmpty() && (before.isEmpty() || before.back().isSpace());
     if (choices.choices.empty() || (ask == Ask::Typed && (isDone || isBlank))) {
         m_completer->popup()->hide();
@@ -166,7 +173,8 @@ void FilterLine::complete(Ask ask)
     QRect at = cursorRect();
     at.setLeft(std::max(0, at.left() - fontMetrics().horizontalAdvance(typed)));
     at.setBottom(height());
-    at.setWidth(std::min(width + scaled(64, this), std::max(scaled(200, this), this->width() - at.left())));
+    at.setWidth(
+        std::min(width + scaled(64, this), std::max(scaled(200, this), this->width() - at.left())));
     m_completer->complete(at);
     m_completer->popup()->setCurrentIndex({});
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/filter/filter_time.h"
 
+#include "engine/base/literals.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -38,11 +40,11 @@ std::optional<TimeSpan> timeOn(QDate date, const QString &text)
 
 std::optional<TimeSpan> dateOf(const QString &text)
 {
-    if (const QDate day = QDate::fromString(text, QStringLiteral("yyyy-M-d")); day.isValid())
+    if (const QDate day = QDate::fromString(text, u"yyyy-M-d"_s); day.isValid())
         return dayOf(day);
-    if (const QDate month = QDate::fromString(text, QStringLiteral("yyyy-M")); month.isValid())
+    if (const QDate month = QDate::fromString(text, u"yyyy-M"_s); month.isValid())
         return between(month.startOfDay(), month.addMonths(1).startOfDay());
-    if (const QDate year = QDate::fromString(text, QStringLiteral("yyyy")); year.isValid())
+    if (const QDate year = QDate::fromString(text, u"yyyy"_s); year.isValid())
         return between(year.startOfDay(), year.addYears(1).startOfDay());
     return std::nullopt;
 }
@@ -50,7 +52,7 @@ std::optional<TimeSpan> dateOf(const QString &text)
 // "2h"
 std::optional<TimeSpan> agoOf(const QString &text, const QDateTime &now)
 {
-    static const QRegularExpression form(QStringLiteral("^(\\d{1,6})([smhdw])$"));
+    static const QRegularExpression form(u"^(\\d{1,6})([smhdw])$"_s);
     const QRegularExpressionMatch match = form.match(text);
     if (!match.hasMatch())
         return std::nullopt;
@@ -58,7 +60,10 @@ std::optional<TimeSpan> agoOf(const QString &text, const QDateTime &now)
     const QChar unit = match.captured(2)[0];
     const QDateTime then = unit == QLatin1Char('d') ? now.addDays(-count)
         : unit == QLatin1Char('w')                  ? now.addDays(-7 * count)
-                                   : now.addSecs(-count * (unit == QLatin1Char('s') ? 1 : unit == QLatin1Char('m') ? 60 : 3600));
+                                                    : now.addSecs(-count
+                                                                  * (unit == QLatin1Char('s')       ? 1
+                                                                         : unit == QLatin1Char('m') ? 60
+                                                                                                    : 3600));
     return between(then, then);
 }
 
@@ -77,18 +82,20 @@ std::optional<TimeSpan> readTimeSpan(const QString &written, const QDateTime &no
         return ago;
     if (const auto date = dateOf(text))
         return date;
-    static const QRegularExpression gap(QStringLiteral("[ t]+"));
+    static const QRegularExpression gap(u"[ t]+"_s);
     const qsizetype at = text.indexOf(gap);
     if (at < 0)
         return timeOn(now.date(), text);
-    const QDate day = QDate::fromString(text.first(at), QStringLiteral("yyyy-M-d"));
-    return day.isValid() ? timeOn(day, text.sliced(at).remove(QLatin1Char('t')).trimmed()) : std::nullopt;
+    const QDate day = QDate::fromString(text.first(at), u"yyyy-M-d"_s);
+    return day.isValid() ? timeOn(day, text.sliced(at).remove(QLatin1Char('t')).trimmed())
+                         : std::nullopt;
 }
 
 QString timeSpanExamples()
 {
-    return QCoreApplication::translate("MessageFilter",
-                                       "today, yesterday, 2026-11-30, \"2026-11-30 10:15\", 10:15, or an age such as 30m, 2h, 7d");
+    return QCoreApplication::translate(
+        "MessageFilter",
+        "today, yesterday, 2026-11-30, \"2026-11-30 10:15\", 10:15, or an age such as 30m, 2h, 7d");
 }
 
 } // namespace millrace::ui

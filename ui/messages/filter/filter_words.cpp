@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/filter/filter_words.h"
 
+#include "engine/base/literals.h"
+
 #include <QCoreApplication>
 #include <QStringList>
 
@@ -19,10 +21,11 @@ struct Operator
 
 // Longer ones first.
 constexpr Operator operators[] = {
-    {"!=", FilterOperator::NotEqual},      {"!~", FilterOperator::MatchesNot},     {"==", FilterOperator::ExactlyEqual},
-    {"<=", FilterOperator::LessOrEqual},   {">=", FilterOperator::GreaterOrEqual}, {":", FilterOperator::Colon},
-    {"=", FilterOperator::Equal},          {"<", FilterOperator::Less},            {">", FilterOperator::Greater},
-    {"~", FilterOperator::Matches},
+    {"!=", FilterOperator::NotEqual},       {"!~", FilterOperator::MatchesNot},
+    {"==", FilterOperator::ExactlyEqual},   {"<=", FilterOperator::LessOrEqual},
+    {">=", FilterOperator::GreaterOrEqual}, {":", FilterOperator::Colon},
+    {"=", FilterOperator::Equal},           {"<", FilterOperator::Less},
+    {">", FilterOperator::Greater},         {"~", FilterOperator::Matches},
 };
 
 bool mayBeInKey(QChar c)
@@ -45,7 +48,9 @@ void readKey(const QString &line, int &at, FilterTerm &term)
         ++end;
     const QStringView rest = QStringView(line).sliced(end);
     const auto found = std::find_if(std::begin(operators), std::end(operators),
-                                    [&rest](const Operator &candidate) { return rest.startsWith(QLatin1String(candidate.text)); });
+                                    [&rest](const Operator &candidate) {
+                                        return rest.startsWith(QLatin1String(candidate.text));
+                                    });
     if (found == std::end(operators))
         return;
     term.key = line.mid(name, end - name);
@@ -81,32 +86,86 @@ const std::vector<FilterKeyword> &filterKeywords()
 {
     using enum ContentType;
     static const std::vector<FilterKeyword> words{
-        {"status", FilterKey::Status, {}, QT_TRANSLATE_NOOP("MessageFilter", "status of any connector")},
-        {"connector", FilterKey::Connector, {}, QT_TRANSLATE_NOOP("MessageFilter", "search only this connector")},
+        {"status",
+         FilterKey::Status,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "status of any connector")},
+        {"connector",
+         FilterKey::Connector,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "search only this connector")},
         {"after", FilterKey::After, {}, QT_TRANSLATE_NOOP("MessageFilter", "received at or after")},
         {"before", FilterKey::Before, {}, QT_TRANSLATE_NOOP("MessageFilter", "received before")},
         {"on", FilterKey::On, {}, QT_TRANSLATE_NOOP("MessageFilter", "received on that day")},
         {"id", FilterKey::Id, {}, QT_TRANSLATE_NOOP("MessageFilter", "ID or range: 100..200")},
-        {"original", FilterKey::Original, {}, QT_TRANSLATE_NOOP("MessageFilter", "reprocessed from this ID")},
+        {"original",
+         FilterKey::Original,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "reprocessed from this ID")},
         {"import", FilterKey::Import, {}, QT_TRANSLATE_NOOP("MessageFilter", "ID before import")},
-        {"attempts", FilterKey::Attempts, {}, QT_TRANSLATE_NOOP("MessageFilter", "send attempts: 3 or 2..5")},
+        {"attempts",
+         FilterKey::Attempts,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "send attempts: 3 or 2..5")},
         {"has", FilterKey::Has, {}, QT_TRANSLATE_NOOP("MessageFilter", "error or attachment")},
         {"processed", FilterKey::Processed, {}, QT_TRANSLATE_NOOP("MessageFilter", "yes or no")},
-        {"text", FilterKey::Content, {}, QT_TRANSLATE_NOOP("MessageFilter", "in any content; text~ takes a pattern")},
+        {"text",
+         FilterKey::Content,
+         {},
+         QT_TRANSLATE_NOOP("MessageFilter", "in any content; text~ takes a pattern")},
         {"raw", FilterKey::Content, {Raw}, QT_TRANSLATE_NOOP("MessageFilter", "in raw content")},
-        {"processedraw", FilterKey::Content, {ProcessedRaw}, QT_TRANSLATE_NOOP("MessageFilter", "in processed raw content")},
-        {"transformed", FilterKey::Content, {Transformed}, QT_TRANSLATE_NOOP("MessageFilter", "in transformed content")},
-        {"encoded", FilterKey::Content, {Encoded}, QT_TRANSLATE_NOOP("MessageFilter", "in encoded content")},
-        {"sent", FilterKey::Content, {Sent}, QT_TRANSLATE_NOOP("MessageFilter", "in sent content and settings")},
-        {"response", FilterKey::Content, {Response}, QT_TRANSLATE_NOOP("MessageFilter", "in the response")},
-        {"responsetransformed", FilterKey::Content, {ResponseTransformed}, QT_TRANSLATE_NOOP("MessageFilter", "in the transformed response")},
-        {"processedresponse", FilterKey::Content, {ProcessedResponse}, QT_TRANSLATE_NOOP("MessageFilter", "in the processed response")},
-        {"error", FilterKey::Content, {ProcessingError, PostprocessorError, ResponseError}, QT_TRANSLATE_NOOP("MessageFilter", "in the error text")},
-        {"map", FilterKey::Content, {ConnectorMap, ChannelMap, ResponseMap, SourceMap}, QT_TRANSLATE_NOOP("MessageFilter", "in any map")},
-        {"sourcemap", FilterKey::Content, {SourceMap}, QT_TRANSLATE_NOOP("MessageFilter", "in the source map")},
-        {"channelmap", FilterKey::Content, {ChannelMap}, QT_TRANSLATE_NOOP("MessageFilter", "in a channel map")},
-        {"connectormap", FilterKey::Content, {ConnectorMap}, QT_TRANSLATE_NOOP("MessageFilter", "in a connector map")},
-        {"responsemap", FilterKey::Content, {ResponseMap}, QT_TRANSLATE_NOOP("MessageFilter", "in the response map")},
+        {"processedraw",
+         FilterKey::Content,
+         {ProcessedRaw},
+         QT_TRANSLATE_NOOP("MessageFilter", "in processed raw content")},
+        {"transformed",
+         FilterKey::Content,
+         {Transformed},
+         QT_TRANSLATE_NOOP("MessageFilter", "in transformed content")},
+        {"encoded",
+         FilterKey::Content,
+         {Encoded},
+         QT_TRANSLATE_NOOP("MessageFilter", "in encoded content")},
+        {"sent",
+         FilterKey::Content,
+         {Sent},
+         QT_TRANSLATE_NOOP("MessageFilter", "in sent content and settings")},
+        {"response",
+         FilterKey::Content,
+         {Response},
+         QT_TRANSLATE_NOOP("MessageFilter", "in the response")},
+        {"responsetransformed",
+         FilterKey::Content,
+         {ResponseTransformed},
+         QT_TRANSLATE_NOOP("MessageFilter", "in the transformed response")},
+        {"processedresponse",
+         FilterKey::Content,
+         {ProcessedResponse},
+         QT_TRANSLATE_NOOP("MessageFilter", "in the processed response")},
+        {"error",
+         FilterKey::Content,
+         {ProcessingError, PostprocessorError, ResponseError},
+         QT_TRANSLATE_NOOP("MessageFilter", "in the error text")},
+        {"map",
+         FilterKey::Content,
+         {ConnectorMap, ChannelMap, ResponseMap, SourceMap},
+         QT_TRANSLATE_NOOP("MessageFilter", "in any map")},
+        {"sourcemap",
+         FilterKey::Content,
+         {SourceMap},
+         QT_TRANSLATE_NOOP("MessageFilter", "in the source map")},
+        {"channelmap",
+         FilterKey::Content,
+         {ChannelMap},
+         QT_TRANSLATE_NOOP("MessageFilter", "in a channel map")},
+        {"connectormap",
+         FilterKey::Content,
+         {ConnectorMap},
+         QT_TRANSLATE_NOOP("MessageFilter", "in a connector map")},
+        {"responsemap",
+         FilterKey::Content,
+         {ResponseMap},
+         QT_TRANSLATE_NOOP("MessageFilter", "in the response map")},
     };
     return words;
 }
@@ -126,7 +185,7 @@ QString contentKeyword(ContentType type)
         if (std::find(word.types.begin(), word.types.end(), type) != word.types.end())
             return word.word();
     }
-    return QStringLiteral("text");
+    return u"text"_s;
 }
 
 std::vector<FilterTerm> splitFilter(const QString &line)
@@ -149,10 +208,12 @@ std::vector<FilterTerm> splitFilter(const QString &line)
 
 QString quotedFilterValue(const QString &value)
 {
-    const bool isPlain = !value.isEmpty() && !value.contains(QLatin1Char('"')) && !value.startsWith(QLatin1Char('-'))
+    const bool isPlain = !value.isEmpty() && !value.contains(QLatin1Char('"'))
+        && !value.startsWith(QLatin1Char('-'))
         && std::none_of(value.begin(), value.end(), [](QChar c) { return c.isSpace(); });
     return isPlain ? value
-                   : QLatin1Char('"') + QString(value).replace(QLatin1Char('"'), QLatin1String("\"\"")) + QLatin1Char('"');
+                   : QLatin1Char('"')
+            + QString(value).replace(QLatin1Char('"'), QLatin1String("\"\"")) + QLatin1Char('"');
 }
 
 QString withFilterTerms(const QString &line, const QString &terms)
@@ -166,8 +227,8 @@ QString withFilterTerms(const QString &line, const QString &terms)
         if (parts.contains(text))
             continue;
         const auto same = std::find_if(old.begin(), old.end(), [&fresh](const FilterTerm &term) {
-            return !fresh.isNegated && !term.isNegated && !fresh.key.isEmpty() && term.op == fresh.op
-                && term.key.compare(fresh.key, Qt::CaseInsensitive) == 0;
+            return !fresh.isNegated && !term.isNegated && !fresh.key.isEmpty()
+                && term.op == fresh.op && term.key.compare(fresh.key, Qt::CaseInsensitive) == 0;
         });
         const bool isRemoval = fresh.op == FilterOperator::Colon && fresh.value.isEmpty();
         if (same != old.end() && isRemoval) {

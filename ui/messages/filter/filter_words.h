@@ -14,7 +14,20 @@
 namespace millrace::ui {
 
 /// The message property that a keyword tests.
-enum class FilterKey { Status, Connector, After, Before, On, Id, Original, Import, Attempts, Has, Processed, Content };
+enum class FilterKey {
+    Status,
+    Connector,
+    After,
+    Before,
+    On,
+    Id,
+    Original,
+    Import,
+    Attempts,
+    Has,
+    Processed,
+    Content
+};
 
 /// A built-in key of the filter, such as "status" or "raw".
 struct FilterKeyword
@@ -36,7 +49,19 @@ const FilterKeyword *filterKeyword(const QString &name);
 QString contentKeyword(ContentType type);
 
 /// The operator between key and value. None marks free text.
-enum class FilterOperator { None, Colon, Equal, ExactlyEqual, NotEqual, Less, LessOrEqual, Greater, GreaterOrEqual, Matches, MatchesNot };
+enum class FilterOperator {
+    None,
+    Colon,
+    Equal,
+    ExactlyEqual,
+    NotEqual,
+    Less,
+    LessOrEqual,
+    Greater,
+    GreaterOrEqual,
+    Matches,
+    MatchesNot
+};
 
 /// One term of a filter, such as `-key:value`, `column>=value` or free text.
 struct FilterTerm

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/filter/message_filter.h"
 
+#include "engine/base/literals.h"
 #include "ui/messages/filter/filter_time.h"
 #include "ui/messages/filter/filter_words.h"
 
@@ -33,15 +34,20 @@ void addOnce(std::vector<T> &list, const T &value)
 class Reader
 {
 public:
-    Reader(const ChannelConfig &channel, const QDateTime &now, MessageQuery &query) : m_channel(channel), m_now(now), m_query(query) {}
+    Reader(const ChannelConfig &channel, const QDateTime &now, MessageQuery &query)
+        : m_channel(channel), m_now(now), m_query(query)
+    {}
 
     QString read(const FilterTerm &term)
     {
         m_term = &term;
         const FilterKeyword *keyword = filterKeyword(term.key);
         const MetaDataColumn *column = columnOf(term.key);
-        const bool isPattern = term.op == FilterOperator::Matches || term.op == FilterOperator::MatchesNot;
-        const bool isKeyword = keyword && (term.op == FilterOperator::Colon || !column || (isPattern && keyword->key == FilterKey::Content));
+        const bool isPattern = term.op == FilterOperator::Matches
+            || term.op == FilterOperator::MatchesNot;
+        const bool isKeyword = keyword
+            && (term.op == FilterOperator::Colon || !column
+                || (isPattern && keyword->key == FilterKey::Content));
         if (isKeyword)
             return readKeyword(*keyword);
         return column ? readColumn(*column) : unknownKey();
@@ -49,7 +55,10 @@ public:
 
 private:
     const QString &value() const { return m_term->value; }
-    Wanted wanted(bool isNot) const { return m_term->isNegated != isNot ? Wanted::Absent : Wanted::Present; }
+    Wanted wanted(bool isNot) const
+    {
+        return m_term->isNegated != isNot ? Wanted::Absent : Wanted::Present;
+    }
 
     const MetaDataColumn *columnOf(const QString &key) const
     {
@@ -63,15 +72,23 @@ private:
     QString readKeyword(const FilterKeyword &word)
     {
         using enum FilterKey;
-        const bool takesNot = word.key == Status || word.key == Has || word.key == Processed || word.key == Content;
+        const bool takesNot = word.key == Status || word.key == Has || word.key == Processed
+            || word.key == Content;
         if (m_term->isNegated && !takesNot)
-            return MessageFilterTr::tr("“-” negates status:, has:, processed:, columns and text, but not %1:").arg(word.word());
-        const bool takesNumbers = word.key == Id || word.key == Original || word.key == Import || word.key == Attempts;
-        const bool isPattern = m_term->op == FilterOperator::Matches || m_term->op == FilterOperator::MatchesNot;
-        const bool fits = m_term->op == FilterOperator::Colon || (word.key == Content ? isPattern : takesNumbers && !isPattern);
+            return MessageFilterTr::tr(
+                       "“-” negates status:, has:, processed:, columns and text, but not %1:")
+                .arg(word.word());
+        const bool takesNumbers = word.key == Id || word.key == Original || word.key == Import
+            || word.key == Attempts;
+        const bool isPattern = m_term->op == FilterOperator::Matches
+            || m_term->op == FilterOperator::MatchesNot;
+        const bool fits = m_term->op == FilterOperator::Colon
+            || (word.key == Content ? isPattern : takesNumbers && !isPattern);
         if (!fits || m_term->op == FilterOperator::NotEqual)
-            return word.key == Content ? MessageFilterTr::tr("%1 takes a colon, or ~ before a regular expression").arg(word.word())
-                                       : MessageFilterTr::tr("%1 takes a colon, as in %1:").arg(word.word());
+            return word.key == Content
+                ? MessageFilterTr::tr("%1 takes a colon, or ~ before a regular expression")
+                      .arg(word.word())
+                : MessageFilterTr::tr("%1 takes a colon, as in %1:").arg(word.word());
         switch (word.key) {
         case Status: return readStatuses();
         case Connector: return readConnectors();
@@ -93,14 +110,16 @@ private:
     {
         const QStringList names = value().split(QLatin1Char(','), Qt::SkipEmptyParts);
         if (names.isEmpty())
-            return MessageFilterTr::tr("status: expects letters or names, as in status:E,Q or status:error");
+            return MessageFilterTr::tr(
+                "status: expects letters or names, as in status:E,Q or status:error");
         for (const QString &name : names) {
             const QString upper = name.trimmed().toUpper();
-            const auto status = upper.size() == 1 ? statusFromLetter(upper[0]) : statusFromName(upper);
+            const auto status = upper.size() == 1 ? statusFromLetter(upper[0])
+                                                  : statusFromName(upper);
             if (!status)
-                return MessageFilterTr::
-                    tr("“%1” is not a status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending")
-                        .arg(name);
+                return MessageFilterTr::tr("“%1” is not a status: R received, F filtered, T "
+                                           "transformed, S sent, Q queued, E error, P pending")
+                    .arg(name);
             addOnce(m_term->isNegated ? m_query.withoutStatuses : m_query.statuses, *status);
         }
         return {};
@@ -110,7 +129,8 @@ private:
     {
         // A name may have commas itself.
         const bool isOne = connectorOf(value()).has_value();
-        const QStringList names = isOne ? QStringList(value()) : value().split(QLatin1Char(','), Qt::SkipEmptyParts);
+        const QStringList names = isOne ? QStringList(value())
+                                        : value().split(QLatin1Char(','), Qt::SkipEmptyParts);
         for (const QString &name : names) {
             const auto connector = connectorOf(name.trimmed());
             if (!connector)
@@ -135,21 +155,25 @@ private:
 
     QString noConnector(const QString &name) const
     {
-        QStringList names{QStringLiteral("Source")};
+        QStringList names{u"Source"_s};
         for (const ConnectorConfig &destination : m_channel.destinations)
             names += destination.name;
-        return MessageFilterTr::tr("“%1” is not a connector of this channel: %2").arg(name, names.join(QLatin1String(", ")));
+        return MessageFilterTr::tr("“%1” is not a connector of this channel: %2")
+            .arg(name, names.join(QLatin1String(", ")));
     }
 
     QString readDate(FilterKey key)
     {
         const auto span = readTimeSpan(value(), m_now);
         if (!span)
-            return MessageFilterTr::tr("%1: expects a time: %2").arg(m_term->key.toLower(), timeSpanExamples());
+            return MessageFilterTr::tr("%1: expects a time: %2")
+                .arg(m_term->key.toLower(), timeSpanExamples());
         if (key != FilterKey::Before)
-            m_query.receivedFrom = std::max(m_query.receivedFrom.value_or(span->start), span->start);
+            m_query.receivedFrom = std::max(m_query.receivedFrom.value_or(span->start),
+                                            span->start);
         if (key != FilterKey::After) {
-            const Timestamp end = key == FilterKey::On ? std::max(span->end, span->start + 1) : span->start;
+            const Timestamp end = key == FilterKey::On ? std::max(span->end, span->start + 1)
+                                                       : span->start;
             m_query.receivedBefore = std::min(m_query.receivedBefore.value_or(end), end);
         }
         return {};
@@ -158,9 +182,11 @@ private:
     QString readRange(NumberRange &range, qint64 least)
     {
         const QString key = m_term->key.toLower();
-        const QString wants = MessageFilterTr::tr("%1: expects a number or a range, as in %1:5 or %1:5..20").arg(key);
+        const QString wants =
+            MessageFilterTr::tr("%1: expects a number or a range, as in %1:5 or %1:5..20").arg(key);
         const qsizetype dots = value().indexOf(QLatin1String(".."));
-        const bool isRange = dots >= 0 && (m_term->op == FilterOperator::Colon || m_term->op == FilterOperator::Equal);
+        const bool isRange = dots >= 0
+            && (m_term->op == FilterOperator::Colon || m_term->op == FilterOperator::Equal);
         const auto read = [&](const QString &text, std::optional<qint64> &number) {
             bool ok = false;
             const qint64 parsed = text.toLongLong(&ok);
@@ -172,7 +198,8 @@ private:
         if (isRange) {
             const QString first = value().first(dots);
             const QString last = value().sliced(dots + 2);
-            if ((first.isEmpty() && last.isEmpty()) || (!first.isEmpty() && !read(first, range.from))
+            if ((first.isEmpty() && last.isEmpty())
+                || (!first.isEmpty() && !read(first, range.from))
                 || (!last.isEmpty() && !read(last, range.to)))
                 return wants;
         } else {
@@ -187,7 +214,9 @@ private:
             default: range = {*number, *number};
             }
         }
-        return range.from && range.to && *range.from > *range.to ? MessageFilterTr::tr("%1: the range ends before it begins").arg(key) : QString();
+        return range.from && range.to && *range.from > *range.to
+            ? MessageFilterTr::tr("%1: the range ends before it begins").arg(key)
+            : QString();
     }
 
     QString readId()
@@ -233,17 +262,20 @@ private:
             if (const QString problem = patternProblem(); !problem.isEmpty())
                 return problem;
         }
-        m_query.contents.push_back({value(), isPattern ? ContentCondition::Kind::Pattern : ContentCondition::Kind::Text, types,
-                                    wanted(m_term->op == FilterOperator::MatchesNot)});
+        m_query.contents.push_back(
+            {value(), isPattern ? ContentCondition::Kind::Pattern : ContentCondition::Kind::Text,
+             types, wanted(m_term->op == FilterOperator::MatchesNot)});
         return {};
     }
 
     QString patternProblem() const
     {
         const QRegularExpression pattern(value());
-        return pattern.isValid() ? QString()
-                                 : MessageFilterTr::tr("“%1” is not a valid regular expression: %2; escape literal characters with \\")
-                                       .arg(value(), pattern.errorString());
+        return pattern.isValid()
+            ? QString()
+            : MessageFilterTr::tr(
+                  "“%1” is not a valid regular expression: %2; escape literal characters with \\")
+                  .arg(value(), pattern.errorString());
     }
 
     QString readColumn(const MetaDataColumn &column)
@@ -252,20 +284,25 @@ private:
         ColumnCondition condition;
         condition.column = column.name;
         const FilterOperator op = m_term->op;
-        condition.wanted = wanted(op == FilterOperator::NotEqual || op == FilterOperator::MatchesNot);
+        condition.wanted = wanted(op == FilterOperator::NotEqual
+                                  || op == FilterOperator::MatchesNot);
         condition.value = QString();
-        const bool isEquality = op == FilterOperator::Colon || op == FilterOperator::Equal || op == FilterOperator::ExactlyEqual
-            || op == FilterOperator::NotEqual;
+        const bool isEquality = op == FilterOperator::Colon || op == FilterOperator::Equal
+            || op == FilterOperator::ExactlyEqual || op == FilterOperator::NotEqual;
         if (value().isEmpty()) {
             if (!isEquality)
-                return MessageFilterTr::tr("%1 needs a value to compare with, as in %1>5").arg(m_term->key);
+                return MessageFilterTr::tr("%1 needs a value to compare with, as in %1>5")
+                    .arg(m_term->key);
             condition.comparison = Comparison::HasValue;
-            condition.wanted = condition.wanted == Wanted::Present ? Wanted::Absent : Wanted::Present;
+            condition.wanted = condition.wanted == Wanted::Present ? Wanted::Absent
+                                                                   : Wanted::Present;
             if (column.type != MetaDataColumnType::String)
                 condition.value = Value();
         } else if (op == FilterOperator::Matches || op == FilterOperator::MatchesNot) {
             if (column.type != MetaDataColumnType::String)
-                return MessageFilterTr::tr("%1 is not a text column: compare it with =, !=, <, <=, > or >=").arg(m_term->key);
+                return MessageFilterTr::tr(
+                           "%1 is not a text column: compare it with =, !=, <, <=, > or >=")
+                    .arg(m_term->key);
             if (const QString problem = patternProblem(); !problem.isEmpty())
                 return problem;
             condition.comparison = Comparison::Pattern;
@@ -284,7 +321,9 @@ private:
         case FilterOperator::Less: condition.comparison = Comparison::Less; break;
         case FilterOperator::LessOrEqual: condition.comparison = Comparison::LessOrEqual; break;
         case FilterOperator::Greater: condition.comparison = Comparison::Greater; break;
-        case FilterOperator::GreaterOrEqual: condition.comparison = Comparison::GreaterOrEqual; break;
+        case FilterOperator::GreaterOrEqual:
+            condition.comparison = Comparison::GreaterOrEqual;
+            break;
         default: condition.comparison = Comparison::Equal;
         }
         switch (column.type) {
@@ -292,21 +331,26 @@ private:
             condition.value = value();
             const bool isExact = m_term->op == FilterOperator::ExactlyEqual;
             condition.letters = isExact ? Qt::CaseSensitive : Qt::CaseInsensitive;
-            if (condition.comparison == Comparison::Equal && !isExact && value().contains(QLatin1Char('*')))
+            if (condition.comparison == Comparison::Equal && !isExact
+                && value().contains(QLatin1Char('*')))
                 condition.comparison = Comparison::Wildcards;
             return {};
         }
         case MetaDataColumnType::Number: {
             bool ok = false;
             condition.value = value().toDouble(&ok);
-            return ok ? QString() : MessageFilterTr::tr("%1 expects a number, not “%2”").arg(m_term->key, value());
+            return ok
+                ? QString()
+                : MessageFilterTr::tr("%1 expects a number, not “%2”").arg(m_term->key, value());
         }
         case MetaDataColumnType::Boolean: {
             const QString lower = value().toLower();
             condition.value = lower == QLatin1String("true") || lower == QLatin1String("yes");
-            const bool isTruth = lower == QLatin1String("true") || lower == QLatin1String("false") || lower == QLatin1String("yes")
-                || lower == QLatin1String("no");
-            return isTruth && condition.comparison == Comparison::Equal ? QString() : MessageFilterTr::tr("%1 expects true or false").arg(m_term->key);
+            const bool isTruth = lower == QLatin1String("true") || lower == QLatin1String("false")
+                || lower == QLatin1String("yes") || lower == QLatin1String("no");
+            return isTruth && condition.comparison == Comparison::Equal
+                ? QString()
+                : MessageFilterTr::tr("%1 expects true or false").arg(m_term->key);
         }
         case MetaDataColumnType::Timestamp: return readTime(condition);
         }
@@ -319,8 +363,10 @@ private:
         using Comparison = ColumnCondition::Comparison;
         const auto span = readTimeSpan(value(), m_now);
         if (!span)
-            return MessageFilterTr::tr("%1 expects a time: %2").arg(m_term->key, timeSpanExamples());
-        const bool atEnd = condition.comparison == Comparison::LessOrEqual || condition.comparison == Comparison::Greater;
+            return MessageFilterTr::tr("%1 expects a time: %2")
+                .arg(m_term->key, timeSpanExamples());
+        const bool atEnd = condition.comparison == Comparison::LessOrEqual
+            || condition.comparison == Comparison::Greater;
         condition.value = DateValue{atEnd ? std::max(span->end, span->start + 1) : span->start};
         condition.end = DateValue{std::max(span->end, span->start + 1)};
         if (condition.comparison == Comparison::LessOrEqual)
@@ -337,10 +383,14 @@ private:
         QStringList columns;
         for (const MetaDataColumn &column : m_channel.metaDataColumns)
             columns += columnKey(column.name).toLower();
-        QString sentence = MessageFilterTr::tr("Unknown keyword “%1”. Keywords include status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw: and sent:")
+        QString sentence = MessageFilterTr::tr(
+                               "Unknown keyword “%1”. Keywords include status:, connector:, "
+                               "after:, before:, on:, id:, original:, import:, attempts:, has:, "
+                               "processed:, error:, text:, raw: and sent:")
                                .arg(m_term->key);
         if (!columns.isEmpty())
-            sentence += MessageFilterTr::tr("; columns are %1").arg(columns.join(QLatin1String(", ")));
+            sentence +=
+                MessageFilterTr::tr("; columns are %1").arg(columns.join(QLatin1String(", ")));
         return sentence + MessageFilterTr::tr("; use quotes to search the content");
     }
 
@@ -354,17 +404,23 @@ private:
 // search text.
 QString connectiveProblem(const std::vector<FilterTerm> &terms, size_t at)
 {
-    const auto hasKey = [&terms](size_t index) { return index < terms.size() && !terms[index].key.isEmpty(); };
+    const auto hasKey = [&terms](size_t index) {
+        return index < terms.size() && !terms[index].key.isEmpty();
+    };
     const FilterTerm &term = terms[at];
-    if (!term.key.isEmpty() || term.isQuoted || term.isNegated || !(hasKey(at + 1) || (at > 0 && hasKey(at - 1))))
+    if (!term.key.isEmpty() || term.isQuoted || term.isNegated
+        || !(hasKey(at + 1) || (at > 0 && hasKey(at - 1))))
         return {};
     const QString word = term.value.toLower();
     if (word == QLatin1String("or"))
-        return MessageFilterTr::tr("“or” is not supported: list statuses with commas, as in status:E,Q; quote the word to search for it");
+        return MessageFilterTr::tr("“or” is not supported: list statuses with commas, as in "
+                                   "status:E,Q; quote the word to search for it");
     if (word == QLatin1String("and"))
-        return MessageFilterTr::tr("“and” is not needed because all terms must match; quote the word to search for it");
+        return MessageFilterTr::tr(
+            "“and” is not needed because all terms must match; quote the word to search for it");
     if (word == QLatin1String("not"))
-        return MessageFilterTr::tr("Use “-” to negate a term, as in -status:F; quote “not” to search for it");
+        return MessageFilterTr::tr(
+            "Use “-” to negate a term, as in -status:F; quote “not” to search for it");
     return {};
 }
 
@@ -386,7 +442,8 @@ MessageQuery MessageFilter::query(const ChannelId &channel) const
     return query;
 }
 
-MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &channel, const QDateTime &now)
+MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &channel,
+                                 const QDateTime &now)
 {
     MessageFilter filter;
     Reader reader(channel, now, filter.conditions);
@@ -401,14 +458,18 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
             filter.conditions.contents.back().text += QLatin1Char(' ') + term.value;
         } else if (problem.isEmpty() && !term.value.isEmpty()) {
             filter.conditions.contents.push_back(
-                {term.value, ContentCondition::Kind::Text, {}, term.isNegated ? Wanted::Absent : Wanted::Present});
+                {term.value,
+                 ContentCondition::Kind::Text,
+                 {},
+                 term.isNegated ? Wanted::Absent : Wanted::Present});
         }
         goesOn = problem.isEmpty() && term.key.isEmpty() && !term.isNegated && !term.isQuoted;
         if (term.keyLength)
             filter.words.push_back({term.start, term.keyLength, FilterWord::Kind::Key, problem});
         if (term.length > term.keyLength) {
-            filter.words.push_back({term.start + term.keyLength, term.length - term.keyLength,
-                                    term.keyLength ? FilterWord::Kind::Value : FilterWord::Kind::Text, problem});
+            filter.words.push_back(
+                {term.start + term.keyLength, term.length - term.keyLength,
+                 term.keyLength ? FilterWord::Kind::Value : FilterWord::Kind::Text, problem});
         }
     }
     return filter;
@@ -428,7 +489,9 @@ QString connectorTerm(MetaDataId connector, const QString &name)
 {
     const bool byName = !name.isEmpty() && !name.contains(QLatin1Char('"'));
     return QLatin1String("connector:")
-        + (connector == sourceMetaDataId ? QStringLiteral("Source") : byName ? QLatin1Char('"') + name + QLatin1Char('"') : QString::number(connector));
+        + (connector == sourceMetaDataId ? u"Source"_s
+               : byName                  ? QLatin1Char('"') + name + QLatin1Char('"')
+                                         : QString::number(connector));
 }
 
 QString connectorTerm(MetaDataId connector, const ChannelConfig &channel)
@@ -437,14 +500,15 @@ QString connectorTerm(MetaDataId connector, const ChannelConfig &channel)
     return connectorTerm(connector, config ? config->name : QString());
 }
 
-QString messageFilterLine(const std::vector<MessageStatus> &statuses, std::optional<MetaDataId> connector,
-                          const ChannelConfig &channel)
+QString messageFilterLine(const std::vector<MessageStatus> &statuses,
+                          std::optional<MetaDataId> connector, const ChannelConfig &channel)
 {
     const ConnectorConfig *config = connector ? channel.connector(*connector) : nullptr;
     return messageFilterLine(statuses, connector, config ? config->name : QString());
 }
 
-QString messageFilterLine(const std::vector<MessageStatus> &statuses, std::optional<MetaDataId> connector, const QString &connectorName)
+QString messageFilterLine(const std::vector<MessageStatus> &statuses,
+                          std::optional<MetaDataId> connector, const QString &connectorName)
 {
     if (statuses.empty())
         return {};
@@ -459,20 +523,25 @@ QString columnTerm(const MetaDataColumn &column, const Value &value, Wanted want
 {
     QString text = value.isNull() ? QString() : value.toText();
     if (const DateValue *date = value.get<DateValue>())
-        text = QDateTime::fromMSecsSinceEpoch(date->time).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
+        text = QDateTime::fromMSecsSinceEpoch(date->time).toString(u"yyyy-MM-dd HH:mm:ss.zzz"_s);
     else if (const double *number = value.get<double>())
         text = QString::number(*number, 'g', QLocale::FloatingPointShortest);
-    const bool isExact = text.contains(QLatin1Char('*')) && wanted == Wanted::Present; // no wildcard
-    const QString op = wanted == Wanted::Absent ? QStringLiteral("!=") : isExact ? QStringLiteral("==") : QStringLiteral("=");
-    return columnKey(column.name).toLower() + op + (text.isEmpty() ? QString() : quotedFilterValue(text));
+    const bool isExact = text.contains(QLatin1Char('*'))
+        && wanted == Wanted::Present; // no wildcard
+    const QString op = wanted == Wanted::Absent ? u"!="_s : isExact ? u"=="_s : u"="_s;
+    return columnKey(column.name).toLower() + op
+        + (text.isEmpty() ? QString() : quotedFilterValue(text));
 }
 
 QString contentTerm(const QString &word, const QString &text, Wanted wanted)
 {
     QString line = text.trimmed();
-    const auto end = std::find_if(line.begin(), line.end(), [](QChar c) { return c == QLatin1Char('\n') || c == QLatin1Char('\r'); });
+    const auto end = std::find_if(line.begin(), line.end(), [](QChar c) {
+        return c == QLatin1Char('\n') || c == QLatin1Char('\r');
+    });
     line.truncate(end - line.begin());
-    return (wanted == Wanted::Absent ? QStringLiteral("-") : QString()) + word + QLatin1Char(':') + quotedFilterValue(line.left(longestTerm));
+    return (wanted == Wanted::Absent ? u"-"_s : QString()) + word + QLatin1Char(':')
+        + quotedFilterValue(line.left(longestTerm));
 }
 
 } // namespace millrace::ui

@@ -29,9 +29,7 @@ namespace millrace::ui {
 /// A range of the filter text, for highlighting and error marks.
 struct FilterWord
 {
-    enum class Kind { Key,
-                      Value,
-                      Text };
+    enum class Kind { Key, Value, Text };
     int start = 0; ///< In UTF-16 code units.
     int length = 0;
     Kind kind = Kind::Text;
@@ -61,9 +59,10 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
 QString columnKey(const QString &column);
 
 /// Returns the filter text for `statuses` at `connector`. It is empty if neither is given.
-QString messageFilterLine(const std::vector<MessageStatus> &statuses, std::optional<MetaDataId> connector,
-                          const ChannelConfig &channel);
-QString messageFilterLine(const std::vector<MessageStatus> &statuses, std::optional<MetaDataId> connector, const QString &connectorName);
+QString messageFilterLine(const std::vector<MessageStatus> &statuses,
+                          std::optional<MetaDataId> connector, const ChannelConfig &channel);
+QString messageFilterLine(const std::vector<MessageStatus> &statuses,
+                          std::optional<MetaDataId> connector, const QString &connectorName);
 /// Returns a term such as `connector:"D2 Lab"`, using the ID if the connector has no name.
 QString connectorTerm(MetaDataId connector, const QString &name);
 QString connectorTerm(MetaDataId connector, const ChannelConfig &channel);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/filter/saved_searches.h"
 
+#include "engine/base/literals.h"
+
 #include <QSettings>
 #include <QStringList>
 
@@ -12,7 +14,7 @@ namespace {
 
 QString keyOf(const ChannelId &channel)
 {
-    return QStringLiteral("messages/%1/searches").arg(channel);
+    return u"messages/%1/searches"_s.arg(channel);
 }
 
 // Stored as alternating names and filters, because QSettings splits keys at slashes.
@@ -41,7 +43,8 @@ std::vector<SavedSearch> savedSearches(const ChannelId &channel)
 void saveSearch(const ChannelId &channel, const SavedSearch &search)
 {
     std::vector<SavedSearch> searches = savedSearches(channel);
-    std::erase_if(searches, [&search](const SavedSearch &other) { return other.name == search.name; });
+    std::erase_if(searches,
+                  [&search](const SavedSearch &other) { return other.name == search.name; });
     searches.push_back(search);
     write(channel, searches);
 }

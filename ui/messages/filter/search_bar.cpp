@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/filter/search_bar.h"
 
+#include "engine/base/literals.h"
 #include "ui/messages/filter/filter_line.h"
-#include "ui/widgets/menu_button.h"
 #include "ui/messages/filter/saved_searches.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/menu_button.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -21,32 +22,33 @@
 namespace millrace::ui {
 
 SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
-    : QWidget(parent), m_channel(channel), m_line(new FilterLine), m_saved(new MenuButton(tr("Saved"))), m_savedMenu(new QMenu(this)),
-      m_live(new QToolButton), m_progress(new QProgressBar), m_text(new QLabel), m_cancel(new LinkButton(tr("Cancel"))),
+    : QWidget(parent), m_channel(channel), m_line(new FilterLine),
+      m_saved(new MenuButton(tr("Saved"))), m_savedMenu(new QMenu(this)), m_live(new QToolButton),
+      m_progress(new QProgressBar), m_text(new QLabel), m_cancel(new LinkButton(tr("Cancel"))),
       m_problem(new ColorLabel(Token::Error)), m_saveRow(buildSaveRow())
 {
-    m_saved->setObjectName(QStringLiteral("savedSearches"));
-    m_saved->setIcon(icon(QStringLiteral("star")));
+    m_saved->setObjectName(u"savedSearches"_s);
+    m_saved->setIcon(icon(u"star"_s));
     m_saved->setToolTip(tr("Saved searches for this channel"));
     m_saved->setAccessibleName(tr("Saved searches"));
     m_saved->setMenu(m_savedMenu);
-    m_savedMenu->setObjectName(QStringLiteral("savedMenu"));
+    m_savedMenu->setObjectName(u"savedMenu"_s);
     m_savedMenu->setToolTipsVisible(true);
-    m_live->setObjectName(QStringLiteral("liveButton"));
+    m_live->setObjectName(u"liveButton"_s);
     m_live->setText(tr("Live"));
-    m_live->setIcon(icon(QStringLiteral("refresh")));
+    m_live->setIcon(icon(u"refresh"_s));
     m_live->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_live->setCheckable(true);
     m_live->setChecked(true);
     m_live->setToolTip(tr("Show new messages as they arrive"));
-    m_progress->setObjectName(QStringLiteral("searchProgress"));
+    m_progress->setObjectName(u"searchProgress"_s);
     m_progress->setAccessibleName(tr("Search progress"));
     m_progress->setTextVisible(false);
     m_progress->setFixedSize(scaled(56, this), scaled(6, this));
-    m_text->setObjectName(QStringLiteral("searchResult"));
+    m_text->setObjectName(u"searchResult"_s);
     m_text->setForegroundRole(QPalette::PlaceholderText);
-    m_cancel->setObjectName(QStringLiteral("cancelSearch"));
-    m_problem->setObjectName(QStringLiteral("filterProblem"));
+    m_cancel->setObjectName(u"cancelSearch"_s);
+    m_problem->setObjectName(u"filterProblem"_s);
     m_problem->setWordWrap(true);
 
     auto *layout = new QVBoxLayout(this);
@@ -63,7 +65,8 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     layout->addLayout(row);
     layout->addWidget(m_problem);
     layout->addWidget(m_saveRow);
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_progress, m_text, m_cancel, m_problem, m_saveRow})
+    for (QWidget *widget :
+         std::initializer_list<QWidget *>{m_progress, m_text, m_cancel, m_problem, m_saveRow})
         widget->hide();
 
     connect(m_savedMenu, &QMenu::aboutToShow, this, &SearchBar::fillSaved);
@@ -80,21 +83,22 @@ QWidget *SearchBar::buildSaveRow()
     layout->setSpacing(scaled(8, this));
     auto *label = new QLabel(tr("&Save this search as"));
     m_name = new QLineEdit;
-    m_name->setObjectName(QStringLiteral("searchName"));
+    m_name->setObjectName(u"searchName"_s);
     m_name->setAccessibleName(tr("Name of the search"));
     label->setBuddy(m_name);
     auto *save = new QPushButton(tr("Save"));
-    save->setObjectName(QStringLiteral("saveSearch"));
+    save->setObjectName(u"saveSearch"_s);
     save->setProperty("primary", true);
     auto *cancel = new LinkButton(tr("Cancel"));
-    cancel->setObjectName(QStringLiteral("cancelSaving"));
+    cancel->setObjectName(u"cancelSaving"_s);
     layout->addWidget(label);
     layout->addWidget(m_name, 1);
     layout->addWidget(save);
     layout->addWidget(cancel);
     connect(save, &QPushButton::clicked, this, &SearchBar::saveNamed);
     connect(m_name, &QLineEdit::returnPressed, this, &SearchBar::saveNamed);
-    connect(m_name, &QLineEdit::textChanged, save, [save](const QString &name) { save->setEnabled(!name.trimmed().isEmpty()); });
+    connect(m_name, &QLineEdit::textChanged, save,
+            [save](const QString &name) { save->setEnabled(!name.trimmed().isEmpty()); });
     const auto close = [this] {
         m_saveRow->hide();
         m_line->setFocus(Qt::OtherFocusReason);
@@ -128,8 +132,9 @@ void SearchBar::saveNamed()
 void SearchBar::fillSaved()
 {
     m_savedMenu->clear();
-    QAction *save = m_savedMenu->addAction(icon(QStringLiteral("star")), tr("Save this search…"), this, &SearchBar::beginSaving);
-    save->setObjectName(QStringLiteral("saveThisSearch"));
+    QAction *save = m_savedMenu->addAction(icon(u"star"_s), tr("Save this search…"), this,
+                                           &SearchBar::beginSaving);
+    save->setObjectName(u"saveThisSearch"_s);
     const MessageFilter filter = m_line->filter();
     save->setEnabled(filter.isValid() && !filter.isEmpty());
     const std::vector<SavedSearch> searches = savedSearches(m_channel);
@@ -137,18 +142,21 @@ void SearchBar::fillSaved()
         return;
     m_savedMenu->addSeparator();
     for (const SavedSearch &search : searches) {
-        QAction *use = m_savedMenu->addAction(QString(search.name).replace(QLatin1Char('&'), QLatin1String("&&")), this, [this, line = search.line] {
-            m_line->setText(line);
-            Q_EMIT m_line->run();
-        });
+        QAction *use = m_savedMenu->addAction(
+            QString(search.name).replace(QLatin1Char('&'), QLatin1String("&&")), this,
+            [this, line = search.line] {
+                m_line->setText(line);
+                Q_EMIT m_line->run();
+            });
         use->setToolTip(search.line);
         use->setCheckable(true);
         use->setChecked(search.line == m_line->text().trimmed());
     }
     m_savedMenu->addSeparator();
-    QMenu *remove = m_savedMenu->addMenu(icon(QStringLiteral("trash")), tr("Delete"));
+    QMenu *remove = m_savedMenu->addMenu(icon(u"trash"_s), tr("Delete"));
     for (const SavedSearch &search : searches)
-        remove->addAction(search.name, this, [this, name = search.name] { removeSavedSearch(m_channel, name); });
+        remove->addAction(search.name, this,
+                          [this, name = search.name] { removeSavedSearch(m_channel, name); });
 }
 
 void SearchBar::showProgress(const QString &text, int percent)

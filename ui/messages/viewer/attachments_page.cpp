@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/attachments_page.h"
 
-#include "ui/messages/viewer/content_text.h"
+#include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
+#include "ui/messages/viewer/content_text.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/pdf_view.h"
 #include "ui/messages/viewer/save_content.h"
-#include "ui/widgets/small_rows.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/small_rows.h"
 #include "ui/widgets/text.h"
 
 #include <QFileDialog>
@@ -34,13 +35,14 @@ constexpr qsizetype maxTextSize = 1 << 20; // bytes shown as text
 } // namespace
 
 AttachmentsPage::AttachmentsPage(QWidget *parent)
-    : QWidget(parent), m_list(new QTreeWidget), m_view(new QStackedWidget), m_notice(new QLabel), m_text(new ContentText),
-      m_pictureArea(new QScrollArea), m_picture(new QLabel), m_pdf(new PdfView), m_save(new QPushButton(icon(QStringLiteral("export")), tr("Save as…"))),
+    : QWidget(parent), m_list(new QTreeWidget), m_view(new QStackedWidget), m_notice(new QLabel),
+      m_text(new ContentText), m_pictureArea(new QScrollArea), m_picture(new QLabel),
+      m_pdf(new PdfView), m_save(new QPushButton(icon(u"export"_s), tr("Save as…"))),
       m_bar(new MessageBar), m_splitter(new QSplitter(Qt::Vertical))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    m_list->setObjectName(QStringLiteral("attachments"));
+    m_list->setObjectName(u"attachments"_s);
     m_list->setAccessibleName(tr("Attachments"));
     m_list->setHeaderLabels({tr("Type"), tr("Size"), tr("ID")});
     m_list->setRootIsDecorated(false);
@@ -64,7 +66,7 @@ AttachmentsPage::AttachmentsPage(QWidget *parent)
     m_pictureArea->setBackgroundRole(QPalette::Base);
     for (QWidget *page : std::initializer_list<QWidget *>{m_notice, m_text, m_pictureArea, m_pdf})
         m_view->addWidget(page);
-    m_save->setObjectName(QStringLiteral("saveAttachment"));
+    m_save->setObjectName(u"saveAttachment"_s);
     m_save->setEnabled(false);
 
     auto *lower = new QWidget;
@@ -96,10 +98,15 @@ AttachmentsPage::AttachmentsPage(QWidget *parent)
     setAttachments(0, {});
 }
 
-void AttachmentsPage::setAttachments(MessageId message, const std::vector<AttachmentInfo> &attachments)
+void AttachmentsPage::setAttachments(MessageId message,
+                                     const std::vector<AttachmentInfo> &attachments)
 {
-    const auto isSame = [](const AttachmentInfo &a, const AttachmentInfo &b) { return a.id == b.id && a.size == b.size; };
-    if (message != 0 && message == m_message && std::equal(attachments.begin(), attachments.end(), m_attachments.begin(), m_attachments.end(), isSame))
+    const auto isSame = [](const AttachmentInfo &a, const AttachmentInfo &b) {
+        return a.id == b.id && a.size == b.size;
+    };
+    if (message != 0 && message == m_message
+        && std::equal(attachments.begin(), attachments.end(), m_attachments.begin(),
+                      m_attachments.end(), isSame))
         return; // Keep the selection.
     m_message = message;
     m_attachments = attachments;
@@ -111,13 +118,15 @@ void AttachmentsPage::setAttachments(MessageId message, const std::vector<Attach
     m_pdf->setContent({});
     m_list->clear();
     for (const AttachmentInfo &attachment : attachments) {
-        auto *item = new QTreeWidgetItem(m_list, {attachment.type, byteSize(attachment.size), attachment.id});
+        auto *item = new QTreeWidgetItem(
+            m_list, {attachment.type, byteSize(attachment.size), attachment.id});
         item->setToolTip(0, attachment.type);
         item->setToolTip(2, attachment.id);
     }
     m_list->setVisible(!attachments.empty());
     m_save->setVisible(!attachments.empty());
-    showNotice(attachments.empty() ? message ? tr("The message has no attachments.") : QString() : tr("Select an attachment."));
+    showNotice(attachments.empty() ? message ? tr("The message has no attachments.") : QString()
+                                   : tr("Select an attachment."));
 }
 
 void AttachmentsPage::choose()
@@ -135,7 +144,8 @@ void AttachmentsPage::choose()
     Q_EMIT contentRequested(m_message, m_wanted);
 }
 
-void AttachmentsPage::showContent(MessageId message, const QString &id, const Result<Attachment> &attachment)
+void AttachmentsPage::showContent(MessageId message, const QString &id,
+                                  const Result<Attachment> &attachment)
 {
     if (message != m_message || id != m_wanted)
         return; // The selection has changed.
@@ -162,22 +172,28 @@ void AttachmentsPage::showChosen()
         m_view->setCurrentWidget(m_pdf);
     } else if (isPicture) {
         m_view->setCurrentWidget(m_pictureArea);
-        m_picture->setAccessibleDescription(tr("%1, %2 by %3 pixels").arg(m_shown->type).arg(m_pixmap.width()).arg(m_pixmap.height()));
+        m_picture->setAccessibleDescription(tr("%1, %2 by %3 pixels")
+                                                .arg(m_shown->type)
+                                                .arg(m_pixmap.width())
+                                                .arg(m_pixmap.height()));
         fitPicture();
     } else if (isReadableText(startOfText(bytes, maxTextSize))) {
         showText();
     } else {
-        showNotice(tr("%1, %2: no preview available. Save it to open it elsewhere.").arg(m_shown->type, byteSize(bytes.size())));
+        showNotice(tr("%1, %2: no preview available. Save it to open it elsewhere.")
+                       .arg(m_shown->type, byteSize(bytes.size())));
     }
 }
 
 void AttachmentsPage::showText()
 {
-    FoldedContent shown = m_unfolds ? FoldedContent{m_shown->content, {}} : foldBase64(m_shown->content);
+    FoldedContent shown = m_unfolds ? FoldedContent{m_shown->content, {}}
+                                    : foldBase64(m_shown->content);
     m_bar->dismiss();
     if (const qsizetype all = shown.bytes.size(); all > maxTextSize) {
         shown.bytes = startOfText(shown.bytes, maxTextSize).toByteArray();
-        m_bar->show(MessageBar::Kind::Info, tr("First %1 of %2 shown").arg(byteSize(shown.bytes.size()), byteSize(all)));
+        m_bar->show(MessageBar::Kind::Info,
+                    tr("First %1 of %2 shown").arg(byteSize(shown.bytes.size()), byteSize(all)));
     }
     const TextKind kind = textKindOf(shown.bytes, {});
     if (shown.bytes.size() > maxInlineBytes)
@@ -222,7 +238,8 @@ void AttachmentsPage::fitPicture()
         return;
     const QSize room = m_pictureArea->viewport()->size();
     const bool isLarger = m_pixmap.width() > room.width() || m_pixmap.height() > room.height();
-    m_picture->setPixmap(isLarger ? m_pixmap.scaled(room, Qt::KeepAspectRatio, Qt::SmoothTransformation) : m_pixmap);
+    m_picture->setPixmap(
+        isLarger ? m_pixmap.scaled(room, Qt::KeepAspectRatio, Qt::SmoothTransformation) : m_pixmap);
     m_picture->resize(m_picture->pixmap().size());
 }
 
@@ -237,8 +254,11 @@ void AttachmentsPage::save(const QString &fileName)
     if (!m_shown)
         return;
     const QString suffix = QMimeDatabase().mimeTypeForName(m_shown->type).preferredSuffix();
-    const QString proposed = suffix.isEmpty() ? m_shown->id : m_shown->id + QLatin1Char('.') + suffix;
-    const QString path = fileName.isEmpty() ? QFileDialog::getSaveFileName(this, tr("Save the attachment as"), proposed) : fileName;
+    const QString proposed = suffix.isEmpty() ? m_shown->id
+                                              : m_shown->id + QLatin1Char('.') + suffix;
+    const QString path = fileName.isEmpty()
+        ? QFileDialog::getSaveFileName(this, tr("Save the attachment as"), proposed)
+        : fileName;
     if (path.isEmpty())
         return;
     saveContent(m_shown->content, path, *m_bar);

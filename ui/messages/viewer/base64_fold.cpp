@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/base64_fold.h"
 
+#include "engine/base/literals.h"
 #include "ui/widgets/text.h"
 
 #include <QHash>
@@ -15,7 +16,8 @@ constexpr qsizetype shortestRun = 64 << 10;
 
 constexpr std::array<bool, 256> base64Letters = [] {
     std::array<bool, 256> letters{};
-    for (const char *c = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/="; *c; ++c)
+    for (const char *c = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/="; *c;
+         ++c)
         letters[size_t(uchar(*c))] = true;
     return letters;
 }();
@@ -23,7 +25,8 @@ constexpr std::array<bool, 256> base64Letters = [] {
 QString placeholderFor(const QByteArray &run)
 {
     const auto checksum = quint16(qHash(run, size_t(1)));
-    return QStringLiteral("\u2039base64, %1, %2\u203a").arg(byteSize(run.size()), QString::number(checksum, 16).rightJustified(4, QLatin1Char('0')));
+    return u"\u2039base64, %1, %2\u203a"_s.arg(
+        byteSize(run.size()), QString::number(checksum, 16).rightJustified(4, QLatin1Char('0')));
 }
 
 } // namespace
@@ -51,7 +54,8 @@ FoldedContent foldBase64(const QByteArray &content)
             ++end;
         const QByteArray run = content.mid(at, end - at);
         folded.runs.push_back({placeholderFor(run), run});
-        folded.bytes += QByteArrayView(content).sliced(copied, at - copied).toByteArray() + folded.runs.back().placeholder.toUtf8();
+        folded.bytes += QByteArrayView(content).sliced(copied, at - copied).toByteArray()
+            + folded.runs.back().placeholder.toUtf8();
         copied = at = end;
     }
     if (folded.runs.empty())
@@ -62,7 +66,8 @@ FoldedContent foldBase64(const QByteArray &content)
 
 QByteArray decodedRun(const FoldedRun &run)
 {
-    const auto decoded = QByteArray::fromBase64Encoding(run.hidden, QByteArray::AbortOnBase64DecodingErrors);
+    const auto decoded = QByteArray::fromBase64Encoding(run.hidden,
+                                                        QByteArray::AbortOnBase64DecodingErrors);
     return decoded ? *decoded : QByteArray();
 }
 

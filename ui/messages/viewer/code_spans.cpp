@@ -29,7 +29,8 @@ void hl7Spans(QStringView line, LineState state, const Hl7Delimiters &d, Spans o
     }
     while (at < line.size()) {
         const auto isDelimiter = [&](QChar c) {
-            return c == d.field || c == d.component || c == d.repetition || c == d.subcomponent || c == d.escape;
+            return c == d.field || c == d.component || c == d.repetition || c == d.subcomponent
+                || c == d.escape;
         };
         const qsizetype start = at;
         while (at < line.size() && isDelimiter(line[at]))
@@ -71,8 +72,8 @@ qsizetype tagSpans(QStringView line, qsizetype at, Spans out, LineState &state)
 }
 
 // Up to and with `mark`; the state stays where the mark is not in this line.
-qsizetype spanTo(QStringView line, qsizetype at, QLatin1String mark, Token ink, Spans out, LineState inside,
-                 LineState &state)
+qsizetype spanTo(QStringView line, qsizetype at, QLatin1String mark, Token ink, Spans out,
+                 LineState inside, LineState &state)
 {
     const qsizetype found = line.indexOf(mark, at);
     const qsizetype end = found < 0 ? line.size() : found + mark.size();
@@ -86,11 +87,14 @@ LineState xmlSpans(QStringView line, LineState state, Spans out)
     qsizetype at = 0;
     while (at < line.size()) {
         const QStringView rest = line.sliced(at);
-        if (state == LineState::XmlComment || (state == LineState::Normal && rest.startsWith(QLatin1String("<!--")))) {
-            at = spanTo(line, at, QLatin1String("-->"), Token::CodeComment, out, LineState::XmlComment, state);
+        if (state == LineState::XmlComment
+            || (state == LineState::Normal && rest.startsWith(QLatin1String("<!--")))) {
+            at = spanTo(line, at, QLatin1String("-->"), Token::CodeComment, out,
+                        LineState::XmlComment, state);
         } else if (state == LineState::XmlCData
                    || (state == LineState::Normal && rest.startsWith(QLatin1String("<![CDATA[")))) {
-            at = spanTo(line, at, QLatin1String("]]>"), Token::CodeString, out, LineState::XmlCData, state);
+            at = spanTo(line, at, QLatin1String("]]>"), Token::CodeString, out, LineState::XmlCData,
+                        state);
         } else if (state == LineState::XmlTag) {
             at = tagSpans(line, at, out, state);
         } else if (line[at] == QLatin1Char('<')) {
@@ -137,8 +141,8 @@ void jsonSpans(QStringView line, Spans out)
             out.add(start, at, Token::CodeKeyword);
         } else if (c.isDigit() || c == QLatin1Char('-')) {
             while (at < line.size()
-                   && (line[at].isLetterOrNumber() || line[at] == QLatin1Char('.') || line[at] == QLatin1Char('-')
-                       || line[at] == QLatin1Char('+')))
+                   && (line[at].isLetterOrNumber() || line[at] == QLatin1Char('.')
+                       || line[at] == QLatin1Char('-') || line[at] == QLatin1Char('+')))
                 ++at;
             out.add(start, at, Token::CodeNumber);
         } else {
@@ -168,13 +172,15 @@ Hl7Delimiters Hl7Delimiters::of(QStringView message)
     return d;
 }
 
-LineState codeSpans(QStringView line, TextKind kind, LineState state, const Hl7Delimiters &delimiters,
-                    std::vector<CodeSpan> *spans)
+LineState codeSpans(QStringView line, TextKind kind, LineState state,
+                    const Hl7Delimiters &delimiters, std::vector<CodeSpan> *spans)
 {
     switch (kind) {
     case TextKind::Plain: return LineState::Normal;
     case TextKind::Hl7: hl7Spans(line, state, delimiters, Spans(spans)); return LineState::Normal;
-    case TextKind::Xml: return xmlSpans(line, state == LineState::Continued ? LineState::Normal : state, Spans(spans));
+    case TextKind::Xml:
+        return xmlSpans(line, state == LineState::Continued ? LineState::Normal : state,
+                        Spans(spans));
     case TextKind::Json: jsonSpans(line, Spans(spans)); return LineState::Normal;
     }
     return LineState::Normal;
@@ -191,7 +197,8 @@ std::vector<LineState> lineStates(const DisplayText &text, TextKind kind)
         if (kind == TextKind::Xml) { // only its tags, comments and sections go on over lines
             const qsizetype newLine = text.text.indexOf(QLatin1Char('\n'), start);
             const qsizetype stop = newLine < 0 ? text.text.size() : newLine;
-            state = codeSpans(QStringView(text.text).sliced(start, stop - start), kind, state, {}, nullptr);
+            state = codeSpans(QStringView(text.text).sliced(start, stop - start), kind, state, {},
+                              nullptr);
             start = std::min(stop + 1, text.text.size());
         } else {
             state = LineState::Normal;

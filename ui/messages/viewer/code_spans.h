@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Colours of one line of a content, made when the line comes into view: a long message costs only what is seen; what a line begins
-// in is worked out beforehand, beside the window's thread. Pure functions; any thread.
+// Colours of one line of a content, made when the line comes into view: a long message costs only
+// what is seen; what a line begins in is worked out beforehand, beside the window's thread. Pure
+// functions; any thread.
 
 #include "ui/messages/viewer/display_text.h"
 #include "ui/theme/tokens.h"
@@ -31,15 +32,11 @@ struct Hl7Delimiters
 };
 
 // What a line begins in: kept from the line before.
-enum class LineState : char { Normal,
-                              Continued,
-                              XmlTag,
-                              XmlComment,
-                              XmlCData };
+enum class LineState : char { Normal, Continued, XmlTag, XmlComment, XmlCData };
 
 // Appends the line's spans to `spans` where given; gives the state the next line begins in.
-LineState codeSpans(QStringView line, TextKind kind, LineState state, const Hl7Delimiters &delimiters,
-                    std::vector<CodeSpan> *spans);
+LineState codeSpans(QStringView line, TextKind kind, LineState state,
+                    const Hl7Delimiters &delimiters, std::vector<CodeSpan> *spans);
 
 // What each line of the text begins in.
 std::vector<LineState> lineStates(const DisplayText &text, TextKind kind);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_header.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -24,7 +25,10 @@ namespace {
 class Badge : public QLabel
 {
 public:
-    explicit Badge(QWidget *parent) : QLabel(parent) { setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed); }
+    explicit Badge(QWidget *parent) : QLabel(parent)
+    {
+        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    }
     QSize sizeHint() const override
     {
         const int side = scaled(18, this);
@@ -53,9 +57,13 @@ public:
     using QToolButton::QToolButton;
     QSize sizeHint() const override
     {
-        return {fontMetrics().horizontalAdvance(text()) + scaled(28, this), QToolButton::sizeHint().height()};
+        return {fontMetrics().horizontalAdvance(text()) + scaled(28, this),
+                QToolButton::sizeHint().height()};
     }
-    QSize minimumSizeHint() const override { return {scaled(56, this), QToolButton::minimumSizeHint().height()}; }
+    QSize minimumSizeHint() const override
+    {
+        return {scaled(56, this), QToolButton::minimumSizeHint().height()};
+    }
 
 protected:
     void paintEvent(QPaintEvent *) override
@@ -67,15 +75,17 @@ protected:
         QString text = std::exchange(option.text, QString());
         const int room = width() - scaled(24, this);
         if (fontMetrics().horizontalAdvance(text) > room) // Drop the connector's name first.
-            text = fontMetrics().elidedText(text.section(QStringLiteral(" · "), -1), Qt::ElideRight, room);
+            text = fontMetrics().elidedText(text.section(u" · "_s, -1), Qt::ElideRight, room);
         painter.drawComplexControl(QStyle::CC_ToolButton, option);
         const Tokens &tokens = Tokens::of(palette());
         painter.setPen(tokens[Token::Text]);
         const int left = scaled(4, this);
-        painter.drawText(rect().adjusted(left, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, text);
+        painter.drawText(rect().adjusted(left, 0, 0, 0),
+                         Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, text);
         const int side = scaled(16, this);
-        const int arrow = std::min(left + fontMetrics().horizontalAdvance(text) + scaled(4, this), width() - side);
-        paintIcon(&painter, QRect(arrow, (height() - side) / 2, side, side), QStringLiteral("chevron-down"),
+        const int arrow = std::min(left + fontMetrics().horizontalAdvance(text) + scaled(4, this),
+                                   width() - side);
+        paintIcon(&painter, QRect(arrow, (height() - side) / 2, side, side), u"chevron-down"_s,
                   tokens[Token::Text2]);
     }
 };
@@ -83,7 +93,8 @@ protected:
 } // namespace
 
 ContentHeader::ContentHeader(QWidget *parent)
-    : QWidget(parent), m_badge(new Badge(this)), m_title(new TitleButton(this)), m_type(new ElidedLabel(this)),
+    : QWidget(parent), m_badge(new Badge(this)), m_title(new TitleButton(this)),
+      m_type(new ElidedLabel(this)),
       m_views(new SegmentedSwitch(SegmentedSwitch::Mode::Exclusive, this))
 {
     setFixedHeight(scaled(35, this));
@@ -93,13 +104,13 @@ ContentHeader::ContentHeader(QWidget *parent)
     m_title->setPopupMode(QToolButton::InstantPopup);
     m_title->setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_title->setFont(semibold(font()));
-    m_title->setObjectName(QStringLiteral("stageTitle"));
+    m_title->setObjectName(u"stageTitle"_s);
     m_title->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     auto *menu = new QMenu(m_title);
     m_title->setMenu(menu);
     connect(menu, &QMenu::aboutToShow, this, &ContentHeader::fillMenu);
     m_type->setForegroundRole(QPalette::PlaceholderText);
-    m_type->setObjectName(QStringLiteral("contentType"));
+    m_type->setObjectName(u"contentType"_s);
     m_views->addSegment(tr("Text"));
     m_views->addSegment(tr("Tree"));
     m_views->addSegment(tr("Hex"));
@@ -146,7 +157,7 @@ void ContentHeader::setType(const QString &text, const QString &toolTip)
 {
     m_type->setText(text);
     // The label may be elided.
-    m_type->setToolTip(text.isEmpty() ? toolTip : QStringLiteral("%1 · %2").arg(text, toolTip));
+    m_type->setToolTip(text.isEmpty() ? toolTip : u"%1 · %2"_s.arg(text, toolTip));
 }
 
 void ContentHeader::fillMenu()
@@ -163,14 +174,17 @@ void ContentHeader::fillMenu()
         menu->addSection(connectorLabel(connector, config ? config->name : QString()));
         for (const ContentType type : stagesOf(connector)) {
             const StageKey key{connector, type};
-            QAction *action = menu->addAction(contentLabel(type), this, [this, key] { Q_EMIT stageChosen(key); });
+            QAction *action = menu->addAction(contentLabel(type), this,
+                                              [this, key] { Q_EMIT stageChosen(key); });
             action->setCheckable(true);
             action->setChecked(key == m_stage);
         }
     }
     menu->addSeparator();
-    menu->addAction(tr("Save content as…"), this, &ContentHeader::saveRequested)->setEnabled(m_isSavable);
-    menu->addAction(tr("Close pane"), this, &ContentHeader::closeRequested)->setEnabled(m_isClosable);
+    menu->addAction(tr("Save content as…"), this, &ContentHeader::saveRequested)
+        ->setEnabled(m_isSavable);
+    menu->addAction(tr("Close pane"), this, &ContentHeader::closeRequested)
+        ->setEnabled(m_isClosable);
 }
 
 } // namespace millrace::ui

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_menu.h"
 
+#include "engine/base/literals.h"
+#include "ui/core/inline_or_async.h"
+#include "ui/core/message_text.h"
 #include "ui/messages/filter/filter_words.h"
 #include "ui/messages/filter/message_filter.h"
-#include "ui/core/message_text.h"
-#include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/patient_mask.h"
 
-#include <QtConcurrentRun>
 #include <QApplication>
 #include <QClipboard>
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QMenu>
+#include <QtConcurrentRun>
 
 namespace millrace::ui {
 
@@ -27,7 +28,8 @@ struct ContentMenuTr
 // Returns a quoted and escaped literal, for pasting into scripts.
 QString jsonString(const QByteArray &utf8)
 {
-    const QByteArray array = QJsonDocument(QJsonArray{QString::fromUtf8(utf8)}).toJson(QJsonDocument::Compact);
+    const QByteArray array =
+        QJsonDocument(QJsonArray{QString::fromUtf8(utf8)}).toJson(QJsonDocument::Compact);
     return QString::fromUtf8(array).sliced(1).chopped(1);
 }
 
@@ -39,40 +41,47 @@ void copyText(const QString &text)
 // Returns whether the data type converts its messages to XML for scripts.
 bool hasXmlForm(const DataTypeConfig &dataType)
 {
-    static const QStringList names{QStringLiteral("HL7V2"), QStringLiteral("EDI/X12"), QStringLiteral("EDI"),
-                                   QStringLiteral("X12"), QStringLiteral("NCPDP"), QStringLiteral("DELIMITED")};
+    static const QStringList names{u"HL7V2"_s, u"EDI/X12"_s, u"EDI"_s,
+                                   u"X12"_s,   u"NCPDP"_s,   u"DELIMITED"_s};
     return names.contains(dataType.name);
 }
 
 // Adds the action that copies a message as XML, or XML as a message.
 void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
 {
-    if (!content.isText || !content.dataType || !hasXmlForm(*content.dataType) || (content.kind == TextKind::Xml) != content.isSerialized)
+    if (!content.isText || !content.dataType || !hasXmlForm(*content.dataType)
+        || (content.kind == TextKind::Xml) != content.isSerialized)
         return;
-    const Conversions::Convert &convert = content.isSerialized ? content.conversions.deserialized : content.conversions.serialized;
+    const Conversions::Convert &convert = content.isSerialized ? content.conversions.deserialized
+                                                               : content.conversions.serialized;
     if (!convert)
         return;
-    const QString name = content.isSerialized ? dataTypeLabel(content.dataType->name) : QStringLiteral("XML");
+    const QString name = content.isSerialized ? dataTypeLabel(content.dataType->name) : u"XML"_s;
     QAction *copy = copies.addAction(name);
-    copy->setObjectName(QStringLiteral("copyOtherForm"));
+    copy->setObjectName(u"copyOtherForm"_s);
     QObject::connect(copy, &QAction::triggered, context, [context, content, convert, name] {
         const auto work = [content, convert] {
-            const auto hidden = [mask = content.mask](const QByteArray &bytes) { return mask ? mask->hidden(bytes) : bytes; };
+            const auto hidden = [mask = content.mask](const QByteArray &bytes) {
+                return mask ? mask->hidden(bytes) : bytes;
+            };
             Result<QByteArray> made = convert(*content.dataType, hidden(content.bytes));
             if (made)
                 return Result<QByteArray>(hidden(*made)); // Conversion may unescape a value.
-            return Result<QByteArray>(Error{made.error().code, content.mask ? content.mask->hidden(made.error().message) : made.error().message});
+            return Result<QByteArray>(Error{
+                made.error().code,
+                content.mask ? content.mask->hidden(made.error().message) : made.error().message});
         };
         const auto show = [content, name](const Result<QByteArray> &made) {
             if (made)
                 copyText(QString::fromUtf8(*made));
             else
-                content.failed(ContentMenuTr::tr("The content can't be copied as %1.").arg(name), made.error().message);
+                content.failed(ContentMenuTr::tr("The content can't be copied as %1.").arg(name),
+                               made.error().message);
         };
         if (content.bytes.size() <= maxInlineBytes)
             show(work());
         else
-            whenReady(context, runAside(*content.conversions.pool, work), show);
+            whenReady(context, QtConcurrent::run(content.conversions.pool, work), show);
     });
 }
 
@@ -81,38 +90,50 @@ void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
 void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content)
 {
     QMenu *copies = menu.addMenu(ContentMenuTr::tr("Copy content as"));
-    copies->setObjectName(QStringLiteral("copyAs"));
+    copies->setObjectName(u"copyAs"_s);
     const auto add = [&](const QString &text, QString (*form)(const QByteArray &)) {
-        copies->addAction(text, context, [context, form, bytes = content.bytes, mask = content.mask] {
-            runInlineOrAsync(context, bytes.size(), [bytes, mask, form] { return form(mask ? mask->hidden(bytes) : bytes); }, copyText);
-        });
+        copies->addAction(
+            text, context, [context, form, bytes = content.bytes, mask = content.mask] {
+                runInlineOrAsync(
+                    context, bytes.size(),
+                    [bytes, mask, form] { return form(mask ? mask->hidden(bytes) : bytes); },
+                    copyText);
+            });
     };
     if (content.isText) {
-        add(ContentMenuTr::tr("Text"), [](const QByteArray &bytes) { return QString::fromUtf8(bytes); });
+        add(ContentMenuTr::tr("Text"),
+            [](const QByteArray &bytes) { return QString::fromUtf8(bytes); });
         if (content.kind == TextKind::Xml)
-            add(ContentMenuTr::tr("Indented text"), [](const QByteArray &bytes) { return indentXml(QString::fromUtf8(bytes)); });
+            add(ContentMenuTr::tr("Indented text"),
+                [](const QByteArray &bytes) { return indentXml(QString::fromUtf8(bytes)); });
         if (content.kind == TextKind::Json)
-            add(ContentMenuTr::tr("Indented text"), [](const QByteArray &bytes) { return indentJson(QString::fromUtf8(bytes)); });
+            add(ContentMenuTr::tr("Indented text"),
+                [](const QByteArray &bytes) { return indentJson(QString::fromUtf8(bytes)); });
         addOtherForm(*copies, context, content);
         add(ContentMenuTr::tr("JSON string"), jsonString);
     }
-    add(ContentMenuTr::tr("Base64"), [](const QByteArray &bytes) { return QString::fromLatin1(bytes.toBase64()); });
-    add(ContentMenuTr::tr("Hex"), [](const QByteArray &bytes) { return QString::fromLatin1(bytes.toHex(' ')); });
+    add(ContentMenuTr::tr("Base64"),
+        [](const QByteArray &bytes) { return QString::fromLatin1(bytes.toBase64()); });
+    add(ContentMenuTr::tr("Hex"),
+        [](const QByteArray &bytes) { return QString::fromLatin1(bytes.toHex(' ')); });
 }
 
 void addCopyActions(QMenu &menu, ContentText *text)
 {
-    menu.addAction(ContentMenuTr::tr("Copy"), text, &QPlainTextEdit::copy)->setEnabled(text->textCursor().hasSelection());
+    menu.addAction(ContentMenuTr::tr("Copy"), text, &QPlainTextEdit::copy)
+        ->setEnabled(text->textCursor().hasSelection());
     const FieldRange *field = text->fieldAtCaret();
     if (!field)
         return;
     const QString value = text->content().text.mid(field->start, field->end - field->start);
     const QString name = field->name();
-    menu.addAction(ContentMenuTr::tr("Copy value of %1").arg(name), text, [value] { copyText(value); });
+    menu.addAction(ContentMenuTr::tr("Copy value of %1").arg(name), text,
+                   [value] { copyText(value); });
     menu.addAction(ContentMenuTr::tr("Copy path %1").arg(name), text, [name] { copyText(name); });
 }
 
-void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage, const std::function<void(const QString &)> &chosen)
+void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
+                    const std::function<void(const QString &)> &chosen)
 {
     const FieldRange *field = text.fieldAtCaret();
     QString value = text.textCursor().selectedText();
@@ -124,11 +145,13 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage, const 
     if (value.isEmpty())
         return;
     const QString word = contentKeyword(storedAs(stage).type);
-    const QString shown = QString(value.size() > 30 ? value.first(30) + QStringLiteral("…") : value).replace(QLatin1Char('&'), QLatin1String("&&"));
+    const QString shown = QString(value.size() > 30 ? value.first(30) + u"…"_s : value)
+                              .replace(QLatin1Char('&'), QLatin1String("&&"));
     const auto add = [&](const char *name, const QString &sentence, Wanted wanted) {
         QAction *action = menu.addAction(sentence.arg(shown, contentLabel(stage.type)));
         action->setObjectName(QLatin1String(name));
-        QObject::connect(action, &QAction::triggered, &menu, [chosen, terms = contentTerm(word, value, wanted)] { chosen(terms); });
+        QObject::connect(action, &QAction::triggered, &menu,
+                         [chosen, terms = contentTerm(word, value, wanted)] { chosen(terms); });
     };
     add("filterByValue", ContentMenuTr::tr("Only messages with “%1” in %2"), Wanted::Present);
     add("excludeValue", ContentMenuTr::tr("Exclude messages with “%1” in %2"), Wanted::Absent);

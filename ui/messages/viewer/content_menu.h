@@ -51,6 +51,7 @@ void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content);
 void addCopyActions(QMenu &menu, ContentText *text);
 /// Adds actions that filter for or exclude the selected text or, without a selection, the field at
 /// the caret. They call `chosen` with the filter terms. Adds nothing if there is no such text.
-void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage, const std::function<void(const QString &)> &chosen);
+void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
+                    const std::function<void(const QString &)> &chosen);
 
 } // namespace millrace::ui

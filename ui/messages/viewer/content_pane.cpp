@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_pane.h"
 
+#include "engine/base/literals.h"
+#include "ui/core/inline_or_async.h"
+#include "ui/core/message_text.h"
+#include "ui/messages/viewer/content_header.h"
 #include "ui/messages/viewer/content_menu.h"
 #include "ui/messages/viewer/content_tree.h"
 #include "ui/messages/viewer/hex_view.h"
-#include "ui/core/message_text.h"
-#include "ui/core/inline_or_async.h"
-#include "ui/messages/viewer/content_header.h"
 #include "ui/messages/viewer/pane_panels.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/save_content.h"
-#include "ui/widgets/small_rows.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_switch.h"
+#include "ui/widgets/small_rows.h"
 #include "ui/widgets/text.h"
 
 #include <QFileDialog>
@@ -34,7 +35,8 @@ namespace {
 
 constexpr qsizetype initialDisplayBytes = 1 << 20;
 
-DisplayText shownText(const FoldedContent &content, TextKind kind, Indent indent, const PatientMask *mask)
+DisplayText shownText(const FoldedContent &content, TextKind kind, Indent indent,
+                      const PatientMask *mask)
 {
     DisplayText text = displayText(content, kind, indent);
     if (mask)
@@ -71,7 +73,7 @@ void ContentPane::buildNotice()
     m_notice->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_notice->setMinimumWidth(0);
     m_storageLink = new LinkButton(tr("Change storage settings"));
-    m_storageLink->setObjectName(QStringLiteral("storageLink"));
+    m_storageLink->setObjectName(u"storageLink"_s);
     m_storageLink->hide();
     m_noticePage = new QWidget;
     m_noticePage->setBackgroundRole(QPalette::Base);
@@ -96,7 +98,7 @@ void ContentPane::buildBody()
     m_pages = new QStackedWidget(this);
     m_text = new ContentText;
     m_tree = new QTreeView;
-    m_tree->setObjectName(QStringLiteral("contentTree"));
+    m_tree->setObjectName(u"contentTree"_s);
     m_treeModel = new ContentTreeModel(this);
     m_tree->setModel(m_treeModel);
     m_tree->setFrameShape(NoFrame);
@@ -111,7 +113,8 @@ void ContentPane::buildBody()
     connect(m_header, &ContentHeader::stageChosen, this, &ContentPane::stageChosen);
     connect(m_header, &ContentHeader::closeRequested, this, &ContentPane::closeRequested);
     connect(m_header, &ContentHeader::saveRequested, this, [this] { saveAs(); });
-    connect(m_header->views(), &SegmentedSwitch::currentChanged, this, [this](int index) { setView(View(index)); });
+    connect(m_header->views(), &SegmentedSwitch::currentChanged, this,
+            [this](int index) { setView(View(index)); });
     connect(m_sentPanel, &SentPanel::shownChanged, this, [this] {
         const bool isXml = m_sentPanel->shown() == SentPanel::Shown::Xml;
         showBytes(isXml ? m_sentXml : m_payload, {});
@@ -215,8 +218,12 @@ void ContentPane::setContent(const StageContent &stage, std::shared_ptr<const Pa
         setNotice({}); // Do not show the previous message meanwhile.
     m_isReading = isLater;
     runInlineOrAsync(
-        this, data.size(), [data] { return std::make_shared<std::optional<SentProperties>>(readSentProperties(data)); },
-        [this, stage, isLater, generation = ++m_contentGeneration](const std::shared_ptr<std::optional<SentProperties>> &sent) {
+        this, data.size(),
+        [data] {
+            return std::make_shared<std::optional<SentProperties>>(readSentProperties(data));
+        },
+        [this, stage, isLater, generation = ++m_contentGeneration](
+            const std::shared_ptr<std::optional<SentProperties>> &sent) {
             if (generation != m_contentGeneration)
                 return;
             m_isReading = false;
@@ -238,7 +245,8 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
     const bool hasPayload = sent && !sent->payloadName.isEmpty();
     if (sent)
         showSent(std::move(*sent));
-    showBytes(hasPayload && m_sentPanel->shown() == SentPanel::Shown::Payload ? m_payload : data, stage.content->dataType);
+    showBytes(hasPayload && m_sentPanel->shown() == SentPanel::Shown::Payload ? m_payload : data,
+              stage.content->dataType);
 }
 
 void ContentPane::showResponse(Response response)
@@ -271,8 +279,9 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
     m_hex->setData({});
     m_isText = isReadableText(startOfText(bytes, initialDisplayBytes));
     m_kind = m_isText ? textKindOf(bytes, dataType) : TextKind::Plain;
-    const QString shown = m_kind == TextKind::Hl7 && dataType.isEmpty() ? QStringLiteral("HL7V2") : dataType;
-    m_header->setType(m_isText ? dataTypeLabel(shown) : tr("Binary"), tr("%1 bytes").arg(grouped(bytes.size())));
+    const QString shown = m_kind == TextKind::Hl7 && dataType.isEmpty() ? u"HL7V2"_s : dataType;
+    m_header->setType(m_isText ? dataTypeLabel(shown) : tr("Binary"),
+                      tr("%1 bytes").arg(grouped(bytes.size())));
     m_header->views()->segment(0)->setEnabled(m_isText);
     m_header->views()->segment(1)->setEnabled(m_isText && m_kind != TextKind::Plain);
     if (m_isText) {
@@ -319,7 +328,9 @@ void ContentPane::showText()
         m_text->setEmpty();
     runInlineOrAsync(
         this, m_shown,
-        [shown, kind = m_kind, indent = m_indent, mask = m_mask] { return PreparedText::of(shownText(shown, kind, indent, mask.get()), kind); },
+        [shown, kind = m_kind, indent = m_indent, mask = m_mask] {
+            return PreparedText::of(shownText(shown, kind, indent, mask.get()), kind);
+        },
         [this, isLater, generation = ++m_textGeneration](const PreparedText &text) {
             if (generation != m_textGeneration)
                 return;
@@ -341,8 +352,9 @@ void ContentPane::updateTruncationNotice()
     const QString first = tr("First %1 of %2 shown").arg(byteSize(m_shown), byteSize(all));
     m_bar->setDismissable(false);
     const QString told = m_hitsInRemainder == 0 ? first
-        : m_hitsInRemainder == 1                ? tr("%1, 1 more hit not shown").arg(first)
-                                           : tr("%1, %n more hits not shown", nullptr, int(m_hitsInRemainder)).arg(first);
+        : m_hitsInRemainder == 1
+        ? tr("%1, 1 more hit not shown").arg(first)
+        : tr("%1, %n more hits not shown", nullptr, int(m_hitsInRemainder)).arg(first);
     m_bar->show(MessageBar::Kind::Info, told, {},
                 {{tr("Show all"),
                   [this] {
@@ -375,9 +387,11 @@ void ContentPane::findHits()
     };
     runInlineOrAsync(
         this, m_folded.bytes.size(),
-        [search = m_search, stage = m_stage, text = m_text->content(), bytes = m_folded.bytes, shown = m_shown, isMasked = bool(m_mask)] {
+        [search = m_search, stage = m_stage, text = m_text->content(), bytes = m_folded.bytes,
+         shown = m_shown, isMasked = bool(m_mask)] {
             // A hit count would reveal masked values.
-            return Found{search->hits(text, stage), isMasked ? 0 : search->hitsInRemainder(bytes, shown, stage)};
+            return Found{search->hits(text, stage),
+                         isMasked ? 0 : search->hitsInRemainder(bytes, shown, stage)};
         },
         [this, generation](const Found &found) {
             if (generation != m_hitsGeneration)
@@ -506,12 +520,15 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
     QMenu menu(this);
     addCopyActions(menu, m_text);
     if (!m_mask)
-        addFilterTerms(menu, *m_text, m_stage, [this](const QString &terms) { Q_EMIT filterRequested(terms); });
-    addCopyAsMenu(menu, this, {m_bytes, m_isText, m_kind, m_mask, m_messageType, m_isSerialized, m_conversions ? *m_conversions : Conversions(),
-                           [this](const QString &lead, const QString &reason) {
-                               m_bar->setDismissable(true);
-                               m_bar->show(MessageBar::Kind::Error, lead, reason);
-                           }});
+        addFilterTerms(menu, *m_text, m_stage,
+                       [this](const QString &terms) { Q_EMIT filterRequested(terms); });
+    addCopyAsMenu(menu, this,
+                  {m_bytes, m_isText, m_kind, m_mask, m_messageType, m_isSerialized,
+                   m_conversions ? *m_conversions : Conversions(),
+                   [this](const QString &lead, const QString &reason) {
+                       m_bar->setDismissable(true);
+                       m_bar->show(MessageBar::Kind::Error, lead, reason);
+                   }});
     menu.addAction(tr("Select all"), m_text, &QPlainTextEdit::selectAll);
     menu.addSeparator();
     menu.addAction(tr("Save content as…"), this, [this] { saveAs(); });
@@ -520,7 +537,9 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
 
 void ContentPane::saveAs(const QString &fileName)
 {
-    const QString path = fileName.isEmpty() ? QFileDialog::getSaveFileName(this, tr("Save content as")) : fileName;
+    const QString path = fileName.isEmpty()
+        ? QFileDialog::getSaveFileName(this, tr("Save content as"))
+        : fileName;
     if (path.isEmpty())
         return;
     saveContent(m_bytes, path, *m_bar);
@@ -532,7 +551,8 @@ void ContentPane::paintEvent(QPaintEvent *)
     const Tokens &tokens = Tokens::of(palette());
     const QRect header = m_header->geometry();
     painter.fillRect(QRect(header.left(), header.bottom(), header.width(), 1), tokens[Token::Line]);
-    painter.fillRect(QRect(0, 0, width(), 2), tokens[m_active == Active::Yes ? Token::Accent : Token::Window]);
+    painter.fillRect(QRect(0, 0, width(), 2),
+                     tokens[m_active == Active::Yes ? Token::Accent : Token::Window]);
     painter.fillRect(QRect(width() - 1, 0, 1, height()), tokens[Token::Line]);
 }
 

@@ -39,15 +39,11 @@ class ContentPane : public QFrame
 
 public:
     /// How the content is presented.
-    enum class View { Text,
-                      Tree,
-                      Hex };
+    enum class View { Text, Tree, Hex };
     /// Whether this is the pane that commands apply to.
-    enum class Active { No,
-                        Yes };
+    enum class Active { No, Yes };
     /// Whether the user may close the pane.
-    enum class Closable { No,
-                          Yes };
+    enum class Closable { No, Yes };
 
     explicit ContentPane(QWidget *parent = nullptr);
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_search.h"
 
+#include "engine/base/literals.h"
+
 #include <algorithm>
 
 namespace millrace::ui {
@@ -42,7 +44,8 @@ public:
     {
         const auto first = pieceAt(start);
         const auto last = pieceAt(end - 1);
-        return {first->kind == Piece::Fold ? first->shown : placeIn(first, start), last->kind == Piece::Fold ? (last + 1)->shown : placeIn(last, end)};
+        return {first->kind == Piece::Fold ? first->shown : placeIn(first, start),
+                last->kind == Piece::Fold ? (last + 1)->shown : placeIn(last, end)};
     }
 
 private:
@@ -57,9 +60,14 @@ private:
 
     NavigationTarget pieceAt(qsizetype at) const
     {
-        return std::partition_point(m_pieces.begin(), m_pieces.end() - 1, [at](const Piece &piece) { return piece.start <= at; }) - 1;
+        return std::partition_point(m_pieces.begin(), m_pieces.end() - 1,
+                                    [at](const Piece &piece) { return piece.start <= at; })
+            - 1;
     }
-    static int placeIn(NavigationTarget piece, qsizetype at) { return int(std::min<qsizetype>(piece->shown + (at - piece->start), (piece + 1)->shown)); }
+    static int placeIn(NavigationTarget piece, qsizetype at)
+    {
+        return int(std::min<qsizetype>(piece->shown + (at - piece->start), (piece + 1)->shown));
+    }
 
     QString m_text;
     std::vector<Piece> m_pieces; // Ends with a sentinel.
@@ -67,15 +75,18 @@ private:
 
 } // namespace
 
-ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions, std::vector<MetaDataId> connectors) : m_connectors(std::move(connectors))
+ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions,
+                             std::vector<MetaDataId> connectors)
+    : m_connectors(std::move(connectors))
 {
     for (const ContentCondition &condition : conditions) {
         if (condition.wanted == Wanted::Absent || condition.text.isEmpty())
             continue;
         Term term{condition, {}};
         if (condition.kind == ContentCondition::Kind::Pattern) // HL7's lines end in CR
-            term.pattern = QRegularExpression(QStringLiteral("(*ANYCRLF)") + condition.text,
-                                              QRegularExpression::CaseInsensitiveOption | QRegularExpression::MultilineOption);
+            term.pattern = QRegularExpression(u"(*ANYCRLF)"_s + condition.text,
+                                              QRegularExpression::CaseInsensitiveOption
+                                                  | QRegularExpression::MultilineOption);
         m_terms.push_back(std::move(term));
     }
 }
@@ -83,16 +94,22 @@ ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions, st
 bool ContentSearch::appliesTo(const Term &term, StageKey stage)
 {
     const std::vector<ContentType> &types = term.condition.types;
-    return types.empty() || std::find(types.begin(), types.end(), storedAs(stage).type) != types.end();
+    return types.empty()
+        || std::find(types.begin(), types.end(), storedAs(stage).type) != types.end();
 }
 
 bool ContentSearch::appliesTo(StageKey stage) const
 {
-    const bool isOneOfThem = m_connectors.empty() || std::find(m_connectors.begin(), m_connectors.end(), storedAs(stage).connector) != m_connectors.end();
-    return isOneOfThem && std::any_of(m_terms.begin(), m_terms.end(), [stage](const Term &term) { return appliesTo(term, stage); });
+    const bool isOneOfThem = m_connectors.empty()
+        || std::find(m_connectors.begin(), m_connectors.end(), storedAs(stage).connector)
+            != m_connectors.end();
+    return isOneOfThem && std::any_of(m_terms.begin(), m_terms.end(), [stage](const Term &term) {
+               return appliesTo(term, stage);
+           });
 }
 
-std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsizetype from, StageKey stage) const
+std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsizetype from,
+                                                      StageKey stage) const
 {
     std::vector<Span> spans;
     if (!appliesTo(stage))
@@ -103,20 +120,23 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
         const size_t most = spans.size() + maxHits;
         if (term.condition.kind == ContentCondition::Kind::Text) {
             const QString &wanted = term.condition.text;
-            for (qsizetype at = text.indexOf(wanted, from, Qt::CaseInsensitive); at >= 0 && spans.size() < most;
+            for (qsizetype at = text.indexOf(wanted, from, Qt::CaseInsensitive);
+                 at >= 0 && spans.size() < most;
                  at = text.indexOf(wanted, at + wanted.size(), Qt::CaseInsensitive))
                 spans.push_back({at, at + wanted.size()});
             continue;
         }
         QRegularExpressionMatchIterator matches = term.pattern.globalMatch(text, from);
-        for (size_t tried = 0; tried < 10 * maxHits && spans.size() < most && matches.hasNext(); ++tried) {
+        for (size_t tried = 0; tried < 10 * maxHits && spans.size() < most && matches.hasNext();
+             ++tried) {
             const QRegularExpressionMatch match = matches.next();
             if (match.capturedLength() > 0)
                 spans.push_back({match.capturedStart(), match.capturedEnd()});
         }
     }
     // Merge overlapping hits of different terms.
-    std::sort(spans.begin(), spans.end(), [](const Span &a, const Span &b) { return a.start < b.start; });
+    std::sort(spans.begin(), spans.end(),
+              [](const Span &a, const Span &b) { return a.start < b.start; });
     std::vector<Span> apart;
     for (const Span &span : spans) {
         if (!apart.empty() && span.start < apart.back().end)
@@ -144,7 +164,9 @@ std::vector<TextRange> ContentSearch::hits(const DisplayText &text, StageKey sta
 
 size_t ContentSearch::hitsInRemainder(const QByteArray &utf8, qsizetype shown, StageKey stage) const
 {
-    return shown < utf8.size() ? found(QString::fromUtf8(utf8), QString::fromUtf8(utf8.first(shown)).size(), stage).size() : 0;
+    return shown < utf8.size()
+        ? found(QString::fromUtf8(utf8), QString::fromUtf8(utf8.first(shown)).size(), stage).size()
+        : 0;
 }
 
 } // namespace millrace::ui

@@ -25,7 +25,8 @@ public:
     ContentSearch() = default;
     /// Searches the content of `connectors`, or of all connectors if that is empty. Negated
     /// conditions are ignored.
-    ContentSearch(const std::vector<ContentCondition> &conditions, std::vector<MetaDataId> connectors);
+    ContentSearch(const std::vector<ContentCondition> &conditions,
+                  std::vector<MetaDataId> connectors);
 
     /// Returns whether any term searches the content of `stage`.
     bool appliesTo(StageKey stage) const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_text.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/theme/fonts.h"
 
@@ -24,7 +25,10 @@ constexpr qsizetype sliceSize = 64 << 10; // Characters inserted at a time.
 class Gutter : public QWidget
 {
 public:
-    explicit Gutter(ContentText *text) : QWidget(text), m_text(text) { setAttribute(Qt::WA_OpaquePaintEvent); }
+    explicit Gutter(ContentText *text) : QWidget(text), m_text(text)
+    {
+        setAttribute(Qt::WA_OpaquePaintEvent);
+    }
     QSize sizeHint() const override { return {m_text->gutterWidth(), 0}; }
 
 protected:
@@ -54,9 +58,11 @@ public:
 class SelectedText : public QMimeData
 {
 public:
-    SelectedText(DisplayText content, int start, int end) : m_content(std::move(content)), m_start(start), m_end(end) {}
+    SelectedText(DisplayText content, int start, int end)
+        : m_content(std::move(content)), m_start(start), m_end(end)
+    {}
 
-    QStringList formats() const override { return {QStringLiteral("text/plain")}; }
+    QStringList formats() const override { return {u"text/plain"_s}; }
     bool hasFormat(const QString &type) const override { return formats().contains(type); }
 
 protected:
@@ -74,10 +80,10 @@ private:
 QString lineEndMark(LineEnd end)
 {
     switch (end) {
-    case LineEnd::Cr: return QStringLiteral("CR");
-    case LineEnd::Lf: return QStringLiteral("LF");
-    case LineEnd::CrLf: return QStringLiteral("CRLF");
-    case LineEnd::Broken: return QStringLiteral("↩");
+    case LineEnd::Cr: return u"CR"_s;
+    case LineEnd::Lf: return u"LF"_s;
+    case LineEnd::CrLf: return u"CRLF"_s;
+    case LineEnd::Broken: return u"↩"_s;
     case LineEnd::Layout:
     case LineEnd::None: break;
     }
@@ -131,8 +137,8 @@ void ContentText::setContent(PreparedText text)
     m_kind = text.kind;
     m_fields = std::move(text.fields);
     m_states = std::move(text.states);
-    m_delimiters =
-        Hl7Delimiters::of(QStringView(m_content.text).first(std::min<qsizetype>(m_content.text.size(), 65536)));
+    m_delimiters = Hl7Delimiters::of(
+        QStringView(m_content.text).first(std::min<qsizetype>(m_content.text.size(), 65536)));
     m_highlighted.assign(m_content.ends.size(), false);
     m_numbers.clear();
     m_numbers.reserve(m_content.ends.size());
@@ -202,7 +208,8 @@ Hl7Element ContentText::elementAt(const FieldRange &place) const
     const FieldPath &path = place.path;
     const bool isTyped = path.segment == QLatin1String("OBX") && path.field == 5; // by OBX-2
     const FieldRange *type = isTyped ? fields().find({path.segment, path.occurrence, 2}) : nullptr;
-    const QString valueType = type ? m_content.text.mid(type->start, type->end - type->start) : QString();
+    const QString valueType = type ? m_content.text.mid(type->start, type->end - type->start)
+                                   : QString();
     return Hl7Names::ofMessage(m_content.text)
         .element(path.segment, path.field, place.hasComponents ? path.component : 0,
                  place.hasSubcomponents ? path.subcomponent : 0, valueType);
@@ -227,9 +234,12 @@ void ContentText::bringIntoView(int position)
     const QRect at = cursorRect(cursor);
     if (at.top() < 0 || at.bottom() > viewport()->height())
         verticalScrollBar()->setValue(
-            std::max(0, cursor.block().firstLineNumber() - (viewport()->height() / std::max(1, at.height())) / 2));
+            std::max(0,
+                     cursor.block().firstLineNumber()
+                         - (viewport()->height() / std::max(1, at.height())) / 2));
     if (at.left() < 0 || at.right() > viewport()->width() - 24)
-        horizontalScrollBar()->setValue(std::max(0, horizontalScrollBar()->value() + at.left() - viewport()->width() / 3));
+        horizontalScrollBar()->setValue(
+            std::max(0, horizontalScrollBar()->value() + at.left() - viewport()->width() / 3));
 }
 
 void ContentText::showRange(int start, int end)
@@ -251,7 +261,8 @@ void ContentText::updateSelections()
         field.cursor = QTextCursor(document());
         field.cursor.setPosition(m_markStart);
         field.cursor.setPosition(m_markEnd, QTextCursor::KeepAnchor);
-        field.format.setBackground(tokens[m_mark == FieldMark::Own ? Token::Accent : Token::Selection]);
+        field.format.setBackground(
+            tokens[m_mark == FieldMark::Own ? Token::Accent : Token::Selection]);
         if (m_mark == FieldMark::Own)
             field.format.setForeground(tokens[Token::OnAccent]);
         selections.append(field);
@@ -301,7 +312,9 @@ int ContentText::foldAt(int position) const
 void ContentText::mouseReleaseEvent(QMouseEvent *event)
 {
     QPlainTextEdit::mouseReleaseEvent(event);
-    const int fold = event->button() == Qt::LeftButton && !textCursor().hasSelection() ? foldAt(textCursor().position()) : -1;
+    const int fold = event->button() == Qt::LeftButton && !textCursor().hasSelection()
+        ? foldAt(textCursor().position())
+        : -1;
     if (fold >= 0)
         Q_EMIT foldChosen(fold);
 }
@@ -369,7 +382,8 @@ void ContentText::paintEvent(QPaintEvent *event)
         line.setLeft(0);
         line.setRight(viewport()->width());
         if (m_content.ends.size() > 1)
-            below.fillRect(line.translated(0, -lineGap() / 2), Tokens::of(palette())[Token::CurrentLine]);
+            below.fillRect(line.translated(0, -lineGap() / 2),
+                           Tokens::of(palette())[Token::CurrentLine]);
         paintDifferences(below, Layer::BelowText);
         paintHits(below, Layer::BelowText);
     }
@@ -393,8 +407,11 @@ void ContentText::paintFolds(QPainter &painter)
     for (const TextFold &fold : m_content.folds) {
         if (fold.end >= document()->characterCount())
             return; // Its slice is not inserted yet.
-        if (const auto rect = rangeInLine(document()->findBlock(fold.start), {fold.start, fold.end}))
-            painter.drawRoundedRect(QRectF(rect->left() - 1.5, rect->top() - 0.5, rect->width() + 3, rect->height() + 1), 3, 3);
+        if (const auto rect = rangeInLine(document()->findBlock(fold.start),
+                                          {fold.start, fold.end}))
+            painter.drawRoundedRect(QRectF(rect->left() - 1.5, rect->top() - 0.5, rect->width() + 3,
+                                           rect->height() + 1),
+                                    3, 3);
     }
 }
 
@@ -410,11 +427,14 @@ void ContentText::paintLineEnds(QPainter &painter)
         if (rect.top() > viewport()->height())
             return;
         const auto number = size_t(block.blockNumber());
-        const QString mark = number < m_content.ends.size() ? lineEndMark(m_content.ends[number]) : QString();
+        const QString mark = number < m_content.ends.size() ? lineEndMark(m_content.ends[number])
+                                                            : QString();
         if (mark.isEmpty() || block.layout()->lineCount() == 0)
             continue;
-        const double x = rect.left() + block.layout()->lineAt(0).naturalTextWidth() + document()->documentMargin() + 2;
-        painter.drawText(QRectF(x, rect.top(), 60, rect.height() - lineGap()), Qt::AlignLeft | Qt::AlignVCenter, mark);
+        const double x = rect.left() + block.layout()->lineAt(0).naturalTextWidth()
+            + document()->documentMargin() + 2;
+        painter.drawText(QRectF(x, rect.top(), 60, rect.height() - lineGap()),
+                         Qt::AlignLeft | Qt::AlignVCenter, mark);
     }
 }
 
@@ -428,7 +448,8 @@ std::optional<QRectF> ContentText::rangeInLine(const QTextBlock &block, TextRang
         return std::nullopt;
     const QTextLine line = block.layout()->lineAt(0);
     const double left = rect.left() + line.cursorToX(from);
-    return QRectF(left, rect.top(), rect.left() + line.cursorToX(to) - left, rect.height() - lineGap());
+    return QRectF(left, rect.top(), rect.left() + line.cursorToX(to) - left,
+                  rect.height() - lineGap());
 }
 
 std::vector<QRectF> ContentText::visibleRects(const std::vector<TextRange> &ranges) const
@@ -438,8 +459,9 @@ std::vector<QRectF> ContentText::visibleRects(const std::vector<TextRange> &rang
         if (blockBoundingGeometry(block).translated(contentOffset()).top() > viewport()->height())
             break;
         const int end = block.position() + block.length() - 1;
-        auto range = std::partition_point(ranges.begin(), ranges.end(),
-                                          [&block](const TextRange &candidate) { return candidate.end < block.position(); });
+        auto range = std::partition_point(
+            ranges.begin(), ranges.end(),
+            [&block](const TextRange &candidate) { return candidate.end < block.position(); });
         for (; range != ranges.end() && range->start <= end; ++range) {
             if (const std::optional<QRectF> rect = rangeInLine(block, *range))
                 rects.push_back(*rect);
@@ -455,9 +477,11 @@ void ContentText::paintDifferences(QPainter &painter, Layer layer)
     for (const QRectF &rect : visibleRects(m_differences)) {
         const double width = std::max(rect.width(), double(thickness));
         if (layer == Layer::BelowText)
-            painter.fillRect(QRectF(rect.left(), rect.top(), width, rect.height()), tokens[Token::WarningFill]);
+            painter.fillRect(QRectF(rect.left(), rect.top(), width, rect.height()),
+                             tokens[Token::WarningFill]);
         else
-            painter.fillRect(QRectF(rect.left(), rect.bottom(), width, thickness), tokens[Token::Warning]);
+            painter.fillRect(QRectF(rect.left(), rect.bottom(), width, thickness),
+                             tokens[Token::Warning]);
     }
 }
 
@@ -470,7 +494,8 @@ void ContentText::paintHits(QPainter &painter, Layer layer)
         if (layer == Layer::BelowText)
             painter.fillRect(rect, tokens[Token::WarningFill]);
         else
-            painter.drawRect(QRectF(rect.left() - 0.5, rect.top() - 0.5, rect.width(), rect.height() + 1));
+            painter.drawRect(
+                QRectF(rect.left() - 0.5, rect.top() - 0.5, rect.width(), rect.height() + 1));
     }
 }
 
@@ -501,11 +526,11 @@ void ContentText::paintMark(QPainter &painter)
     // An empty field gets a narrow frame.
     painter.setPen(Tokens::of(palette())[Token::Accent]);
     painter.setBrush(Qt::NoBrush);
-    for (QTextBlock block = document()->findBlock(m_markStart); block.isValid() && block.position() <= m_markEnd;
-         block = block.next()) {
+    for (QTextBlock block = document()->findBlock(m_markStart);
+         block.isValid() && block.position() <= m_markEnd; block = block.next()) {
         if (const auto rect = rangeInLine(block, {m_markStart, m_markEnd}))
-            painter.drawRect(
-                QRectF(rect->left() - 0.5, rect->top() - 0.5, std::max(3.0, rect->width()), rect->height() + 1));
+            painter.drawRect(QRectF(rect->left() - 0.5, rect->top() - 0.5,
+                                    std::max(3.0, rect->width()), rect->height() + 1));
     }
 }
 
@@ -528,20 +553,23 @@ bool ContentText::viewportEvent(QEvent *event)
         return QPlainTextEdit::viewportEvent(event);
     const auto *help = static_cast<QHelpEvent *>(event);
     const QTextCursor under = cursorForPosition(help->pos());
-    const QRect character = cursorRect(under).adjusted(-fontMetrics().maxWidth(), 0, fontMetrics().maxWidth(), 0);
-    const FieldRange *place = character.contains(help->pos()) ? fields().at(under.position()) : nullptr;
+    const QRect character = cursorRect(under).adjusted(-fontMetrics().maxWidth(), 0,
+                                                       fontMetrics().maxWidth(), 0);
+    const FieldRange *place = character.contains(help->pos()) ? fields().at(under.position())
+                                                              : nullptr;
     const QString description = place ? elementAt(*place).description() : QString();
     if (description.isEmpty())
         QToolTip::hideText();
     else
-        QToolTip::showText(help->globalPos(), place->name() + QStringLiteral("  ") + description, viewport());
+        QToolTip::showText(help->globalPos(), place->name() + u"  "_s + description, viewport());
     return true;
 }
 
 void ContentText::changeEvent(QEvent *event)
 {
     QPlainTextEdit::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::ApplicationPaletteChange) {
+    if (event->type() == QEvent::PaletteChange
+        || event->type() == QEvent::ApplicationPaletteChange) {
         m_highlighted.assign(m_content.ends.size(), false);
         updateSelections();
         highlightVisibleLines();

@@ -36,11 +36,9 @@ class ContentText : public QPlainTextEdit
 
 public:
     /// Whether CR and LF are drawn as marks.
-    enum class LineEnds { Hidden,
-                          Shown };
+    enum class LineEnds { Hidden, Shown };
     /// Whether the highlighted field follows this view's caret (Own) or another pane's (Linked).
-    enum class FieldMark { Own,
-                           Linked };
+    enum class FieldMark { Own, Linked };
 
     explicit ContentText(QWidget *parent = nullptr);
 
@@ -102,8 +100,7 @@ private:
     void paintMark(QPainter &painter);
     void paintFolds(QPainter &painter);
     int foldAt(int position) const; ///< Returns -1 if there is none.
-    enum class Layer { BelowText,
-                       AboveText };
+    enum class Layer { BelowText, AboveText };
     void paintDifferences(QPainter &painter, Layer layer);
     void paintHits(QPainter &painter, Layer layer);
     /// Returns the viewport rectangles of the visible ones among the sorted `ranges`.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/content_tree.h"
 
+#include "engine/base/literals.h"
 #include "ui/hl7/hl7_names.h"
 #include "ui/messages/viewer/field_differences.h"
 
@@ -52,9 +53,11 @@ public:
     QString segment(const QString &segment) const { return m_names.segment(segment); }
     const Name &of(const FieldPath &path, int component, int subcomponent, const QString &valueType)
     {
-        const auto [known, isNew] = m_known.try_emplace({path.field, component, subcomponent, path.segment, valueType});
+        const auto [known, isNew] = m_known.try_emplace(
+            {path.field, component, subcomponent, path.segment, valueType});
         if (isNew) {
-            const Hl7Element element = m_names.element(path.segment, path.field, component, subcomponent, valueType);
+            const Hl7Element element = m_names.element(path.segment, path.field, component,
+                                                       subcomponent, valueType);
             known->second = {element.name, element.description()};
         }
         return known->second;
@@ -75,10 +78,11 @@ void foldSingles(ContentNodes &nodes)
         if (isSegment || node.children.empty())
             continue;
         const ContentNode &first = nodes[size_t(node.children.front())];
-        if (node.children.size() == 1 && first.children.empty() && first.name == node.name + QStringLiteral(".1"))
+        if (node.children.size() == 1 && first.children.empty()
+            && first.name == node.name + u".1"_s)
             node.children.clear();
         else
-            node.value += QStringLiteral(" …");
+            node.value += u" …"_s;
     }
 }
 
@@ -86,8 +90,11 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
 {
     NodeBuilder nodes;
     PartNames names(Hl7Names::ofMessage(text.text));
-    const auto addPart = [&nodes](int parent, const QString &name, const PartNames::Name &part, const FieldRange &place) {
-        return nodes.add(parent, {name, part.label, {}, place.outerStart, place.outerEnd, 0, 0, {}, part.description});
+    const auto addPart = [&nodes](int parent, const QString &name, const PartNames::Name &part,
+                                  const FieldRange &place) {
+        return nodes.add(
+            parent,
+            {name, part.label, {}, place.outerStart, place.outerEnd, 0, 0, {}, part.description});
     };
     QString valueType; // OBX-2: the type of the segment's OBX-5
     QString segment;
@@ -100,38 +107,43 @@ ContentNodes fieldNodes(const DisplayText &text, TextKind kind, const FieldMap &
         if (nodes.isFull())
             break;
         const FieldPath &path = place.path;
-        QString value = text.text.mid(place.start, place.end - place.start).remove(QLatin1Char('\n'));
+        QString value =
+            text.text.mid(place.start, place.end - place.start).remove(QLatin1Char('\n'));
         if (kind == TextKind::Xml)
             value = plainXmlText(value);
         const bool newSegment = path.segment != segment || path.occurrence != occurrence;
         if (newSegment) {
             segment = path.segment;
             occurrence = path.occurrence;
-            const QString name = occurrence > 1 ? QStringLiteral("%1[%2]").arg(segment).arg(occurrence) : segment;
-            segmentNode =
-                nodes.add(0, {name, names.segment(segment), {}, place.outerStart, place.outerEnd, 0, 0, {}, {}});
+            const QString name = occurrence > 1 ? u"%1[%2]"_s.arg(segment).arg(occurrence)
+                                                : segment;
+            segmentNode = nodes.add(
+                0,
+                {name, names.segment(segment), {}, place.outerStart, place.outerEnd, 0, 0, {}, {}});
             valueType.clear();
         }
         if (path.field == 2 && segment == QLatin1String("OBX"))
             valueType = value;
-        const bool newField = newSegment || path.field != last.field || path.repetition != last.repetition;
+        const bool newField = newSegment || path.field != last.field
+            || path.repetition != last.repetition;
         const bool newComponent = newField || path.component != last.component;
         last = path;
         if (value.isEmpty() && !place.hasComponents)
             continue; // an empty field is not worth a row
         const QString prefix = path.repetition > 1
-            ? QStringLiteral("%1-%2[%3]").arg(segment).arg(path.field).arg(path.repetition)
-            : QStringLiteral("%1-%2").arg(segment).arg(path.field);
+            ? u"%1-%2[%3]"_s.arg(segment).arg(path.field).arg(path.repetition)
+            : u"%1-%2"_s.arg(segment).arg(path.field);
         if (newField)
             fieldNode = addPart(segmentNode, prefix, names.of(path, 0, 0, valueType), place);
         if (!place.hasComponents && !place.hasSubcomponents) {
             nodes[fieldNode].value = value;
         } else if (!value.isEmpty()) {
             if (newComponent || componentNode == 0 || nodes[componentNode].parent != fieldNode)
-                componentNode = addPart(fieldNode, prefix + QStringLiteral(".%1").arg(path.component),
+                componentNode = addPart(fieldNode, prefix + u".%1"_s.arg(path.component),
                                         names.of(path, path.component, 0, valueType), place);
             const int valueNode = place.hasSubcomponents
-                ? addPart(componentNode, place.name(), names.of(path, path.component, path.subcomponent, valueType), place)
+                ? addPart(componentNode, place.name(),
+                          names.of(path, path.component, path.subcomponent, valueType), place)
                 : componentNode;
             nodes[valueNode].value = value;
             if (nodes[fieldNode].value.isEmpty())
@@ -152,8 +164,8 @@ ContentNodes xmlNodes(const QString &text)
     for (qsizetype at = text.indexOf(QLatin1Char('<')); at >= 0 && !nodes.isFull();
          at = text.indexOf(QLatin1Char('<'), at)) {
         const bool isCData = QStringView(text).sliced(at).startsWith(QLatin1String("<![CDATA["));
-        const qsizetype close =
-            isCData ? text.indexOf(QLatin1String("]]>"), at) + 2 : text.indexOf(QLatin1Char('>'), at);
+        const qsizetype close = isCData ? text.indexOf(QLatin1String("]]>"), at) + 2
+                                        : text.indexOf(QLatin1Char('>'), at);
         if (close < at)
             break;
         const QStringView tag = QStringView(text).sliced(at + 1, close - at - 1);
@@ -168,16 +180,25 @@ ContentNodes xmlNodes(const QString &text)
             qsizetype length = 0;
             while (length < tag.size() && !tag[length].isSpace() && tag[length] != QLatin1Char('/'))
                 ++length;
-            const QStringView attributes = tag.sliced(length, tag.size() - length - (isEmpty ? 1 : 0)).trimmed();
-            const int node = nodes.add(
-                open.back(),
-                {tag.first(length).toString(), attributes.toString(), {}, int(at), int(close) + 1, 0, 0, {}, {}});
+            const QStringView attributes =
+                tag.sliced(length, tag.size() - length - (isEmpty ? 1 : 0)).trimmed();
+            const int node = nodes.add(open.back(),
+                                       {tag.first(length).toString(),
+                                        attributes.toString(),
+                                        {},
+                                        int(at),
+                                        int(close) + 1,
+                                        0,
+                                        0,
+                                        {},
+                                        {}});
             if (!isEmpty)
                 open.push_back(node);
         }
         at = close + 1;
         const qsizetype next = text.indexOf(QLatin1Char('<'), at);
-        const QStringView content = QStringView(text).sliced(at, (next < 0 ? text.size() : next) - at).trimmed();
+        const QStringView content =
+            QStringView(text).sliced(at, (next < 0 ? text.size() : next) - at).trimmed();
         if (!content.isEmpty() && open.size() > 1)
             nodes[open.back()].value += plainXmlText(content.toString());
     }
@@ -198,7 +219,8 @@ private:
     void skip()
     {
         while (m_at < m_text.size()
-               && (m_text[m_at].isSpace() || m_text[m_at] == QLatin1Char(',') || m_text[m_at] == QLatin1Char(':')))
+               && (m_text[m_at].isSpace() || m_text[m_at] == QLatin1Char(',')
+                   || m_text[m_at] == QLatin1Char(':')))
             ++m_at;
     }
     QString string()
@@ -216,14 +238,17 @@ private:
         if (m_at >= m_text.size() || m_nodes.isFull() || depth > 500)
             return;
         const qsizetype start = m_at;
-        const int node = name.isNull() ? 0 : m_nodes.add(parent, {name, {}, {}, int(start), int(start), 0, 0, {}, {}});
+        const int node = name.isNull()
+            ? 0
+            : m_nodes.add(parent, {name, {}, {}, int(start), int(start), 0, 0, {}, {}});
         const QChar c = m_text[m_at];
         if (c == QLatin1Char('{') || c == QLatin1Char('[')) {
             members(node, c == QLatin1Char('{') ? QLatin1Char('}') : QLatin1Char(']'), depth);
         } else if (c == QLatin1Char('"')) {
             m_nodes[node].value = string();
         } else {
-            while (m_at < m_text.size() && !m_text[m_at].isSpace() && !QStringLiteral(",]}").contains(m_text[m_at]))
+            while (m_at < m_text.size() && !m_text[m_at].isSpace()
+                   && !u",]}"_s.contains(m_text[m_at]))
                 ++m_at;
             m_nodes[node].value = m_text.mid(start, m_at - start);
             if (m_at == start)
@@ -243,8 +268,8 @@ private:
                 return;
             }
             const bool named = close == QLatin1Char('}') && m_text[m_at] == QLatin1Char('"');
-            const QString name = named ? string() : QStringLiteral("[%1]").arg(count);
-            value(node, name.isNull() ? QStringLiteral("") : name, depth + 1);
+            const QString name = named ? string() : u"[%1]"_s.arg(count);
+            value(node, name.isNull() ? u""_s : name, depth + 1);
         }
     }
 
@@ -277,7 +302,8 @@ ContentNodes filterNodes(const ContentNodes &nodes, const QString &text)
         const auto above = size_t(node.parent);
         if (nodes[above].children.empty())
             continue; // Merged into its parent's row.
-        isKept[at] = isKept[above] || shownName(node).contains(text, Qt::CaseInsensitive) || node.value.contains(text, Qt::CaseInsensitive);
+        isKept[at] = isKept[above] || shownName(node).contains(text, Qt::CaseInsensitive)
+            || node.value.contains(text, Qt::CaseInsensitive);
     }
     for (size_t at = nodes.size(); at-- > 1;) {
         if (isKept[at])
@@ -354,7 +380,8 @@ QModelIndex ContentTreeModel::index(int row, int column, const QModelIndex &pare
 QModelIndex ContentTreeModel::parent(const QModelIndex &index) const
 {
     const int parent = index.isValid() ? (*m_nodes)[size_t(index.internalId())].parent : -1;
-    return parent <= 0 ? QModelIndex() : createIndex((*m_nodes)[size_t(parent)].row, 0, quintptr(parent));
+    return parent <= 0 ? QModelIndex()
+                       : createIndex((*m_nodes)[size_t(parent)].row, 0, quintptr(parent));
 }
 
 int ContentTreeModel::rowCount(const QModelIndex &parent) const

@@ -52,7 +52,10 @@ public:
     using QAbstractItemModel::QAbstractItemModel;
 
     /// Resets the model. `nodes` must contain at least the root.
-    void setNodes(ContentNodes nodes) { setNodes(std::make_shared<const ContentNodes>(std::move(nodes))); }
+    void setNodes(ContentNodes nodes)
+    {
+        setNodes(std::make_shared<const ContentNodes>(std::move(nodes)));
+    }
     void setNodes(std::shared_ptr<const ContentNodes> nodes);
     const ContentNodes &nodes() const { return *m_nodes; }
     /// Returns the node of `index`, or null if that is invalid.
@@ -65,10 +68,14 @@ public:
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &) const override { return 2; }
     QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    QVariant headerData(int section, Qt::Orientation orientation,
+                        int role = Qt::DisplayRole) const override;
 
 private:
-    int nodeOf(const QModelIndex &index) const { return index.isValid() ? int(index.internalId()) : 0; }
+    int nodeOf(const QModelIndex &index) const
+    {
+        return index.isValid() ? int(index.internalId()) : 0;
+    }
 
     std::shared_ptr<const ContentNodes> m_nodes = std::make_shared<const ContentNodes>(1);
 };

@@ -17,7 +17,8 @@ bool isTextControl(char c)
     return (c >= '\t' && c <= '\r') || (c >= 0x1c && c <= 0x1e);
 }
 
-// Where the tag, comment, CDATA section or instruction that begins at `at` ends (after its last character).
+// Where the tag, comment, CDATA section or instruction that begins at `at` ends (after its last
+// character).
 qsizetype markupEnd(const QString &xml, qsizetype at)
 {
     const QStringView rest = QStringView(xml).sliced(at);
@@ -69,7 +70,8 @@ void appendLine(DisplayText &out, QStringView line, LineEnd end)
 
 TextKind textKindOf(const QByteArray &data, const QString &dataType)
 {
-    const auto first = std::find_if(data.begin(), data.end(), [](char c) { return c != ' ' && !isTextControl(c); });
+    const auto first = std::find_if(data.begin(), data.end(),
+                                    [](char c) { return c != ' ' && !isTextControl(c); });
     const QByteArrayView start(first, data.end());
     if (start.startsWith('<'))
         return TextKind::Xml;
@@ -112,9 +114,9 @@ DisplayText displayText(QByteArrayView utf8, TextKind kind, Indent indent)
         const QChar c = source[i];
         if (c != QLatin1Char('\r') && c != QLatin1Char('\n'))
             continue;
-        const bool both = c == QLatin1Char('\r') && i + 1 < source.size() && source[i + 1] == QLatin1Char('\n');
-        LineEnd end = c == QLatin1Char('\n') ? LineEnd::Lf : both ? LineEnd::CrLf
-                                                                  : LineEnd::Cr;
+        const bool both = c == QLatin1Char('\r') && i + 1 < source.size()
+            && source[i + 1] == QLatin1Char('\n');
+        LineEnd end = c == QLatin1Char('\n') ? LineEnd::Lf : both ? LineEnd::CrLf : LineEnd::Cr;
         if (laidOut && end == LineEnd::Lf)
             end = LineEnd::Layout;
         appendLine(out, QStringView(source).sliced(start, i - start), end);
@@ -156,7 +158,8 @@ QString originalText(const DisplayText &content, qsizetype start, qsizetype end)
 {
     const QString &text = content.text;
     auto line = size_t(std::count(text.begin(), text.begin() + start, QLatin1Char('\n')));
-    auto fold = std::partition_point(content.folds.begin(), content.folds.end(), [start](const TextFold &each) { return each.start < start; });
+    auto fold = std::partition_point(content.folds.begin(), content.folds.end(),
+                                     [start](const TextFold &each) { return each.start < start; });
     QString out;
     for (qsizetype at = start; at < end; ++line) {
         const qsizetype newLine = text.indexOf(QLatin1Char('\n'), at);
@@ -191,9 +194,11 @@ QString indentXml(const QString &xml)
             end = end < 0 ? xml.size() : end;
             const QStringView text = QStringView(xml).sliced(at, end - at);
             at = end;
-            if (isBlank(text) && !(wasOpening && QStringView(xml).sliced(end).startsWith(QLatin1String("</"))))
+            if (isBlank(text)
+                && !(wasOpening && QStringView(xml).sliced(end).startsWith(QLatin1String("</"))))
                 continue;
-            out += text; // text is content: nothing may be added to it, not even beside mixed content
+            out +=
+                text; // text is content: nothing may be added to it, not even beside mixed content
             const bool beforeEnd = QStringView(xml).sliced(at).startsWith(QLatin1String("</"));
             wasOpening = beforeEnd || wasOpening;
             continue;
@@ -202,7 +207,8 @@ QString indentXml(const QString &xml)
         const QStringView tag = QStringView(xml).sliced(at, end - at);
         at = end;
         const bool closing = tag.startsWith(QLatin1String("</"));
-        const bool other = tag.startsWith(QLatin1String("<!")) || tag.startsWith(QLatin1String("<?"));
+        const bool other = tag.startsWith(QLatin1String("<!"))
+            || tag.startsWith(QLatin1String("<?"));
         const bool empty = tag.endsWith(QLatin1String("/>"));
         if (tag.startsWith(QLatin1String("<![CDATA["))) {
             out += tag;
@@ -226,7 +232,9 @@ QString indentJson(const QString &json)
     QString out;
     out.reserve(json.size() * 2);
     int depth = 0;
-    const auto newLine = [&] { out += QLatin1Char('\n') + QString(std::max(0, depth) * 2, QLatin1Char(' ')); };
+    const auto newLine = [&] {
+        out += QLatin1Char('\n') + QString(std::max(0, depth) * 2, QLatin1Char(' '));
+    };
     for (qsizetype at = 0; at < json.size(); ++at) {
         const QChar c = json[at];
         if (c == QLatin1Char('"')) {

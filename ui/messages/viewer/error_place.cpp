@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/error_place.h"
 
+#include "engine/base/literals.h"
+
 #include <QRegularExpression>
 
 namespace millrace::ui {
@@ -28,7 +30,8 @@ ErrorPlace::Script scriptOf(const QString &error)
 
 QString errorPlaceText(const QString &error)
 {
-    static const QRegularExpression source(QStringLiteral("^ERROR SOURCE:\\s*(.+)$"), QRegularExpression::MultilineOption);
+    static const QRegularExpression source(u"^ERROR SOURCE:\\s*(.+)$"_s,
+                                           QRegularExpression::MultilineOption);
     return source.match(error).captured(1).trimmed();
 }
 
@@ -37,9 +40,9 @@ std::optional<ErrorPlace> errorPlace(MetaDataId connector, const QString &error)
     const QString text = errorPlaceText(error);
     if (text.isEmpty())
         return std::nullopt;
-    static const QRegularExpression line(QStringLiteral("\\bline (\\d+)$"));
-    static const QRegularExpression element(QStringLiteral("^(step|rule) (\\d+)\\b"));
-    static const QRegularExpression codeTemplate(QStringLiteral("^code template '(.*)', line \\d+$"));
+    static const QRegularExpression line(u"\\bline (\\d+)$"_s);
+    static const QRegularExpression element(u"^(step|rule) (\\d+)\\b"_s);
+    static const QRegularExpression codeTemplate(u"^code template '(.*)', line \\d+$"_s);
     ErrorPlace place;
     place.script = scriptOf(error);
     place.connector = connector;

@@ -17,8 +17,8 @@ QString valueAt(const DisplayText &text, TextKind kind, const FieldRange &place)
 
 size_t qHash(const FieldPath &path, size_t seed)
 {
-    return qHashMulti(seed, path.segment, path.occurrence, path.field, path.repetition, path.component,
-                      path.subcomponent);
+    return qHashMulti(seed, path.segment, path.occurrence, path.field, path.repetition,
+                      path.component, path.subcomponent);
 }
 
 QString plainXmlText(const QString &text)
@@ -27,12 +27,14 @@ QString plainXmlText(const QString &text)
         return text;
     QString out;
     for (qsizetype at = 0; at < text.size(); ++at) {
-        const qsizetype end = text[at] == QLatin1Char('&') ? text.indexOf(QLatin1Char(';'), at) : -1;
+        const qsizetype end = text[at] == QLatin1Char('&') ? text.indexOf(QLatin1Char(';'), at)
+                                                           : -1;
         const QString name = end > at ? text.mid(at + 1, end - at - 1) : QString();
         bool isNumber = false;
         const bool isHex = name.startsWith(QLatin1String("#x"));
-        const uint code =
-            name.startsWith(QLatin1Char('#')) ? name.mid(isHex ? 2 : 1).toUInt(&isNumber, isHex ? 16 : 10) : 0;
+        const uint code = name.startsWith(QLatin1Char('#'))
+            ? name.mid(isHex ? 2 : 1).toUInt(&isNumber, isHex ? 16 : 10)
+            : 0;
         if (name == QLatin1String("amp"))
             out += QLatin1Char('&');
         else if (name == QLatin1String("lt"))
@@ -65,8 +67,8 @@ FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &
     return values;
 }
 
-std::vector<TextRange> fieldDifferences(const FieldValues &reference, const DisplayText &text, TextKind kind,
-                                        const FieldMap &fields)
+std::vector<TextRange> fieldDifferences(const FieldValues &reference, const DisplayText &text,
+                                        TextKind kind, const FieldMap &fields)
 {
     std::vector<TextRange> ranges;
     for (const FieldRange &place : fields.places()) {
@@ -81,7 +83,8 @@ std::vector<std::vector<TextRange>> differencesFromFirst(const std::vector<Compa
     std::vector<std::vector<TextRange>> found(texts.size());
     if (texts.empty() || !texts.front().fields || texts.front().fields->places().empty())
         return found;
-    const FieldValues reference = fieldValues(texts.front().text, texts.front().kind, *texts.front().fields);
+    const FieldValues reference = fieldValues(texts.front().text, texts.front().kind,
+                                              *texts.front().fields);
     for (size_t i = 1; i < texts.size(); ++i) {
         if (texts[i].fields)
             found[i] = fieldDifferences(reference, texts[i].text, texts[i].kind, *texts[i].fields);

@@ -30,8 +30,8 @@ using FieldValues = QHash<FieldPath, QString>;
 /// Returns the decoded values of `fields`, which must have been built from `text`.
 FieldValues fieldValues(const DisplayText &text, TextKind kind, const FieldMap &fields);
 /// Returns the sorted ranges of the fields in `text` whose values differ from `reference`.
-std::vector<TextRange> fieldDifferences(const FieldValues &reference, const DisplayText &text, TextKind kind,
-                                        const FieldMap &fields);
+std::vector<TextRange> fieldDifferences(const FieldValues &reference, const DisplayText &text,
+                                        TextKind kind, const FieldMap &fields);
 
 /// One input of differencesFromFirst().
 struct ComparedText

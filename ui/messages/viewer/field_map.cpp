@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/field_map.h"
 
+#include "engine/base/literals.h"
 #include "ui/messages/viewer/code_spans.h"
 
 #include <QStringList>
@@ -14,7 +15,8 @@ namespace {
 bool isSegmentName(QStringView name)
 {
     return name.size() == 3 && name[0].isUpper()
-        && std::all_of(name.begin(), name.end(), [](QChar c) { return c.isUpper() || c.isDigit(); });
+        && std::all_of(name.begin(), name.end(),
+                       [](QChar c) { return c.isUpper() || c.isDigit(); });
 }
 
 // "PID.5.1" as segment and numbers; nothing for other names.
@@ -50,9 +52,9 @@ std::optional<ElementName> readElementName(QStringView name)
 
 QString FieldRange::name() const
 {
-    const auto index = [](int number) { return number > 1 ? QStringLiteral("[%1]").arg(number) : QString(); };
-    QString text = path.segment + index(path.occurrence) + QLatin1Char('-') + QString::number(path.field)
-        + index(path.repetition);
+    const auto index = [](int number) { return number > 1 ? u"[%1]"_s.arg(number) : QString(); };
+    QString text = path.segment + index(path.occurrence) + QLatin1Char('-')
+        + QString::number(path.field) + index(path.repetition);
     if (hasComponents || hasSubcomponents)
         text += QLatin1Char('.') + QString::number(path.component);
     if (hasSubcomponents)
@@ -72,9 +74,14 @@ void FieldMap::readHl7(const DisplayText &text)
 {
     const Hl7Delimiters delimiters = Hl7Delimiters::of(text.text);
     // A large message has hundreds of thousands of places: the room is asked for once.
-    m_places.reserve(size_t(std::count_if(text.text.begin(), text.text.end(), [&delimiters](QChar c) {
-        return c == QLatin1Char('\n') || c == delimiters.field || c == delimiters.component || c == delimiters.subcomponent || c == delimiters.repetition;
-    })) + 2);
+    m_places.reserve(size_t(std::count_if(text.text.begin(), text.text.end(),
+                                          [&delimiters](QChar c) {
+                                              return c == QLatin1Char('\n') || c == delimiters.field
+                                                  || c == delimiters.component
+                                                  || c == delimiters.subcomponent
+                                                  || c == delimiters.repetition;
+                                          }))
+                     + 2);
     int start = 0;
     int lineStart = 0;
     for (const LineEnd end : text.ends) {
@@ -93,7 +100,8 @@ void FieldMap::readHl7(const DisplayText &text)
     }
 }
 
-void FieldMap::readHl7Segment(QStringView text, int start, int end, const Hl7Delimiters &d, int occurrence)
+void FieldMap::readHl7Segment(QStringView text, int start, int end, const Hl7Delimiters &d,
+                              int occurrence)
 {
     FieldPath path;
     path.segment = text.sliced(start, 3).toString();
@@ -114,19 +122,22 @@ void FieldMap::readHl7Segment(QStringView text, int start, int end, const Hl7Del
     size_t componentBegin = m_places.size();
     int valueStart = at + 1;
     const auto endComponent = [&] {
-        for (size_t i = componentBegin; m_places.size() - componentBegin > 1 && i < m_places.size(); ++i)
+        for (size_t i = componentBegin; m_places.size() - componentBegin > 1 && i < m_places.size();
+             ++i)
             m_places[i].hasSubcomponents = true;
         componentBegin = m_places.size();
     };
     const auto endField = [&] {
-        const bool hasComponents = fieldBegin < m_places.size() && m_places.back().path.component > 1;
+        const bool hasComponents = fieldBegin < m_places.size()
+            && m_places.back().path.component > 1;
         for (size_t i = fieldBegin; hasComponents && i < m_places.size(); ++i)
             m_places[i].hasComponents = true;
         fieldBegin = m_places.size();
     };
     for (; at <= end; ++at) {
         const QChar c = at < end ? text[at] : d.field;
-        const bool isEnd = c == d.field || c == d.repetition || c == d.component || c == d.subcomponent;
+        const bool isEnd = c == d.field || c == d.repetition || c == d.component
+            || c == d.subcomponent;
         if (!isEnd)
             continue;
         if (at >= valueStart && path.field > 0) {
@@ -166,14 +177,15 @@ void FieldMap::readXml(const QString &text)
     };
     std::vector<Open> open;
     QHash<int, int> repetitions; // of fields in the segment
-    const auto record = [&](const ElementName &name, int outerStart, int start, int end, int outerEnd) {
+    const auto record = [&](const ElementName &name, int outerStart, int start, int end,
+                            int outerEnd) {
         const QString segment = name.segment.toString();
         std::vector<size_t> &occurrences = m_segments[segment];
         if (occurrences.empty())
             occurrences.push_back(m_places.size()); // a field by itself
         FieldRange place{{segment, int(occurrences.size()), name.numbers[0],
-                          std::max(1, repetitions.value(name.numbers[0])), std::max(1, name.numbers[1]),
-                          std::max(1, name.numbers[2])},
+                          std::max(1, repetitions.value(name.numbers[0])),
+                          std::max(1, name.numbers[1]), std::max(1, name.numbers[2])},
                          start,
                          end,
                          outerStart,
@@ -182,7 +194,8 @@ void FieldMap::readXml(const QString &text)
                          name.depth > 2};
         m_places.push_back(std::move(place));
     };
-    for (qsizetype at = text.indexOf(QLatin1Char('<')); at >= 0; at = text.indexOf(QLatin1Char('<'), at)) {
+    for (qsizetype at = text.indexOf(QLatin1Char('<')); at >= 0;
+         at = text.indexOf(QLatin1Char('<'), at)) {
         const qsizetype close = text.indexOf(QLatin1Char('>'), at);
         if (close < 0)
             return;
@@ -211,7 +224,8 @@ void FieldMap::readXml(const QString &text)
                     ++repetitions[name->numbers[0]];
                 }
                 if (isEmpty && name->depth > 0)
-                    record(*name, element.tagStart, element.textStart, element.textStart, element.textStart);
+                    record(*name, element.tagStart, element.textStart, element.textStart,
+                           element.textStart);
             }
             if (!isEmpty)
                 open.push_back(element);
@@ -222,15 +236,17 @@ void FieldMap::readXml(const QString &text)
 
 const FieldRange *FieldMap::at(int position) const
 {
-    const auto after = std::partition_point(m_places.begin(), m_places.end(),
-                                            [position](const FieldRange &place) { return place.outerEnd < position; });
+    const auto after = std::partition_point(
+        m_places.begin(), m_places.end(),
+        [position](const FieldRange &place) { return place.outerEnd < position; });
     return after != m_places.end() && after->outerStart <= position ? &*after : nullptr;
 }
 
 const FieldRange *FieldMap::find(const FieldPath &path) const
 {
     const auto segment = m_segments.constFind(path.segment);
-    if (segment == m_segments.constEnd() || path.occurrence < 1 || size_t(path.occurrence) > segment->size())
+    if (segment == m_segments.constEnd() || path.occurrence < 1
+        || size_t(path.occurrence) > segment->size())
         return nullptr;
     for (size_t at = (*segment)[size_t(path.occurrence - 1)]; at < m_places.size(); ++at) {
         const FieldPath &other = m_places[at].path;

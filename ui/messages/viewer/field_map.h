@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Where the fields of an HL7 v2 message stand in a text, as ER7 or as its XML form. Both give the same paths, so the
-// field under the caret of one pane can be marked in the others. spec/gui.md section 5.3, "Synchronised
-// highlighting". Values; any thread.
+// Where the fields of an HL7 v2 message stand in a text, as ER7 or as its XML form. Both give the
+// same paths, so the field under the caret of one pane can be marked in the others. spec/gui.md
+// section 5.3, "Synchronised highlighting". Values; any thread.
 
 #include "ui/messages/viewer/display_text.h"
 
@@ -15,7 +15,8 @@
 
 namespace millrace::ui {
 
-// PID[1]-3[2].1.1: everything counts from 1. A field without components has one, a component without subcomponents too.
+// PID[1]-3[2].1.1: everything counts from 1. A field without components has one, a component
+// without subcomponents too.
 struct FieldPath
 {
     QString segment;
@@ -56,7 +57,8 @@ public:
 
 private:
     void readHl7(const DisplayText &text);
-    void readHl7Segment(QStringView text, int start, int end, const struct Hl7Delimiters &delimiters, int occurrence);
+    void readHl7Segment(QStringView text, int start, int end,
+                        const struct Hl7Delimiters &delimiters, int occurrence);
     void readXml(const QString &text);
 
     std::vector<FieldRange> m_places;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/hex_view.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
@@ -47,12 +48,14 @@ int HexView::lineHeight() const
 
 double HexView::hexX(int column) const
 {
-    return charWidth() * (11 + 3 * column + (column >= 8 ? 1 : 0)) + scaled(8, this) - horizontalScrollBar()->value();
+    return charWidth() * (11 + 3 * column + (column >= 8 ? 1 : 0)) + scaled(8, this)
+        - horizontalScrollBar()->value();
 }
 
 double HexView::textX(int column) const
 {
-    return charWidth() * (11 + 3 * bytesPerLine + 2 + column) + scaled(8, this) - horizontalScrollBar()->value();
+    return charWidth() * (11 + 3 * bytesPerLine + 2 + column) + scaled(8, this)
+        - horizontalScrollBar()->value();
 }
 
 void HexView::layOut()
@@ -69,9 +72,9 @@ QString HexView::line(qint64 number) const
 {
     const qint64 start = number * bytesPerLine;
     const QByteArray bytes = m_data.mid(start, bytesPerLine);
-    QString text = QStringLiteral("%1  ").arg(start, 8, 16, QLatin1Char('0'));
+    QString text = u"%1  "_s.arg(start, 8, 16, QLatin1Char('0'));
     for (const char c : bytes)
-        text += QStringLiteral("%1 ").arg(uchar(c), 2, 16, QLatin1Char('0'));
+        text += u"%1 "_s.arg(uchar(c), 2, 16, QLatin1Char('0'));
     text += QLatin1Char(' ');
     for (const char c : bytes)
         text += c >= ' ' && c < 0x7f ? QLatin1Char(c) : QChar(0x00b7);
@@ -92,24 +95,30 @@ void HexView::paintEvent(QPaintEvent *)
         painter.drawText(QRectF(x, y, charWidth() * double(text.size()) + 1, height),
                          Qt::AlignLeft | Qt::AlignVCenter, text);
     };
-    for (qint64 number = top; number < lineCount() && (number - top) * height < viewport()->height(); ++number) {
+    for (qint64 number = top;
+         number < lineCount() && (number - top) * height < viewport()->height(); ++number) {
         const int y = int(number - top) * height;
         draw(scaled(8, this) - horizontalScrollBar()->value(), y,
-             QStringLiteral("%1").arg(number * bytesPerLine, 8, 16, QLatin1Char('0')), Token::Text2);
-        for (int column = 0; column < bytesPerLine && number * bytesPerLine + column < m_data.size(); ++column) {
+             u"%1"_s.arg(number * bytesPerLine, 8, 16, QLatin1Char('0')), Token::Text2);
+        for (int column = 0;
+             column < bytesPerLine && number * bytesPerLine + column < m_data.size(); ++column) {
             const qint64 offset = number * bytesPerLine + column;
             const auto byte = uchar(m_data[offset]);
-            const bool isSelected = offset >= first && offset <= last && (first != last || hasFocus());
+            const bool isSelected = offset >= first && offset <= last
+                && (first != last || hasFocus());
             if (isSelected) {
                 painter.fillRect(QRectF(hexX(column) - charWidth() / 2, y, charWidth() * 3, height),
                                  tokens[Token::Selection]);
-                painter.fillRect(QRectF(textX(column), y, charWidth(), height), tokens[Token::Selection]);
+                painter.fillRect(QRectF(textX(column), y, charWidth(), height),
+                                 tokens[Token::Selection]);
             }
             const bool isPrintable = byte >= ' ' && byte < 0x7f;
-            draw(hexX(column), y, QStringLiteral("%1").arg(byte, 2, 16, QLatin1Char('0')),
-                 isPrintable ? Token::Text : byte >= 0x80 ? Token::CodeNumber
-                                                          : Token::CodeTag);
-            draw(textX(column), y, isPrintable ? QString(QLatin1Char(char(byte))) : QString(QChar(0x00b7)),
+            draw(hexX(column), y, u"%1"_s.arg(byte, 2, 16, QLatin1Char('0')),
+                 isPrintable        ? Token::Text
+                     : byte >= 0x80 ? Token::CodeNumber
+                                    : Token::CodeTag);
+            draw(textX(column), y,
+                 isPrintable ? QString(QLatin1Char(char(byte))) : QString(QChar(0x00b7)),
                  isPrintable ? Token::Text : Token::Text2);
         }
     }
@@ -177,15 +186,21 @@ void HexView::keyPressEvent(QKeyEvent *event)
     switch (event->key()) {
     case Qt::Key_Left: moveCaret(m_caret - 1, event->modifiers()); return;
     case Qt::Key_Right: moveCaret(m_caret + 1, event->modifiers()); return;
-    case Qt::Key_Up: moveCaret(m_caret >= bytesPerLine ? m_caret - bytesPerLine : m_caret, event->modifiers()); return;
+    case Qt::Key_Up:
+        moveCaret(m_caret >= bytesPerLine ? m_caret - bytesPerLine : m_caret, event->modifiers());
+        return;
     case Qt::Key_Down:
-        moveCaret(m_caret + bytesPerLine < m_data.size() ? m_caret + bytesPerLine : m_caret, event->modifiers());
+        moveCaret(m_caret + bytesPerLine < m_data.size() ? m_caret + bytesPerLine : m_caret,
+                  event->modifiers());
         return;
     case Qt::Key_PageUp: moveCaret(m_caret - page, event->modifiers()); return;
     case Qt::Key_PageDown: moveCaret(m_caret + page, event->modifiers()); return;
-    case Qt::Key_Home: moveCaret(all ? 0 : m_caret - m_caret % bytesPerLine, event->modifiers()); return;
+    case Qt::Key_Home:
+        moveCaret(all ? 0 : m_caret - m_caret % bytesPerLine, event->modifiers());
+        return;
     case Qt::Key_End:
-        moveCaret(all ? m_data.size() - 1 : m_caret - m_caret % bytesPerLine + bytesPerLine - 1, event->modifiers());
+        moveCaret(all ? m_data.size() - 1 : m_caret - m_caret % bytesPerLine + bytesPerLine - 1,
+                  event->modifiers());
         return;
     default: QAbstractScrollArea::keyPressEvent(event);
     }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/maps_page.h"
 
+#include "engine/base/literals.h"
+#include "ui/core/inline_or_async.h"
+#include "ui/core/value_text.h"
 #include "ui/messages/viewer/content_text.h"
 #include "ui/messages/viewer/name_value_tree.h"
-#include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/patient_mask.h"
-#include "ui/core/value_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/filter_edit.h"
@@ -24,24 +25,25 @@ constexpr qsizetype maxShownCharacters = 1 << 20; // characters of a value
 } // namespace
 
 MapsPage::MapsPage(QWidget *parent)
-    : QWidget(parent), m_filter(new FilterEdit(QStringLiteral("search"), tr("Name or value"))), m_tree(createNameValueTree(3, tr("Maps"), this)),
-      m_valueBox(new QWidget), m_cut(new QLabel), m_value(new ContentText)
+    : QWidget(parent), m_filter(new FilterEdit(u"search"_s, tr("Name or value"))),
+      m_tree(createNameValueTree(3, tr("Maps"), this)), m_valueBox(new QWidget), m_cut(new QLabel),
+      m_value(new ContentText)
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    m_filter->setObjectName(QStringLiteral("messageMapsFilter"));
+    m_filter->setObjectName(u"messageMapsFilter"_s);
     m_filter->setAccessibleName(tr("Filter the maps by name or value"));
-    m_tree->setObjectName(QStringLiteral("maps"));
+    m_tree->setObjectName(u"maps"_s);
     m_tree->setHeaderLabels({tr("Name"), tr("Type"), tr("Value")});
     m_tree->header()->resizeSection(0, scaled(125, this));
     m_tree->header()->resizeSection(1, scaled(62, this));
     m_tree->header()->setStretchLastSection(true);
     m_tree->header()->setMinimumSectionSize(scaled(24, this));
     m_tree->header()->resizeSection(2, scaled(60, this));
-    m_value->setObjectName(QStringLiteral("mapValue"));
+    m_value->setObjectName(u"mapValue"_s);
     m_value->setAccessibleName(tr("Selected value"));
     m_cut->setText(tr("The value is truncated. Use Copy value to get all of it."));
-    m_cut->setObjectName(QStringLiteral("mapValueCut"));
+    m_cut->setObjectName(u"mapValueCut"_s);
     m_cut->setWordWrap(true);
     m_cut->setMargin(scaled(8, this));
     m_cut->setForegroundRole(QPalette::PlaceholderText);
@@ -85,7 +87,8 @@ void MapsPage::setConnector(const ConnectorMessage *connector, const PatientMask
     };
     const Tokens &tokens = Tokens::of(palette());
     for (const auto &[name, map] : maps) {
-        auto *group = new QTreeWidgetItem(m_tree, {name, {}, map->isEmpty() ? tr("empty") : QString()});
+        auto *group = new QTreeWidgetItem(m_tree,
+                                          {name, {}, map->isEmpty() ? tr("empty") : QString()});
         group->setFont(0, semibold(font()));
         group->setForeground(2, tokens[Token::Text2]);
         group->setFirstColumnSpanned(!map->isEmpty());
@@ -108,8 +111,8 @@ void MapsPage::filter(const QString &text)
         int shown = 0;
         for (int i = 0; i < group->childCount(); ++i) {
             QTreeWidgetItem *item = group->child(i);
-            const bool matches =
-                text.isEmpty() || item->text(0).contains(text, Qt::CaseInsensitive) || fullValue(item, 2).contains(text, Qt::CaseInsensitive);
+            const bool matches = text.isEmpty() || item->text(0).contains(text, Qt::CaseInsensitive)
+                || fullValue(item, 2).contains(text, Qt::CaseInsensitive);
             item->setHidden(!matches);
             shown += matches ? 1 : 0;
         }
@@ -124,12 +127,14 @@ void MapsPage::showValue()
     const QString value = item && item->parent() ? fullValue(item, 2) : QString();
     const QByteArray utf8 = value.left(maxShownCharacters).toUtf8();
     const TextKind kind = textKindOf(utf8, {});
-    const bool isLong = kind != TextKind::Plain || value.size() > 40 || value.contains(QLatin1Char('\n'));
+    const bool isLong = kind != TextKind::Plain || value.size() > 40
+        || value.contains(QLatin1Char('\n'));
     m_cut->setVisible(value.size() > maxShownCharacters);
     m_valueBox->setVisible(isLong);
     m_value->setEmpty();
     runInlineOrAsync(
-        this, utf8.size(), [utf8, kind] { return PreparedText::of(displayText(utf8, kind, Indent::On), kind); },
+        this, utf8.size(),
+        [utf8, kind] { return PreparedText::of(displayText(utf8, kind, Indent::On), kind); },
         [this, generation = ++m_generation](const PreparedText &text) {
             if (generation == m_generation)
                 m_value->setContent(text);

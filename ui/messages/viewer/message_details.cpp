@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/message_details.h"
 
-#include "ui/messages/viewer/attachments_page.h"
-#include "ui/messages/viewer/name_value_tree.h"
-#include "ui/messages/viewer/maps_page.h"
+#include "engine/base/literals.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/viewer/attachments_page.h"
+#include "ui/messages/viewer/maps_page.h"
+#include "ui/messages/viewer/name_value_tree.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/stage_content.h"
 #include "ui/messages/viewer/tree_page.h"
@@ -35,8 +36,10 @@ constexpr qsizetype maxErrorCharacters = 20000; // characters shown
 QString linkText(const ErrorPlace &place, const QString &named)
 {
     switch (place.script) {
-    case ErrorPlace::Script::Preprocessor: return MessageDetails::tr("Open the preprocessor, %1").arg(named);
-    case ErrorPlace::Script::Postprocessor: return MessageDetails::tr("Open the postprocessor, %1").arg(named);
+    case ErrorPlace::Script::Preprocessor:
+        return MessageDetails::tr("Open the preprocessor, %1").arg(named);
+    case ErrorPlace::Script::Postprocessor:
+        return MessageDetails::tr("Open the postprocessor, %1").arg(named);
     default: return MessageDetails::tr("Open %1").arg(named);
     }
 }
@@ -44,11 +47,14 @@ QString linkText(const ErrorPlace &place, const QString &named)
 // Returns the response's error for a connector that has status ERROR but no error text.
 QString errorOfResponse(const ConnectorMessage &connector)
 {
-    const std::optional<Response> &response = connector.processedResponse ? connector.processedResponse : connector.response;
+    const std::optional<Response> &response = connector.processedResponse
+        ? connector.processedResponse
+        : connector.response;
     const bool hasOwn = !connector.processingError.isEmpty() || !connector.responseError.isEmpty();
     if (connector.status != MessageStatus::Error || hasOwn || !response)
         return {};
-    for (const QString &text : {response->error, response->statusMessage, QString::fromUtf8(response->message)}) {
+    for (const QString &text :
+         {response->error, response->statusMessage, QString::fromUtf8(response->message)}) {
         if (!text.trimmed().isEmpty())
             return text.left(4000);
     }
@@ -58,8 +64,10 @@ QString errorOfResponse(const ConnectorMessage &connector)
 } // namespace
 
 MessageDetails::MessageDetails(QWidget *parent)
-    : QWidget(parent), m_tabs(new QTabBar(this)), m_pages(new QStackedWidget(this)), m_tree(new TreePage), m_maps(new MapsPage),
-      m_errors(new QTextBrowser), m_attachments(new AttachmentsPage), m_info(createNameValueTree(2, tr("IDs, times and attempts"), this)),
+    : QWidget(parent), m_tabs(new QTabBar(this)), m_pages(new QStackedWidget(this)),
+      m_tree(new TreePage), m_maps(new MapsPage), m_errors(new QTextBrowser),
+      m_attachments(new AttachmentsPage),
+      m_info(createNameValueTree(2, tr("IDs, times and attempts"), this)),
       m_errorBadge(new CountBadge(CountBadge::Kind::Error, this))
 {
     auto *layout = new QVBoxLayout(this);
@@ -67,8 +75,9 @@ MessageDetails::MessageDetails(QWidget *parent)
     layout->setSpacing(0);
     layout->addWidget(m_tabs);
     layout->addWidget(m_pages, 1);
-    m_tabs->setObjectName(QStringLiteral("detailTabs"));
-    for (const QString &name : {tr("Tree"), tr("Maps"), tr("Errors"), tr("Attachments"), tr("Info")})
+    m_tabs->setObjectName(u"detailTabs"_s);
+    for (const QString &name :
+         {tr("Tree"), tr("Maps"), tr("Errors"), tr("Attachments"), tr("Info")})
         m_tabs->addTab(name);
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
@@ -78,7 +87,7 @@ MessageDetails::MessageDetails(QWidget *parent)
         Q_EMIT pageChanged();
     });
 
-    m_errors->setObjectName(QStringLiteral("errors"));
+    m_errors->setObjectName(u"errors"_s);
     m_errors->setFrameShape(QFrame::NoFrame);
     m_errors->document()->setDocumentMargin(scaled(12, this));
     m_errors->setAccessibleName(tr("Errors"));
@@ -93,11 +102,12 @@ MessageDetails::MessageDetails(QWidget *parent)
             QApplication::clipboard()->setText(m_wholeErrors[qsizetype(number)]);
     });
 
-    m_info->setObjectName(QStringLiteral("info"));
+    m_info->setObjectName(u"info"_s);
     m_info->setHeaderHidden(true);
     m_info->header()->resizeSection(0, scaled(130, this));
 
-    for (QWidget *page : std::initializer_list<QWidget *>{m_tree, m_maps, m_errors, m_attachments, m_info})
+    for (QWidget *page :
+         std::initializer_list<QWidget *>{m_tree, m_maps, m_errors, m_attachments, m_info})
         m_pages->addWidget(page);
     setMessage(nullptr);
 }
@@ -115,7 +125,9 @@ void MessageDetails::setMessage(const Message *message, std::shared_ptr<const Pa
     const auto attachments = m_message ? m_message->attachments : std::vector<AttachmentInfo>();
     m_attachments->setAttachments(m_message ? m_message->messageId : 0, attachments);
     m_attachments->setMask(m_mask);
-    m_tabs->setTabText(int(Page::Attachments), attachments.empty() ? tr("Attachments") : tr("Attachments %1").arg(attachments.size()));
+    m_tabs->setTabText(int(Page::Attachments),
+                       attachments.empty() ? tr("Attachments")
+                                           : tr("Attachments %1").arg(attachments.size()));
 }
 
 void MessageDetails::setConnector(MetaDataId connector)
@@ -147,7 +159,8 @@ QTreeWidget *MessageDetails::maps() const
 
 void MessageDetails::fillMaps()
 {
-    m_maps->setConnector(m_message ? findConnector(*m_message, m_connector) : nullptr, m_mask.get());
+    m_maps->setConnector(m_message ? findConnector(*m_message, m_connector) : nullptr,
+                         m_mask.get());
 }
 
 void MessageDetails::fillErrors()
@@ -181,13 +194,14 @@ void MessageDetails::fillErrors()
             if (m_errorCount++ > 0)
                 cursor.insertBlock();
             cursor.setBlockFormat(gap);
-            cursor.insertText(connectorLabel(connector.metaDataId, connector.connectorName) + QStringLiteral(" · ")
-                                  + kind,
+            cursor.insertText(connectorLabel(connector.metaDataId, connector.connectorName)
+                                  + u" · "_s + kind,
                               heading);
-            if (const auto place = errorPlace(connector.metaDataId, *text); place && place->isKnown() && m_linksToScripts) {
+            if (const auto place = errorPlace(connector.metaDataId, *text);
+                place && place->isKnown() && m_linksToScripts) {
                 QTextCharFormat link;
                 link.setAnchor(true);
-                link.setAnchorHref(QStringLiteral("place:%1").arg(m_places.size()));
+                link.setAnchorHref(u"place:%1"_s.arg(m_places.size()));
                 link.setForeground(tokens[Token::Accent]);
                 link.setFontUnderline(true);
                 cursor.insertBlock(QTextBlockFormat());
@@ -196,13 +210,19 @@ void MessageDetails::fillErrors()
             }
             cursor.insertBlock(QTextBlockFormat());
             const QString whole = m_mask ? m_mask->hidden(*text) : *text;
-            cursor.insertText(whole.left(maxErrorCharacters).trimmed().replace(QLatin1Char('\t'), QLatin1Char(' ')), body);
-            if (whole.size() > maxErrorCharacters) { // Wrapping a very long text would take seconds.
+            cursor.insertText(whole.left(maxErrorCharacters)
+                                  .trimmed()
+                                  .replace(QLatin1Char('\t'), QLatin1Char(' ')),
+                              body);
+            if (whole.size()
+                > maxErrorCharacters) { // Wrapping a very long text would take seconds.
                 cursor.insertBlock(gap);
-                cursor.insertText(tr("… %1 characters in total.").arg(grouped(whole.size())) + QLatin1Char(' '), heading);
+                cursor.insertText(tr("… %1 characters in total.").arg(grouped(whole.size()))
+                                      + QLatin1Char(' '),
+                                  heading);
                 QTextCharFormat link;
                 link.setAnchor(true);
-                link.setAnchorHref(QStringLiteral("copy:%1").arg(m_wholeErrors.size()));
+                link.setAnchorHref(u"copy:%1"_s.arg(m_wholeErrors.size()));
                 link.setForeground(tokens[Token::Accent]);
                 link.setFontUnderline(true);
                 cursor.insertText(tr("Copy full text"), link);
@@ -216,7 +236,8 @@ void MessageDetails::fillErrors()
         cursor.insertText(tr("No errors."), quiet);
     }
     m_errorBadge->setCount(m_errorCount);
-    m_tabs->setTabButton(int(Page::Errors), QTabBar::RightSide, nullptr); // so that the tab takes the badge's new size
+    m_tabs->setTabButton(int(Page::Errors), QTabBar::RightSide,
+                         nullptr); // so that the tab takes the badge's new size
     if (m_errorCount > 0)
         m_tabs->setTabButton(int(Page::Errors), QTabBar::RightSide, m_errorBadge);
     m_tabs->setAccessibleTabName(int(Page::Errors), tr("Errors, %1").arg(m_errorCount));
@@ -233,18 +254,21 @@ void MessageDetails::fillInfo()
     };
     const auto time = [](Timestamp at) { return at ? shortTime(at) : QString(); };
     add(m_info, tr("Message"), grouped(m_message->messageId));
-    add(m_info, tr("Received"), dateAndTime(m_message->receivedDate).section(QLatin1String(" ("), 0, 0));
+    add(m_info, tr("Received"),
+        dateAndTime(m_message->receivedDate).section(QLatin1String(" ("), 0, 0));
     add(m_info, tr("Complete"), m_message->processed ? tr("Yes") : tr("Not yet"));
     if (m_message->originalId)
         add(m_info, tr("Original message"), grouped(*m_message->originalId));
     if (m_message->importId)
         add(m_info, tr("Imported as"), grouped(*m_message->importId));
     for (const ConnectorMessage &connector : m_message->connectorMessages) {
-        auto *group = new QTreeWidgetItem(m_info, {connectorLabel(connector.metaDataId, connector.connectorName)});
+        auto *group = new QTreeWidgetItem(
+            m_info, {connectorLabel(connector.metaDataId, connector.connectorName)});
         group->setFont(0, semibold(font()));
         setFullValue(group, 1, messageStatusLabel(connector.status));
         if (!connector.isSource())
-            add(group, tr("Chain, position"), tr("%1, %2").arg(connector.chainId).arg(connector.orderId));
+            add(group, tr("Chain, position"),
+                tr("%1, %2").arg(connector.chainId).arg(connector.orderId));
         add(group, tr("Received"), time(connector.receivedDate));
         add(group, tr("Sent"), time(connector.sendDate));
         add(group, tr("Response date"), time(connector.responseDate));
@@ -257,7 +281,8 @@ void MessageDetails::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     painter.fillRect(rect(), palette().color(QPalette::Window));
-    painter.fillRect(QRect(0, m_tabs->geometry().bottom(), width(), 1), Tokens::of(palette())[Token::Line]);
+    painter.fillRect(QRect(0, m_tabs->geometry().bottom(), width(), 1),
+                     Tokens::of(palette())[Token::Line]);
 }
 
 void MessageDetails::changeEvent(QEvent *event)

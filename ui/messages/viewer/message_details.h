@@ -34,11 +34,7 @@ class MessageDetails : public QWidget
 
 public:
     /// The tabs, in order.
-    enum class Page { Tree,
-                      Maps,
-                      Errors,
-                      Attachments,
-                      Info };
+    enum class Page { Tree, Maps, Errors, Attachments, Info };
 
     explicit MessageDetails(QWidget *parent = nullptr);
 

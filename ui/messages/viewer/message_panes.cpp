@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/message_panes.h"
 
+#include "engine/base/literals.h"
+#include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/attachments_page.h"
 #include "ui/messages/viewer/content_tree.h"
-#include "ui/widgets/menu_button.h"
 #include "ui/messages/viewer/message_details.h"
-#include "ui/core/inline_or_async.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/stage_strip.h"
 #include "ui/messages/viewer/tree_page.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/menu_button.h"
 #include "ui/widgets/text.h"
 
 #include <QApplication>
@@ -33,8 +34,9 @@ namespace millrace::ui {
 namespace {
 
 // In the order of the stored state.
-constexpr std::array savedToggles{PaneTools::Toggle::Selection, PaneTools::Toggle::Differences, PaneTools::Toggle::LineEnds,
-                                  PaneTools::Toggle::Indent, PaneTools::Toggle::Details, PaneTools::Toggle::Mask};
+constexpr std::array savedToggles{PaneTools::Toggle::Selection, PaneTools::Toggle::Differences,
+                                  PaneTools::Toggle::LineEnds,  PaneTools::Toggle::Indent,
+                                  PaneTools::Toggle::Details,   PaneTools::Toggle::Mask};
 constexpr size_t maxComparedFields = 50000; // Comparing more is noticeably slow.
 
 // The strip scrolls sideways where it is wider than the window.
@@ -65,7 +67,9 @@ qsizetype contentSize(const Message &message)
 {
     qsizetype bytes = 0;
     for (const ConnectorMessage &connector : message.connectorMessages) {
-        for (const std::optional<Content> *content : {&connector.raw, &connector.processedRaw, &connector.transformed, &connector.encoded, &connector.sent})
+        for (const std::optional<Content> *content :
+             {&connector.raw, &connector.processedRaw, &connector.transformed, &connector.encoded,
+              &connector.sent})
             bytes += *content ? (*content)->data.size() : 0;
     }
     return bytes;
@@ -75,7 +79,8 @@ qsizetype contentSize(const Message &message)
 
 MessagePanes::MessagePanes(QWidget *parent)
     : QWidget(parent), m_strip(new StageStrip), m_layoutButton(new MenuButton(this)),
-      m_body(new QSplitter(Qt::Horizontal, this)), m_grid(new PaneGrid), m_details(new MessageDetails), m_tools(new PaneTools(this))
+      m_body(new QSplitter(Qt::Horizontal, this)), m_grid(new PaneGrid),
+      m_details(new MessageDetails), m_tools(new PaneTools(this))
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -96,11 +101,14 @@ MessagePanes::MessagePanes(QWidget *parent)
     buildLayoutMenu();
     connectTools();
 
-    connect(m_strip, &StageStrip::stageChosen, this, [this](StageKey stage, Qt::KeyboardModifiers modifiers) {
-        showStage(stage, modifiers & Qt::ControlModifier ? Where::NewPane : Where::FocusedPane);
-    });
+    connect(m_strip, &StageStrip::stageChosen, this,
+            [this](StageKey stage, Qt::KeyboardModifiers modifiers) {
+                showStage(stage,
+                          modifiers & Qt::ControlModifier ? Where::NewPane : Where::FocusedPane);
+            });
     connect(m_strip, &StageStrip::destinationChosen, this, &MessagePanes::setDestination);
-    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) { focusMoved(now); });
+    connect(qApp, &QApplication::focusChanged, this,
+            [this](QWidget *, QWidget *now) { focusMoved(now); });
     for (int number = 1; number <= maxPanes; ++number) {
         auto *shortcut = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_0 + number)), this);
         shortcut->setContext(Qt::WindowShortcut);
@@ -117,11 +125,11 @@ MessagePanes::~MessagePanes()
 
 void MessagePanes::buildLayoutMenu()
 {
-    m_layoutButton->setObjectName(QStringLiteral("layoutButton"));
-    m_layoutButton->setIcon(icon(QStringLiteral("columns")));
+    m_layoutButton->setObjectName(u"layoutButton"_s);
+    m_layoutButton->setIcon(icon(u"columns"_s));
     auto *menu = new QMenu(m_layoutButton);
-    for (const PaneLayout kind :
-         {PaneLayout::SourceStages, PaneLayout::DestinationStages, PaneLayout::BeforeAndAfter, PaneLayout::Everything})
+    for (const PaneLayout kind : {PaneLayout::SourceStages, PaneLayout::DestinationStages,
+                                  PaneLayout::BeforeAndAfter, PaneLayout::Everything})
         menu->addAction(paneLayoutName(kind), this, [this, kind] { setPaneLayout(kind); });
     m_layoutButton->setMenu(menu);
 }
@@ -131,8 +139,10 @@ void MessagePanes::connectTools()
     connect(m_tools, &PaneTools::toggled, this, &MessagePanes::toolToggled);
     connect(m_tools, &PaneTools::hitRequested, this, &MessagePanes::goToHit);
     connect(m_details, &MessageDetails::pageChanged, this, &MessagePanes::updateTree);
-    connect(m_details, &MessageDetails::navigationRequested, this, &MessagePanes::navigationRequested);
-    connect(m_details->attachments(), &AttachmentsPage::contentRequested, this, &MessagePanes::attachmentRequested);
+    connect(m_details, &MessageDetails::navigationRequested, this,
+            &MessagePanes::navigationRequested);
+    connect(m_details->attachments(), &AttachmentsPage::contentRequested, this,
+            &MessagePanes::attachmentRequested);
     connect(m_details->tree(), &TreePage::positionChosen, this,
             [this](int start) { pane(m_active)->text()->showRange(start, start); });
 }
@@ -157,9 +167,7 @@ void MessagePanes::toolToggled(PaneTools::Toggle toggle, bool isOn)
         updateMask();
         Q_EMIT maskChanged(isOn);
         return;
-    case PaneTools::Toggle::Details:
-        m_details->setVisible(isOn);
-        updateTree();
+    case PaneTools::Toggle::Details: m_details->setVisible(isOn); updateTree();
     }
 }
 
@@ -210,7 +218,8 @@ void MessagePanes::updateMask()
     if (bytes > maxInlineBytes)
         showMessage();
     runInlineOrAsync(
-        this, bytes, [message = *m_message] { return std::make_shared<const PatientMask>(message); },
+        this, bytes,
+        [message = *m_message] { return std::make_shared<const PatientMask>(message); },
         [this, generation](const std::shared_ptr<const PatientMask> &mask) {
             if (generation != m_maskGeneration)
                 return;
@@ -251,7 +260,8 @@ ContentPane *MessagePanes::addPane()
 {
     auto *pane = new ContentPane(this);
     pane->setIndent(m_tools->isOn(PaneTools::Toggle::Indent) ? Indent::On : Indent::Off);
-    pane->setLineEnds(m_tools->isOn(PaneTools::Toggle::LineEnds) ? ContentText::LineEnds::Shown : ContentText::LineEnds::Hidden);
+    pane->setLineEnds(m_tools->isOn(PaneTools::Toggle::LineEnds) ? ContentText::LineEnds::Shown
+                                                                 : ContentText::LineEnds::Hidden);
     pane->setStorageLink(m_links.storage);
     pane->setConversions(&m_conversions);
     if (m_channel)
@@ -261,7 +271,8 @@ ContentPane *MessagePanes::addPane()
         showStage(stage, Where::FocusedPane);
     });
     connect(
-        pane, &ContentPane::closeRequested, this, [this, pane] {
+        pane, &ContentPane::closeRequested, this,
+        [this, pane] {
             std::vector<StageKey> left;
             for (ContentPane *other : m_panes) {
                 if (other != pane)
@@ -301,7 +312,8 @@ void MessagePanes::setStages(const std::vector<StageKey> &stages)
     for (size_t i = 0; i < m_panes.size() && i < stages.size(); ++i) {
         const bool isNew = int(i) >= before || m_panes[i]->stage() != stages[i];
         m_panes[i]->setNumber(int(i) + 1);
-        m_panes[i]->setClosable(wanted > 1 ? ContentPane::Closable::Yes : ContentPane::Closable::No);
+        m_panes[i]->setClosable(wanted > 1 ? ContentPane::Closable::Yes
+                                           : ContentPane::Closable::No);
         m_panes[i]->setStage(stages[i]);
         if (isNew || !m_message)
             fillPane(m_panes[i]);
@@ -375,7 +387,8 @@ void MessagePanes::setActive(int number)
 {
     m_active = number;
     for (size_t i = 0; i < m_panes.size(); ++i)
-        m_panes[i]->setActive(int(i) + 1 == number ? ContentPane::Active::Yes : ContentPane::Active::No);
+        m_panes[i]->setActive(int(i) + 1 == number ? ContentPane::Active::Yes
+                                                   : ContentPane::Active::No);
     m_details->setConnector(pane(number)->stage().connector);
     updateTree();
 }
@@ -384,7 +397,8 @@ void MessagePanes::setActive(int number)
 void MessagePanes::updateTree()
 {
     const int generation = ++m_treeGeneration;
-    if (!m_tools->isOn(PaneTools::Toggle::Details) || m_details->page() != MessageDetails::Page::Tree)
+    if (!m_tools->isOn(PaneTools::Toggle::Details)
+        || m_details->page() != MessageDetails::Page::Tree)
         return;
     const ContentPane *active = pane(m_active);
     const ContentText *text = active->text();
@@ -439,10 +453,11 @@ void MessagePanes::updateLinks()
     QString name;
     QString label;
     if (place) {
-        const QString value = text->content().text.mid(place->start, std::min(place->end - place->start, 200));
+        const QString value = text->content().text.mid(place->start,
+                                                       std::min(place->end - place->start, 200));
         name = place->name();
         label = text->elementAt(*place).description();
-        label += (label.isEmpty() ? QString() : QStringLiteral(" · "))
+        label += (label.isEmpty() ? QString() : u" · "_s)
             + (place->end - place->start == 1 ? tr("“%1”, 1 character").arg(value)
                                               : tr("“%1”, %2 characters")
                                                     .arg(value.left(60).remove(QLatin1Char('\n')))
@@ -454,7 +469,9 @@ void MessagePanes::updateLinks()
     const QTextCursor cursor = text->textCursor();
     m_tools->showField(name, label,
                        pane(m_active)->notice().isEmpty() && m_message
-                           ? tr("Line %1, column %2").arg(cursor.blockNumber() + 1).arg(cursor.positionInBlock() + 1)
+                           ? tr("Line %1, column %2")
+                                 .arg(cursor.blockNumber() + 1)
+                                 .arg(cursor.positionInBlock() + 1)
                            : QString());
 }
 
@@ -477,12 +494,14 @@ void MessagePanes::updateDifferences()
     }
     runInlineOrAsync(
         this, size, [texts] { return differencesFromFirst(texts); },
-        [this, texts, generation = ++m_differencesGeneration](const std::vector<std::vector<TextRange>> &differences) {
+        [this, texts, generation = ++m_differencesGeneration](
+            const std::vector<std::vector<TextRange>> &differences) {
             if (generation != m_differencesGeneration)
                 return;
             for (size_t i = 0; i < std::min(m_panes.size(), texts.size()); ++i) {
                 // A text that arrived meanwhile gets its own comparison.
-                if (ContentText *text = m_panes[i]->text(); !texts[i].fields || texts[i].fields == text->sharedFields())
+                if (ContentText *text = m_panes[i]->text();
+                    !texts[i].fields || texts[i].fields == text->sharedFields())
                     text->setDifferences(differences[i]);
             }
         });
@@ -504,7 +523,9 @@ void MessagePanes::updateHits()
     for (ContentPane *each : m_panes) {
         const std::vector<TextRange> &hits = each->text()->hits();
         const QTextCursor selected = each->text()->textCursor();
-        const auto chosen = std::find(hits.begin(), hits.end(), TextRange{selected.selectionStart(), selected.selectionEnd()});
+        const auto chosen = std::find(
+            hits.begin(), hits.end(),
+            TextRange{selected.selectionStart(), selected.selectionEnd()});
         if (each == pane(m_active) && chosen != hits.end())
             current = found + int(chosen - hits.begin()) + 1;
         found += int(hits.size());
@@ -519,12 +540,14 @@ void MessagePanes::goToHit(int step)
 {
     const QTextCursor caret = pane(m_active)->text()->textCursor();
     const std::vector<TextRange> &own = pane(m_active)->text()->hits();
-    const auto before = std::partition_point(own.begin(), own.end(), [&caret, step](const TextRange &hit) {
-        return step > 0 ? hit.start < caret.selectionEnd() : hit.end <= caret.selectionStart();
-    });
+    const auto before = std::partition_point(
+        own.begin(), own.end(), [&caret, step](const TextRange &hit) {
+            return step > 0 ? hit.start < caret.selectionEnd() : hit.end <= caret.selectionStart();
+        });
     const auto goTo = [this](int number, std::vector<TextRange>::const_iterator hit) {
         ContentPane *shown = pane(number);
-        const bool isWithin = QApplication::focusWidget() && m_grid->isAncestorOf(QApplication::focusWidget());
+        const bool isWithin = QApplication::focusWidget()
+            && m_grid->isAncestorOf(QApplication::focusWidget());
         shown->showHit(size_t(hit - shown->text()->hits().begin()));
         setActive(number);
         if (isWithin)
@@ -564,7 +587,8 @@ void MessagePanes::restoreState(const QByteArray &state)
     QDataStream in(state);
     int version = 0, layout = 0, destination = 0, count = 0;
     in >> version >> layout >> destination >> count;
-    if (version != 2 || layout < 0 || layout > int(PaneLayout::Custom) || count < 1 || count > maxPanes)
+    if (version != 2 || layout < 0 || layout > int(PaneLayout::Custom) || count < 1
+        || count > maxPanes)
         return;
     std::vector<StageKey> stages;
     for (int i = 0; i < count; ++i) {

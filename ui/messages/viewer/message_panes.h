@@ -37,8 +37,7 @@ class MessagePanes : public QWidget
 public:
     static constexpr int maxPanes = 6;
     /// Where showStage() opens a stage.
-    enum class Where { FocusedPane,
-                       NewPane };
+    enum class Where { FocusedPane, NewPane };
 
     explicit MessagePanes(QWidget *parent = nullptr);
     ~MessagePanes() override;

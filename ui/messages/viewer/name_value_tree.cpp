@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/name_value_tree.h"
 
+#include "engine/base/literals.h"
 #include "ui/widgets/small_rows.h"
 
 #include <QAction>
@@ -15,7 +16,7 @@ namespace {
 QString simplifiedLine(const QString &text)
 {
     const QString line = text.left(300).simplified();
-    return text.size() > 300 ? line + QStringLiteral("…") : line;
+    return text.size() > 300 ? line + u"…"_s : line;
 }
 
 } // namespace

@@ -16,7 +16,8 @@ struct PaneLayoutTr
 
 std::vector<StageKey> stagesOfLayout(PaneLayout layout, MetaDataId destination)
 {
-    if (destination == sourceMetaDataId && layout != PaneLayout::Custom) // a channel without destinations
+    if (destination == sourceMetaDataId
+        && layout != PaneLayout::Custom) // a channel without destinations
         return {{0, ContentType::Raw},
                 {0, ContentType::Transformed},
                 {0, ContentType::Encoded},
@@ -28,7 +29,8 @@ std::vector<StageKey> stagesOfLayout(PaneLayout layout, MetaDataId destination)
         return {{destination, ContentType::Encoded},
                 {destination, ContentType::Sent},
                 {destination, ContentType::Response}};
-    case PaneLayout::BeforeAndAfter: return {{0, ContentType::Raw}, {destination, ContentType::Sent}};
+    case PaneLayout::BeforeAndAfter:
+        return {{0, ContentType::Raw}, {destination, ContentType::Sent}};
     case PaneLayout::Everything:
         return {{0, ContentType::Raw},
                 {0, ContentType::Transformed},

@@ -10,11 +10,7 @@
 namespace millrace::ui {
 
 /// The predefined sets of stages in the Message Browser. Custom is the user's own choice.
-enum class PaneLayout { SourceStages,
-                        DestinationStages,
-                        BeforeAndAfter,
-                        Everything,
-                        Custom };
+enum class PaneLayout { SourceStages, DestinationStages, BeforeAndAfter, Everything, Custom };
 /// Returns the stages that `layout` shows for `destination`. Pass sourceMetaDataId for a channel
 /// without destinations.
 std::vector<StageKey> stagesOfLayout(PaneLayout layout, MetaDataId destination);

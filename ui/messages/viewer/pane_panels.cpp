@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/pane_panels.h"
 
-#include "ui/widgets/small_rows.h"
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/small_rows.h"
 
 #include <QGridLayout>
 #include <QHBoxLayout>
@@ -31,7 +32,7 @@ Label *selectable(Label *label)
 QString oneLine(QString text)
 {
     text.replace(QLatin1Char('\r'), QLatin1Char(' ')).replace(QLatin1Char('\n'), QLatin1Char(' '));
-    return text.size() > 300 ? text.first(300) + QStringLiteral("…") : text;
+    return text.size() > 300 ? text.first(300) + u"…"_s : text;
 }
 
 } // namespace
@@ -67,7 +68,8 @@ SentPanel::SentPanel(QWidget *parent)
 {
     const int gap = scaled(8, this);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(scaled(12, this), scaled(4, this), scaled(12, this), scaled(4, this));
+    layout->setContentsMargins(scaled(12, this), scaled(4, this), scaled(12, this),
+                               scaled(4, this));
     layout->setSpacing(scaled(4, this));
     auto *top = new QHBoxLayout;
     top->setSpacing(2 * gap);
@@ -87,7 +89,8 @@ SentPanel::SentPanel(QWidget *parent)
     m_all->setAccessibleName(tr("All settings of the connector as sent"));
     m_all->setMaximumHeight(scaled(160, this));
     m_all->hide();
-    connect(m_allLink, &QAbstractButton::clicked, this, [this] { m_all->setVisible(!m_all->isVisibleTo(this)); });
+    connect(m_allLink, &QAbstractButton::clicked, this,
+            [this] { m_all->setVisible(!m_all->isVisibleTo(this)); });
     connect(m_xmlLink, &QAbstractButton::clicked, this, [this] {
         m_shown = m_shown == Shown::Xml ? Shown::Payload : Shown::Xml;
         m_xmlLink->setText(m_shown == Shown::Xml ? tr("Payload only") : tr("Full XML"));
@@ -126,11 +129,13 @@ void SentPanel::setProperties(const SentProperties &properties)
 }
 
 ResponsePanel::ResponsePanel(QWidget *parent)
-    : QFrame(parent), m_chip(new ChipLabel(this)), m_status(selectable(new QLabel(this))), m_message(selectable(new QLabel(this))),
+    : QFrame(parent), m_chip(new ChipLabel(this)), m_status(selectable(new QLabel(this))),
+      m_message(selectable(new QLabel(this))),
       m_error(selectable(new ColorLabel(Token::Error, this)))
 {
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(scaled(12, this), scaled(6, this), scaled(12, this), scaled(6, this));
+    layout->setContentsMargins(scaled(12, this), scaled(6, this), scaled(12, this),
+                               scaled(6, this));
     layout->setSpacing(scaled(4, this));
     auto *line = new QHBoxLayout;
     line->setSpacing(scaled(8, this));

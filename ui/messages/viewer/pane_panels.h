@@ -45,8 +45,7 @@ class SentPanel : public QFrame
 
 public:
     /// Whether the user wants to see the payload or the complete properties XML.
-    enum class Shown { Payload,
-                       Xml };
+    enum class Shown { Payload, Xml };
 
     explicit SentPanel(QWidget *parent = nullptr);
     void setProperties(const SentProperties &properties);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/pane_tools.h"
 
+#include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/elided_label.h"
@@ -14,24 +15,32 @@
 namespace millrace::ui {
 
 PaneTools::PaneTools(QWidget *parent)
-    : ToolRow(parent), m_tools(new QHBoxLayout(this)), m_fieldName(new QLabel(this)), m_fieldLabel(new ElidedLabel(this)),
-      m_position(new QLabel(this)), m_hits(new QWidget(this)), m_hitsLabel(new QLabel(m_hits))
+    : ToolRow(parent), m_tools(new QHBoxLayout(this)), m_fieldName(new QLabel(this)),
+      m_fieldLabel(new ElidedLabel(this)), m_position(new QLabel(this)), m_hits(new QWidget(this)),
+      m_hitsLabel(new QLabel(m_hits))
 {
-    m_tools->setContentsMargins(scaled(8, this), scaled(3, this), scaled(12, this), scaled(3, this));
+    m_tools->setContentsMargins(scaled(8, this), scaled(3, this), scaled(12, this),
+                                scaled(3, this));
     m_tools->setSpacing(scaled(4, this));
-    addToggle(Toggle::Selection, tr("Selection"), QStringLiteral("link"), tr("Highlight the field at the cursor in all panes"));
-    addToggle(Toggle::Differences, tr("Differences"), QStringLiteral("difference"), tr("Underline fields that differ from pane 1"));
-    addToggle(Toggle::LineEnds, tr("Line ends"), QStringLiteral("pilcrow"), tr("Show how each line ends"));
-    addToggle(Toggle::Indent, tr("Indent"), QStringLiteral("braces"), tr("Indent XML and JSON without changing the stored content"));
-    addToggle(Toggle::Mask, tr("Mask"), QStringLiteral("mask"), tr("Hide patient identifiers, including in copied text"));
-    addToggle(Toggle::Details, tr("Details"), QStringLiteral("stack"), tr("Show tree, maps, errors, attachments and IDs beside the panes"));
+    addToggle(Toggle::Selection, tr("Selection"), u"link"_s,
+              tr("Highlight the field at the cursor in all panes"));
+    addToggle(Toggle::Differences, tr("Differences"), u"difference"_s,
+              tr("Underline fields that differ from pane 1"));
+    addToggle(Toggle::LineEnds, tr("Line ends"), u"pilcrow"_s, tr("Show how each line ends"));
+    addToggle(Toggle::Indent, tr("Indent"), u"braces"_s,
+              tr("Indent XML and JSON without changing the stored content"));
+    addToggle(Toggle::Mask, tr("Mask"), u"mask"_s,
+              tr("Hide patient identifiers, including in copied text"));
+    addToggle(Toggle::Details, tr("Details"), u"stack"_s,
+              tr("Show tree, maps, errors, attachments and IDs beside the panes"));
     setToggles(QList<QToolButton *>(m_toggles.begin(), m_toggles.end()));
-    for (const Toggle toggle : {Toggle::Selection, Toggle::Differences, Toggle::Indent, Toggle::Details})
+    for (const Toggle toggle :
+         {Toggle::Selection, Toggle::Differences, Toggle::Indent, Toggle::Details})
         setOn(toggle, true);
     m_tools->addSpacing(scaled(12, this));
     m_fieldName->setFont(semibold(editorFont()));
-    m_fieldName->setObjectName(QStringLiteral("fieldPath"));
-    m_fieldLabel->setObjectName(QStringLiteral("fieldLabel"));
+    m_fieldName->setObjectName(u"fieldPath"_s);
+    m_fieldLabel->setObjectName(u"fieldLabel"_s);
     m_fieldLabel->setForegroundRole(QPalette::PlaceholderText);
     m_position->setForegroundRole(QPalette::PlaceholderText);
     m_tools->addWidget(m_fieldName);
@@ -43,7 +52,8 @@ PaneTools::PaneTools(QWidget *parent)
     m_tools->addWidget(m_position);
 }
 
-void PaneTools::addToggle(Toggle toggle, const QString &text, const QString &iconName, const QString &toolTip)
+void PaneTools::addToggle(Toggle toggle, const QString &text, const QString &iconName,
+                          const QString &toolTip)
 {
     auto *button = new QToolButton(this);
     button->setText(text);
@@ -51,7 +61,8 @@ void PaneTools::addToggle(Toggle toggle, const QString &text, const QString &ico
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     button->setCheckable(true);
     button->setToolTip(toolTip);
-    connect(button, &QToolButton::toggled, this, [this, toggle](bool isOn) { Q_EMIT toggled(toggle, isOn); });
+    connect(button, &QToolButton::toggled, this,
+            [this, toggle](bool isOn) { Q_EMIT toggled(toggle, isOn); });
     m_tools->addWidget(button);
     m_toggles[size_t(toggle)] = button;
 }
@@ -61,9 +72,10 @@ void PaneTools::addHits()
     auto *layout = new QHBoxLayout(m_hits);
     layout->setContentsMargins(0, 0, scaled(12, this), 0);
     layout->setSpacing(scaled(2, this));
-    m_hitsLabel->setObjectName(QStringLiteral("hits"));
+    m_hitsLabel->setObjectName(u"hits"_s);
     layout->addWidget(m_hitsLabel);
-    const auto add = [&](const char *id, const QString &text, const QString &iconName, const QKeySequence &key, const QString &what, int step) {
+    const auto add = [&](const char *id, const QString &text, const QString &iconName,
+                         const QKeySequence &key, const QString &what, int step) {
         auto *action = new QAction(icon(iconName), text, this);
         action->setObjectName(QLatin1String(id));
         action->setShortcut(key);
@@ -79,9 +91,10 @@ void PaneTools::addHits()
         layout->addWidget(button);
         m_hitActions.append(action);
     };
-    add("messages.previousHit", tr("Pre&vious hit"), QStringLiteral("chevron-up"), QKeySequence(Qt::SHIFT | Qt::Key_F3),
-        tr("Go to the previous search hit"), -1);
-    add("messages.nextHit", tr("Ne&xt hit"), QStringLiteral("chevron-down"), QKeySequence(Qt::Key_F3), tr("Go to the next search hit"), +1);
+    add("messages.previousHit", tr("Pre&vious hit"), u"chevron-up"_s,
+        QKeySequence(Qt::SHIFT | Qt::Key_F3), tr("Go to the previous search hit"), -1);
+    add("messages.nextHit", tr("Ne&xt hit"), u"chevron-down"_s, QKeySequence(Qt::Key_F3),
+        tr("Go to the next search hit"), +1);
     showHits(-1, 0, false);
 }
 

@@ -21,12 +21,7 @@ class PaneTools : public ToolRow
 
 public:
     /// The display options. Selection highlights the field at the caret in all panes.
-    enum class Toggle { Selection,
-                        Differences,
-                        LineEnds,
-                        Indent,
-                        Mask,
-                        Details };
+    enum class Toggle { Selection, Differences, LineEnds, Indent, Mask, Details };
     static constexpr int toggleCount = int(Toggle::Details) + 1;
 
     explicit PaneTools(QWidget *parent = nullptr);
@@ -50,7 +45,8 @@ Q_SIGNALS:
     void hitRequested(int step);
 
 private:
-    void addToggle(Toggle toggle, const QString &text, const QString &iconName, const QString &toolTip);
+    void addToggle(Toggle toggle, const QString &text, const QString &iconName,
+                   const QString &toolTip);
     void addHits();
 
     std::array<QToolButton *, toggleCount> m_toggles{};

@@ -42,8 +42,11 @@ const std::array patientFields{
 bool isPatientField(const QString &segment, int field)
 {
     const auto known = std::find_if(patientFields.begin(), patientFields.end(),
-                                    [&segment](const Fields &candidate) { return segment == QLatin1String(candidate.segment); });
-    return known != patientFields.end() && std::find(known->fields.begin(), known->fields.end(), field) != known->fields.end();
+                                    [&segment](const Fields &candidate) {
+                                        return segment == QLatin1String(candidate.segment);
+                                    });
+    return known != patientFields.end()
+        && std::find(known->fields.begin(), known->fields.end(), field) != known->fields.end();
 }
 
 QString masked(const QString &text)
@@ -59,7 +62,8 @@ QString masked(const QString &text)
 PatientMask::PatientMask(const Message &message)
 {
     for (const ConnectorMessage &connector : message.connectorMessages) {
-        for (const std::optional<Content> *content : {&connector.raw, &connector.processedRaw, &connector.transformed, &connector.encoded}) {
+        for (const std::optional<Content> *content : {&connector.raw, &connector.processedRaw,
+                                                      &connector.transformed, &connector.encoded}) {
             if (*content)
                 learn((*content)->data, (*content)->dataType);
         }
@@ -68,7 +72,8 @@ PatientMask::PatientMask(const Message &message)
                 learn(sent->payload, {});
         }
     }
-    std::sort(m_values.begin(), m_values.end(), [](const QString &a, const QString &b) { return a.size() > b.size(); });
+    std::sort(m_values.begin(), m_values.end(),
+              [](const QString &a, const QString &b) { return a.size() > b.size(); });
     for (const QString &value : std::as_const(m_values))
         m_utf8 += value.toUtf8();
 }
@@ -88,7 +93,8 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
             continue;
         // The later components of an identifier (authority, type) are not specific to the patient.
         const QString type = names.element(place.path.segment, place.path.field).dataType;
-        if (place.path.component > 1 && (type == QLatin1String("CX") || type == QLatin1String("CK")))
+        if (place.path.component > 1
+            && (type == QLatin1String("CX") || type == QLatin1String("CK")))
             continue;
         QString value = text.text.mid(place.start, place.end - place.start);
         if (kind == TextKind::Xml)

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/pdf_view.h"
 
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 
-#include <QtConcurrentRun>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -14,6 +14,7 @@
 #include <QSpinBox>
 #include <QToolButton>
 #include <QVBoxLayout>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <cmath>
@@ -28,13 +29,15 @@ constexpr int mostZoom = 8;
 } // namespace
 
 PdfView::PdfView(QWidget *parent)
-    : QWidget(parent), m_previous(addButton(QStringLiteral("pdfPrevious"), QStringLiteral("chevron-left"), tr("Previous page"), &PdfView::previous)),
-      m_next(addButton(QStringLiteral("pdfNext"), QStringLiteral("chevron-right"), tr("Next page"), &PdfView::next)),
-      m_smaller(addButton(QStringLiteral("pdfSmaller"), QStringLiteral("minus"), tr("Zoom out"), &PdfView::smaller)),
-      m_larger(addButton(QStringLiteral("pdfLarger"), QStringLiteral("plus"), tr("Zoom in"), &PdfView::larger)), m_number(new QSpinBox(this)),
-      m_count(new QLabel(this)), m_area(new QScrollArea(this)), m_picture(new QLabel)
+    : QWidget(parent), m_previous(addButton(u"pdfPrevious"_s, u"chevron-left"_s,
+                                            tr("Previous page"), &PdfView::previous)),
+      m_next(addButton(u"pdfNext"_s, u"chevron-right"_s, tr("Next page"), &PdfView::next)),
+      m_smaller(addButton(u"pdfSmaller"_s, u"minus"_s, tr("Zoom out"), &PdfView::smaller)),
+      m_larger(addButton(u"pdfLarger"_s, u"plus"_s, tr("Zoom in"), &PdfView::larger)),
+      m_number(new QSpinBox(this)), m_count(new QLabel(this)), m_area(new QScrollArea(this)),
+      m_picture(new QLabel)
 {
-    m_number->setObjectName(QStringLiteral("pdfPage"));
+    m_number->setObjectName(u"pdfPage"_s);
     m_number->setAccessibleName(tr("Page"));
     m_number->setButtonSymbols(QAbstractSpinBox::NoButtons);
     m_number->setAlignment(Qt::AlignRight);
@@ -46,10 +49,10 @@ PdfView::PdfView(QWidget *parent)
     m_picture->setTextFormat(Qt::PlainText);
     m_picture->setWordWrap(true);
     m_picture->setMargin(scaled(8, this));
-    m_picture->setObjectName(QStringLiteral("pdfPicture"));
+    m_picture->setObjectName(u"pdfPicture"_s);
     m_area->setWidget(m_picture);
     m_area->setWidgetResizable(true);
-    m_area->setObjectName(QStringLiteral("pdfArea"));
+    m_area->setObjectName(u"pdfArea"_s);
     m_area->setAccessibleName(tr("Page of the PDF"));
     m_area->setFrameShape(QFrame::NoFrame);
     m_area->setFocusPolicy(Qt::StrongFocus);
@@ -72,7 +75,8 @@ PdfView::PdfView(QWidget *parent)
     refreshButtons();
 }
 
-QToolButton *PdfView::addButton(const QString &name, const QString &iconName, const QString &text, void (PdfView::*run)())
+QToolButton *PdfView::addButton(const QString &name, const QString &iconName, const QString &text,
+                                void (PdfView::*run)())
 {
     auto *button = new QToolButton(this);
     button->setObjectName(name);
@@ -141,7 +145,8 @@ void PdfView::refreshButtons()
 
 int PdfView::wantedWidth() const
 {
-    const int room = m_area->width() - m_area->verticalScrollBar()->sizeHint().width() - 2 * m_picture->margin();
+    const int room = m_area->width() - m_area->verticalScrollBar()->sizeHint().width()
+        - 2 * m_picture->margin();
     return int(std::max(room, 1) * std::pow(zoomStep, m_zoom) * devicePixelRatioF());
 }
 
@@ -155,8 +160,12 @@ void PdfView::draw()
         return;
     }
     m_drawnWidth = wantedWidth();
-    whenReady(this, QtConcurrent::run([file = m_file, page = m_page, width = m_drawnWidth] { return file->page(page, width); }),
-              [this, generation = m_generation, page = m_page](const Result<PdfFile::Page> &drawn) { take(generation, page, drawn); });
+    whenReady(this, QtConcurrent::run([file = m_file, page = m_page, width = m_drawnWidth] {
+                  return file->page(page, width);
+              }),
+              [this, generation = m_generation, page = m_page](const Result<PdfFile::Page> &drawn) {
+                  take(generation, page, drawn);
+              });
 }
 
 void PdfView::take(int generation, int page, const Result<PdfFile::Page> &drawn)

@@ -41,7 +41,8 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    QToolButton *addButton(const QString &name, const QString &iconName, const QString &text, void (PdfView::*run)());
+    QToolButton *addButton(const QString &name, const QString &iconName, const QString &text,
+                           void (PdfView::*run)());
     void draw();
     void take(int generation, int page, const Result<PdfFile::Page> &drawn);
     void showNotice(const QString &text);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/sent_properties.h"
 
+#include "engine/base/literals.h"
+
 #include <QCoreApplication>
 #include <QStringList>
 #include <QXmlStreamReader>
@@ -17,20 +19,22 @@ struct SentPropertiesTr
     Q_DECLARE_TR_FUNCTIONS(SentProperties)
 };
 
-// The element that holds what was sent, by connector: File, TCP, Document, JMS, SOAP (template or envelope), Channel
-// Writer, JavaScript Writer, HTTP, SMTP, Database Writer.
-constexpr std::array payloadNames{"template", "channelTemplate", "script", "content", "envelope", "body", "query"};
+// The element that holds what was sent, by connector: File, TCP, Document, JMS, SOAP (template or
+// envelope), Channel Writer, JavaScript Writer, HTTP, SMTP, Database Writer.
+constexpr std::array payloadNames{
+    "template", "channelTemplate", "script", "content", "envelope", "body", "query"};
 
 // What a reader looks for first, over all connectors.
-constexpr std::array addressNames{"remoteAddress", "remotePort", "host", "port", "scheme",
-                                  "outputPattern", "channelId", "url", "method", "to",
-                                  "subject", "destinationName", "wsdlUrl", "operation"};
+constexpr std::array addressNames{
+    "remoteAddress", "remotePort",      "host",    "port",     "scheme",
+    "outputPattern", "channelId",       "url",     "method",   "to",
+    "subject",       "destinationName", "wsdlUrl", "operation"};
 
 bool isPayload(const QStringList &path)
 {
-    return path.size() == 1 && std::any_of(payloadNames.begin(), payloadNames.end(), [&](const char *name) {
-               return path[0] == QLatin1String(name);
-           });
+    return path.size() == 1
+        && std::any_of(payloadNames.begin(), payloadNames.end(),
+                       [&](const char *name) { return path[0] == QLatin1String(name); });
 }
 
 QString shortName(const QString &name)
@@ -82,11 +86,13 @@ void chooseAddresses(SentProperties &out)
     const SentProperty *host = find(out, "host");
     const SentProperty *file = find(out, "outputPattern");
     if (address && port)
-        out.addresses.push_back({SentPropertiesTr::tr("To"), address->value + QLatin1Char(':') + port->value});
-    else if (host && file)
         out.addresses.push_back(
-            {SentPropertiesTr::tr("File"),
-             host->value + (host->value.endsWith(QLatin1Char('/')) ? QString() : QStringLiteral("/")) + file->value});
+            {SentPropertiesTr::tr("To"), address->value + QLatin1Char(':') + port->value});
+    else if (host && file)
+        out.addresses.push_back({SentPropertiesTr::tr("File"),
+                                 host->value
+                                     + (host->value.endsWith(QLatin1Char('/')) ? QString() : u"/"_s)
+                                     + file->value});
     if (!out.addresses.empty())
         return;
     if (const SentProperty *channel = find(out, "channelId"))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/stage_content.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/status_chip.h"
 
@@ -47,30 +48,39 @@ QString notStoredReason(StorageMode mode, StageKey key)
     QString kept;
     switch (mode) {
     case StorageMode::Disabled: kept = StageContentTr::tr("stores no messages"); break;
-    case StorageMode::Metadata: kept = StageContentTr::tr("keeps statuses and columns, no content"); break;
+    case StorageMode::Metadata:
+        kept = StageContentTr::tr("keeps statuses and columns, no content");
+        break;
     case StorageMode::Raw: kept = StageContentTr::tr("keeps only Raw"); break;
-    case StorageMode::Production: kept = StageContentTr::tr("keeps Raw, Encoded, Sent and Response"); break;
+    case StorageMode::Production:
+        kept = StageContentTr::tr("keeps Raw, Encoded, Sent and Response");
+        break;
     case StorageMode::Development: kept = StageContentTr::tr("keeps everything"); break;
     }
     QStringList better;
-    for (auto candidate = allStorageModes.rbegin(); candidate != allStorageModes.rend(); ++candidate) {
+    for (auto candidate = allStorageModes.rbegin(); candidate != allStorageModes.rend();
+         ++candidate) {
         if (StorageSettings::forMode(*candidate).stores(key.type, isSource)) {
             const QString name = storageModeName(*candidate);
             better += name[0] + name.sliced(1).toLower();
         }
     }
     const QString last = better.takeLast();
-    const QString modes = better.isEmpty() ? last : StageContentTr::tr("%1 or %2").arg(better.join(QLatin1String(", ")), last);
-    return StageContentTr::tr("Not stored: mode %1 %2. %3 would keep it.").arg(storageModeName(mode), kept, modes);
+    const QString modes = better.isEmpty()
+        ? last
+        : StageContentTr::tr("%1 or %2").arg(better.join(QLatin1String(", ")), last);
+    return StageContentTr::tr("Not stored: mode %1 %2. %3 would keep it.")
+        .arg(storageModeName(mode), kept, modes);
 }
 
-QString notMadeReason(const Message &message, const ConnectorMessage &connector, const ConnectorConfig *config,
-                      ContentType type)
+QString notMadeReason(const Message &message, const ConnectorMessage &connector,
+                      const ConnectorConfig *config, ContentType type)
 {
     const bool isSource = connector.isSource();
     const bool processedBefore = !connector.processingError.isEmpty() && !comesAfterSending(type);
     if (processedBefore && connector.status == MessageStatus::Error)
-        return StageContentTr::tr("Not available because of an earlier error. %1").arg(firstLine(connector.processingError));
+        return StageContentTr::tr("Not available because of an earlier error. %1")
+            .arg(firstLine(connector.processingError));
     if (connector.status == MessageStatus::Filtered && type != ContentType::Raw
         && !(isSource && comesAfterSending(type)))
         return StageContentTr::tr("Not available: the filter of %1 rejected the message.")
@@ -78,28 +88,34 @@ QString notMadeReason(const Message &message, const ConnectorMessage &connector,
     if (connector.status == MessageStatus::Received)
         return StageContentTr::tr("Not available yet: the message is waiting to be processed.");
     if (type == ContentType::ProcessedRaw)
-        return isSource ? StageContentTr::tr("The preprocessor did not change the message: Processed is the same as Raw.")
-                        : StageContentTr::tr("Destinations have no preprocessor.");
+        return isSource
+            ? StageContentTr::tr(
+                  "The preprocessor did not change the message: Processed is the same as Raw.")
+            : StageContentTr::tr("Destinations have no preprocessor.");
     if (type == ContentType::Transformed && config && !config->transformer.hasEnabledStep()
         && !config->filter.hasEnabledRule())
-        return StageContentTr::
-            tr("Nothing to transform: %1 has no filter rules or transformer steps, so Raw went straight to Encoded.")
-                .arg(connectorLabel(connector.metaDataId, connector.connectorName));
+        return StageContentTr::tr("Nothing to transform: %1 has no filter rules or transformer "
+                                  "steps, so Raw went straight to Encoded.")
+            .arg(connectorLabel(connector.metaDataId, connector.connectorName));
     if (connector.status == MessageStatus::Queued && connector.sendAttempts == 0)
         return StageContentTr::tr("Not sent yet: the message is in the queue.");
     if (comesAfterSending(type) && !connector.responseError.isEmpty())
-        return StageContentTr::tr("Not available: response processing failed. %1").arg(firstLine(connector.responseError));
+        return StageContentTr::tr("Not available: response processing failed. %1")
+            .arg(firstLine(connector.responseError));
     if (comesAfterSending(type) && !connector.processingError.isEmpty())
         return StageContentTr::tr("No response: %1").arg(firstLine(connector.processingError));
     if (type == ContentType::Response)
-        return isSource ? StageContentTr::tr("No response was returned to the sender.") : StageContentTr::tr("No response was stored.");
+        return isSource ? StageContentTr::tr("No response was returned to the sender.")
+                        : StageContentTr::tr("No response was stored.");
     if (comesAfterSending(type) && connector.status == MessageStatus::Pending)
         return StageContentTr::tr("Not available yet: the response transformer has not run.");
     if (comesAfterSending(type) && config
         && (!config->responseTransformer || !config->responseTransformer->hasEnabledStep()))
-        return StageContentTr::tr("%1 has no response transformer steps: the response was used unchanged.")
+        return StageContentTr::tr(
+                   "%1 has no response transformer steps: the response was used unchanged.")
             .arg(connectorLabel(connector.metaDataId, connector.connectorName));
-    return message.processed ? StageContentTr::tr("There is no such content for this message.") : StageContentTr::tr("Not available yet.");
+    return message.processed ? StageContentTr::tr("There is no such content for this message.")
+                             : StageContentTr::tr("Not available yet.");
 }
 
 bool isSerialized(ContentType type)
@@ -108,7 +124,8 @@ bool isSerialized(ContentType type)
 }
 
 // After a script error, the transformed content still has the inbound data type.
-std::optional<DataTypeConfig> dataTypeOf(const ConnectorMessage &message, const ConnectorConfig &config, ContentType type)
+std::optional<DataTypeConfig> dataTypeOf(const ConnectorMessage &message,
+                                         const ConnectorConfig &config, ContentType type)
 {
     const TransformerConfig &transformer = config.transformer;
     const std::optional<TransformerConfig> &response = config.responseTransformer;
@@ -116,12 +133,16 @@ std::optional<DataTypeConfig> dataTypeOf(const ConnectorMessage &message, const 
     case ContentType::Raw:
     case ContentType::ProcessedRaw: return transformer.inbound;
     case ContentType::Transformed:
-        return message.status == MessageStatus::Error && !message.encoded ? transformer.inbound : transformer.outbound;
+        return message.status == MessageStatus::Error && !message.encoded ? transformer.inbound
+                                                                          : transformer.outbound;
     case ContentType::Encoded: return transformer.outbound;
     case ContentType::Response: return response ? std::optional(response->inbound) : std::nullopt;
     case ContentType::ResponseTransformed:
-        return !response ? std::nullopt : std::optional(message.responseError.isEmpty() ? response->outbound : response->inbound);
-    case ContentType::ProcessedResponse: return response ? std::optional(response->outbound) : std::nullopt;
+        return !response ? std::nullopt
+                         : std::optional(message.responseError.isEmpty() ? response->outbound
+                                                                         : response->inbound);
+    case ContentType::ProcessedResponse:
+        return response ? std::optional(response->outbound) : std::nullopt;
     default: return std::nullopt;
     }
 }
@@ -137,17 +158,22 @@ StageKey storedAs(StageKey stage)
 std::vector<ContentType> stagesOf(MetaDataId connector)
 {
     if (connector == sourceMetaDataId)
-        return {ContentType::Raw, ContentType::ProcessedRaw, ContentType::Transformed, ContentType::Encoded,
-                ContentType::Response};
-    return {ContentType::Raw, ContentType::Transformed, ContentType::Encoded, ContentType::Sent,
-            ContentType::Response, ContentType::ResponseTransformed, ContentType::ProcessedResponse};
+        return {ContentType::Raw, ContentType::ProcessedRaw, ContentType::Transformed,
+                ContentType::Encoded, ContentType::Response};
+    return {ContentType::Raw,
+            ContentType::Transformed,
+            ContentType::Encoded,
+            ContentType::Sent,
+            ContentType::Response,
+            ContentType::ResponseTransformed,
+            ContentType::ProcessedResponse};
 }
 
 QString stageTitle(const ChannelConfig &channel, StageKey key)
 {
     const ConnectorConfig *config = channel.connector(key.connector);
     const QString connector = connectorLabel(key.connector, config ? config->name : QString());
-    return connector.trimmed() + QStringLiteral(" · ") + contentLabel(key.type);
+    return connector.trimmed() + u" · "_s + contentLabel(key.type);
 }
 
 const ConnectorMessage *findConnector(const Message &message, MetaDataId id)
@@ -168,10 +194,12 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
         const ConnectorMessage *source = findConnector(message, sourceMetaDataId);
         const QString name = connectorLabel(key.connector, config ? config->name : QString());
         if (source && source->status != MessageStatus::Transformed)
-            stage.reason = StageContentTr::tr("%1 did not get this message: the source's status is %2.")
+            stage.reason = StageContentTr::tr(
+                               "%1 did not get this message: the source's status is %2.")
                                .arg(name, messageStatusLabel(source->status).toLower());
         else if (config && !config->enabled)
-            stage.reason = StageContentTr::tr("%1 did not get this message: it is disabled.").arg(name);
+            stage.reason =
+                StageContentTr::tr("%1 did not get this message: it is disabled.").arg(name);
         else
             stage.reason = StageContentTr::tr("%1 did not get this message.").arg(name);
         return stage;
@@ -182,8 +210,9 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
         stage.response = connector->processedResponse;
     if (stage.response)
         stage.content = Content{stage.response->message,
-                                key.type == ContentType::Response ? connector->responseDataType
-                                                                  : connector->processedResponseDataType};
+                                key.type == ContentType::Response
+                                    ? connector->responseDataType
+                                    : connector->processedResponseDataType};
     else
         stage.content = contentOf(*connector, key.type);
     if (stage.content) {
@@ -194,7 +223,8 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
     }
     const bool isRemoved = message.processed
         && (channel.removeContentOnCompletion
-            && (!channel.removeOnlyFilteredOnCompletion || connector->status == MessageStatus::Filtered));
+            && (!channel.removeOnlyFilteredOnCompletion
+                || connector->status == MessageStatus::Filtered));
     const auto settings = StorageSettings::forMode(channel.storageMode);
     // A destination's Raw is the source's Encoded, stored once.
     const bool isStored = key.type == ContentType::Raw && !connector->isSource()
@@ -204,8 +234,8 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
     if (!isStored)
         stage.reason = notStoredReason(channel.storageMode, key);
     else if (isRemoved)
-        stage.reason =
-            StageContentTr::tr("Removed after processing because “remove content on completion” is enabled.");
+        stage.reason = StageContentTr::tr(
+            "Removed after processing because “remove content on completion” is enabled.");
     else
         stage.reason = notMadeReason(message, *connector, config, key.type);
     return stage;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/stage_strip.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -22,13 +23,15 @@ namespace {
 class StripMark : public QWidget
 {
 public:
-    enum class Kind { Arrow,
-                      Line };
+    enum class Kind { Arrow, Line };
     StripMark(Kind kind, QWidget *parent) : QWidget(parent), m_kind(kind)
     {
         setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     }
-    QSize sizeHint() const override { return {scaled(m_kind == Kind::Arrow ? 16 : 17, this), scaled(16, this)}; }
+    QSize sizeHint() const override
+    {
+        return {scaled(m_kind == Kind::Arrow ? 16 : 17, this), scaled(16, this)};
+    }
 
 protected:
     void paintEvent(QPaintEvent *) override
@@ -36,10 +39,12 @@ protected:
         QPainter painter(this);
         const Tokens &tokens = Tokens::of(palette());
         if (m_kind == Kind::Arrow)
-            paintIcon(&painter, rect().adjusted(1, 0, -1, 0), QStringLiteral("chevron-right"), tokens[Token::Text2]);
+            paintIcon(&painter, rect().adjusted(1, 0, -1, 0), u"chevron-right"_s,
+                      tokens[Token::Text2]);
         else
-            painter.fillRect(QRect(width() / 2, height() / 2 - scaled(10, this), 1, scaled(20, this)),
-                             tokens[Token::Line]);
+            painter.fillRect(
+                QRect(width() / 2, height() / 2 - scaled(10, this), 1, scaled(20, this)),
+                tokens[Token::Line]);
     }
 
 private:
@@ -73,7 +78,8 @@ void StageButton::setHeld(Held held)
 QSize StageButton::sizeHint() const
 {
     const int badge = m_pane ? scaled(24, this) : 0;
-    return {QFontMetrics(semibold(font())).horizontalAdvance(text()) + badge + scaled(18, this), scaled(28, this)};
+    return {QFontMetrics(semibold(font())).horizontalAdvance(text()) + badge + scaled(18, this),
+            scaled(28, this)};
 }
 
 void StageButton::paintEvent(QPaintEvent *)
@@ -120,7 +126,8 @@ void StageButton::mouseReleaseEvent(QMouseEvent *event)
 
 void StageButton::keyPressEvent(QKeyEvent *event)
 {
-    const bool press = event->key() == Qt::Key_Space || event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    const bool press = event->key() == Qt::Key_Space || event->key() == Qt::Key_Return
+        || event->key() == Qt::Key_Enter;
     if (press)
         Q_EMIT chosen(event->modifiers());
     else
@@ -129,7 +136,7 @@ void StageButton::keyPressEvent(QKeyEvent *event)
 
 DestinationButton::DestinationButton(QWidget *parent) : QAbstractButton(parent)
 {
-    setObjectName(QStringLiteral("destinationButton"));
+    setObjectName(u"destinationButton"_s);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -171,17 +178,19 @@ void DestinationButton::paintEvent(QPaintEvent *)
     const int arrow = scaled(16, this);
     painter.setPen(tokens[Token::Text]);
     painter.setFont(font());
-    painter.drawText(QRect(x, 0, width() - x - arrow - scaled(4, this), height()), Qt::AlignLeft | Qt::AlignVCenter,
-                     text());
-    paintIcon(&painter, QRect(width() - arrow - scaled(4, this), (height() - arrow) / 2, arrow, arrow),
-              QStringLiteral("chevron-down"), tokens[Token::Text2]);
+    painter.drawText(QRect(x, 0, width() - x - arrow - scaled(4, this), height()),
+                     Qt::AlignLeft | Qt::AlignVCenter, text());
+    paintIcon(&painter,
+              QRect(width() - arrow - scaled(4, this), (height() - arrow) / 2, arrow, arrow),
+              u"chevron-down"_s, tokens[Token::Text2]);
     if (hasFocus())
         paintFocusRing(&painter, rect(), tokens[Token::Accent], 4);
 }
 
 StageStrip::StageStrip(QWidget *parent) : QWidget(parent), m_layout(new QHBoxLayout(this))
 {
-    m_layout->setContentsMargins(scaled(12, this), scaled(5, this), scaled(8, this), scaled(5, this));
+    m_layout->setContentsMargins(scaled(12, this), scaled(5, this), scaled(8, this),
+                                 scaled(5, this));
     m_layout->setSpacing(scaled(2, this));
     setAccessibleName(tr("Stages of the message"));
 }
@@ -245,9 +254,10 @@ void StageStrip::rebuild()
                 m_layout->addWidget(new StripMark(StripMark::Kind::Arrow, this));
             isFirst = false;
             auto *button = new StageButton({connector, type}, this);
-            connect(button, &StageButton::chosen, this, [this, button](Qt::KeyboardModifiers modifiers) {
-                Q_EMIT stageChosen(button->stage(), modifiers);
-            });
+            connect(button, &StageButton::chosen, this,
+                    [this, button](Qt::KeyboardModifiers modifiers) {
+                        Q_EMIT stageChosen(button->stage(), modifiers);
+                    });
             m_layout->addWidget(button);
             m_buttons.push_back(button);
         }
@@ -257,11 +267,13 @@ void StageStrip::rebuild()
     m_layout->addWidget(source);
     m_layout->addSpacing(scaled(6, this));
     addStages(sourceMetaDataId,
-              {ContentType::Raw, ContentType::ProcessedRaw, ContentType::Transformed, ContentType::Encoded});
+              {ContentType::Raw, ContentType::ProcessedRaw, ContentType::Transformed,
+               ContentType::Encoded});
     if (m_destination != sourceMetaDataId) {
         m_layout->addWidget(new StripMark(StripMark::Kind::Line, this));
         m_destinationButton = new DestinationButton(this);
-        connect(m_destinationButton, &QAbstractButton::clicked, this, &StageStrip::showDestinations);
+        connect(m_destinationButton, &QAbstractButton::clicked, this,
+                &StageStrip::showDestinations);
         m_layout->addWidget(m_destinationButton);
         addStages(m_destination,
                   {ContentType::Sent, ContentType::Response, ContentType::ResponseTransformed,
@@ -281,14 +293,18 @@ void StageStrip::update()
         QString reason;
         if (m_message)
             reason = stageContent(*m_message, *m_channel, button->stage()).reason;
-        button->setHeld(m_message && !reason.isEmpty() ? StageButton::Held::No : StageButton::Held::Yes);
-        button->setToolTip(reason.isEmpty() ? tr("Show in the focused pane; Ctrl+click for a new pane") : reason);
+        button->setHeld(m_message && !reason.isEmpty() ? StageButton::Held::No
+                                                       : StageButton::Held::Yes);
+        button->setToolTip(
+            reason.isEmpty() ? tr("Show in the focused pane; Ctrl+click for a new pane") : reason);
     }
     if (m_destinationButton) {
         const ConnectorConfig *config = m_channel->connector(m_destination);
-        const ConnectorMessage *connector = m_message ? findConnector(*m_message, m_destination) : nullptr;
-        m_destinationButton->setDestination(connectorLabel(m_destination, config ? config->name : QString()),
-                                            connector ? std::optional(connector->status) : std::nullopt);
+        const ConnectorMessage *connector = m_message ? findConnector(*m_message, m_destination)
+                                                      : nullptr;
+        m_destinationButton->setDestination(
+            connectorLabel(m_destination, config ? config->name : QString()),
+            connector ? std::optional(connector->status) : std::nullopt);
     }
 }
 
@@ -296,14 +312,16 @@ void StageStrip::showDestinations()
 {
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->setObjectName(QStringLiteral("destinationMenu"));
+    menu->setObjectName(u"destinationMenu"_s);
     for (const ConnectorConfig &destination : m_channel->destinations) {
-        const ConnectorMessage *connector = m_message ? findConnector(*m_message, destination.metaDataId) : nullptr;
+        const ConnectorMessage *connector = m_message
+            ? findConnector(*m_message, destination.metaDataId)
+            : nullptr;
         QString text = connectorLabel(destination.metaDataId, destination.name);
         if (connector)
-            text += QStringLiteral("  ·  ") + messageStatusLabel(connector->status);
-        QAction *action =
-            menu->addAction(text, this, [this, id = destination.metaDataId] { Q_EMIT destinationChosen(id); });
+            text += u"  ·  "_s + messageStatusLabel(connector->status);
+        QAction *action = menu->addAction(
+            text, this, [this, id = destination.metaDataId] { Q_EMIT destinationChosen(id); });
         action->setCheckable(true);
         action->setChecked(destination.metaDataId == m_destination);
     }

@@ -25,8 +25,7 @@ public:
     void setPane(int number);
     int pane() const { return m_pane; }
     /// Whether the message has content at this stage.
-    enum class Held { No,
-                      Yes };
+    enum class Held { No, Yes };
     void setHeld(Held held);
     QSize sizeHint() const override;
 

@@ -28,7 +28,8 @@ void ToolRow::fit()
         return;
     m_isNarrow = !m_isNarrow;
     for (QToolButton *toggle : m_toggles)
-        toggle->setToolButtonStyle(m_isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+        toggle->setToolButtonStyle(m_isNarrow ? Qt::ToolButtonIconOnly
+                                              : Qt::ToolButtonTextBesideIcon);
     if (m_isNarrow)
         m_textWidth = wide - layout()->minimumSize().width();
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/viewer/tree_page.h"
 
+#include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
-#include "ui/widgets/small_rows.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/filter_edit.h"
+#include "ui/widgets/small_rows.h"
 
 #include <QHeaderView>
 #include <QLabel>
@@ -17,15 +18,16 @@
 namespace millrace::ui {
 
 TreePage::TreePage(QWidget *parent)
-    : QWidget(parent), m_nodes(std::make_shared<const ContentNodes>(1)), m_model(new ContentTreeModel(this)),
-      m_filter(new FilterEdit(QStringLiteral("search"), tr("Field, name or value"))), m_tree(new QTreeView), m_notice(new QLabel),
-      m_filterPause(new QTimer(this))
+    : QWidget(parent), m_nodes(std::make_shared<const ContentNodes>(1)),
+      m_model(new ContentTreeModel(this)),
+      m_filter(new FilterEdit(u"search"_s, tr("Field, name or value"))), m_tree(new QTreeView),
+      m_notice(new QLabel), m_filterPause(new QTimer(this))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    m_filter->setObjectName(QStringLiteral("treeFilter"));
+    m_filter->setObjectName(u"treeFilter"_s);
     m_filter->setAccessibleName(tr("Find a field by its name or value"));
-    m_tree->setObjectName(QStringLiteral("sideTree"));
+    m_tree->setObjectName(u"sideTree"_s);
     m_tree->setAccessibleName(tr("Fields of the focused pane"));
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setUniformRowHeights(true);
@@ -81,7 +83,8 @@ void TreePage::applyFilter()
         return;
     }
     runInlineOrAsync(
-        this, qsizetype(m_nodes->size() * sizeof(ContentNode)), [nodes = m_nodes, text] { return shareWithAsyncDelete(filterNodes(*nodes, text)); },
+        this, qsizetype(m_nodes->size() * sizeof(ContentNode)),
+        [nodes = m_nodes, text] { return shareWithAsyncDelete(filterNodes(*nodes, text)); },
         [this, generation = m_generation](const std::shared_ptr<const ContentNodes> &found) {
             if (generation == m_generation)
                 showRows(found, INT_MAX);
