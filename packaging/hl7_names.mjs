@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Makes resources/hl7/names.txt, the names of HL7 v2 segments, fields, components and data types,
-// from the npm package hl7v2-dictionary (MIT). Only for taking in a newer package; the build reads
-// the file that is committed.
-//     cd "$(mktemp -d)" && npm init -y && npm install hl7v2-dictionary@1.8.0 && cp
-//     …/packaging/hl7_names.mjs . && node hl7_names.mjs > …/resources/hl7/names.txt
-// The format is in ui/hl7/hl7_names.cpp. A version lists only what it has otherwise than the one
-// before.
+// Generates resources/hl7/names.txt, the names of HL7 v2 segments, fields, components and data
+// types, from the npm package hl7v2-dictionary (MIT). The build reads the committed file, so run
+// this only to update it. Copy this script to an empty folder, and there:
+//
+//     npm init -y && npm install hl7v2-dictionary@1.8.0 && node hl7_names.mjs > names.txt
+//
+// ui/hl7/hl7_names.cpp describes the format. Each version lists only what changed in it.
 
 import {dictionaries} from 'hl7v2-dictionary';
 import {readFileSync} from 'node:fs';

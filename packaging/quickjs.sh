@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Puts a static QuickJS of 2025-04-26 or newer where CMake finds it (DECISIONS 3).
+# Puts a static QuickJS of 2025-04-26 or newer where CMake finds it.
 #
 #   packaging/quickjs.sh PREFIX
 #
-# PREFIX/include/quickjs/*.h and PREFIX/lib/libquickjs.a are made from Debian's own source package, fetched with its
-# signature checked from suite trixie through a private apt configuration: nothing of the system's apt changes, and
-# nothing is installed. Where the system has a new enough libquickjs package, nothing is done at all.
+# Builds PREFIX/include/quickjs/*.h and PREFIX/lib/libquickjs.a from Debian 13's source package.
+# The download is verified and uses a private apt configuration, so the system is not changed.
+# Does nothing if the installed libquickjs package is recent enough.
 set -euo pipefail
 
 prefix=${1:?usage: packaging/quickjs.sh PREFIX}
@@ -62,7 +62,7 @@ js_version=$(cat "$work/tree/VERSION")
 mkdir -p "$prefix/lib" "$prefix/include/quickjs"
 compilers=()
 for unit in quickjs dtoa libregexp libunicode cutils; do
-    "${CC:-cc}" -std=gnu11 -O2 -g -fPIC -fwrapv -funsigned-char -D_GNU_SOURCE -DNDEBUG \
+    "${CC:-cc}" -std=gnu11 -O2 -g1 -fPIC -fwrapv -funsigned-char -D_GNU_SOURCE -DNDEBUG \
         "-DCONFIG_VERSION=\"$js_version\"" -c "$work/tree/$unit.c" -o "$work/objects/$unit.o" &
     compilers+=($!)
 done

@@ -1,21 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=bash disable=SC2034
-# What run.sh and test.sh share; sourced by them with `set -euo pipefail` on. Quick where there is nothing to do: packages
-# are looked up in dpkg's own database, and apt is called only when one is missing.
+# Functions shared by the scripts in this folder, which source it with `set -euo pipefail`.
+# apt runs only when a package is missing.
 
-# What the build needs, named as in Debian 12 and 13.
+# Build dependencies. The names are the same in Debian 12 and 13.
 build_packages=(
     cmake ninja-build g++ pkg-config
     qt6-base-dev qt6-base-dev-tools qt6-svg-dev qt6-tools-dev qt6-l10n-tools libqscintilla2-qt6-dev libqt6sql6-sqlite
     libsqlite3-dev libpq-dev libqt6sql6-psql libzstd-dev libspdlog-dev libxml2-dev libxslt1-dev
     libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libpoppler-qt6-dev libcli11-dev
 )
-# What the window looks right with: fonts, and Qt's own texts in other languages. The program runs without them.
-window_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)
-# What the tests run besides: scripts, a load client in C (g++ brings the compiler), and PostgreSQL servers of their own (the
-# cluster that Debian's package makes is not used).
+# Optional: the UI's fonts and the translations of Qt's own texts.
+ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)
+# The tests start their own PostgreSQL servers and do not use Debian's default cluster.
 test_packages=(python3 postgresql clang-format-19)
-# What makes a second build quick.
+# Optional: a compiler cache and a fast linker.
 speed_packages=(ccache mold)
 
 say() { echo "==> $*"; }
@@ -27,10 +26,10 @@ missing_of() {
     done
 }
 
-# install_packages NAME…: those of them that are not there yet.
+# install_packages NAME…: installs those that are missing.
 install_packages() {
     if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
-        say "This is no Debian system: packages are taken to be there (README, 'Other systems')"
+        say "Not a Debian system: assuming that the dependencies are installed (README, 'Other systems')"
         return
     fi
     local missing
@@ -49,7 +48,7 @@ install_packages() {
     "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -qq install --yes --no-install-recommends "${missing[@]}" >/dev/null
 }
 
-# QuickJS: the distribution's package where it is new enough (Debian 13), else built from Debian 13's source (Debian 12).
+# Debian 13's QuickJS package is recent enough. On Debian 12 it is built from Debian 13's source.
 install_quickjs() {
     command -v apt-get >/dev/null || return 0
     local offered
@@ -62,11 +61,11 @@ install_quickjs() {
     packaging/quickjs.sh build/quickjs
 }
 
-# As many compilers at once as there are processors and memory for (1 GB each).
+# One compiler per processor, as far as memory allows. A unity unit needs up to 2 GB.
 build_jobs() {
     local processors memory
     processors=$(nproc)
-    memory=$(awk '/^MemAvailable:/ { print int($2 / 1000000) }' /proc/meminfo)
+    memory=$(awk '/^MemAvailable:/ { print int($2 / 2000000) }' /proc/meminfo)
     [ "$memory" -ge 1 ] || memory=1
     echo $((processors < memory ? processors : memory))
 }
@@ -79,6 +78,6 @@ configure_and_build() {
         say "Configuring build/$preset"
         cmake --preset "$preset"
     fi
-    say "Building build/$preset (nothing to do takes a second)"
+    say "Building build/$preset"
     cmake --build "build/$preset" --parallel "$(build_jobs)" ${1:+--target "$@"}
 }

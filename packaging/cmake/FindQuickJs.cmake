@@ -4,7 +4,7 @@
 find_path(QUICKJS_INCLUDE_DIR quickjs/quickjs.h HINTS "${MILLRACE_QUICKJS}/include")
 find_library(QUICKJS_LIBRARY NAMES libquickjs.a quickjs HINTS "${MILLRACE_QUICKJS}/lib"
     PATH_SUFFIXES quickjs)
-# The header tells no version; this function came with 2025-04-26.
+# The header has no version macro. This function was added in 2025-04-26.
 if(QUICKJS_INCLUDE_DIR)
     file(STRINGS "${QUICKJS_INCLUDE_DIR}/quickjs/quickjs.h" QUICKJS_NEW_ENOUGH REGEX "JS_AddIntrinsicWeakRef" LIMIT_COUNT 1)
 endif()
