@@ -3,5 +3,7 @@ millrace_add_module(millrace_xml
     DEPENDS
         millrace_base
     SOURCES
+        xml_escaping.cpp
         xml_reader.cpp
+        xml_tokenizer.cpp
 )

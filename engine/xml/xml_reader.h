@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Reads XML of UTF-8 bytes piece by piece, without a tree: channel files, and the XML that scripts
-// hand back to data types (spec/datatypes.md 0.7). Not shared between threads.
-
-#include "engine/base/literals.h"
 #include "engine/base/result.h"
+#include "engine/xml/xml_escaping.h"
 
 #include <QByteArray>
 
@@ -14,73 +11,68 @@
 
 namespace millrace {
 
-// Pulls one piece after another off an XML document or fragment. Checks that it is well formed, but
-// for two things: control characters are let through, and so are surrogate pairs written as two
-// references. DOCTYPE is refused.
+/// A pull parser for a UTF-8 XML document in memory.
+///
+/// It checks that the document is well formed, except that it accepts control characters and
+/// surrogate pairs written as two references, which OIE produces. A DOCTYPE is an error. Namespaces
+/// are not resolved. On an error, next() returns Token::Bad from then on and error() gives the
+/// reason. Not thread-safe.
 class XmlReader
 {
 public:
     enum class Token { Start, End, Text, EndOfDocument, Bad };
 
-    // `document` must outlive the reader.
-    explicit XmlReader(QByteArrayView document) : m_document(document) {}
+    /// `document` must outlive the reader.
+    explicit XmlReader(QByteArrayView document);
 
-    // An empty element gives Start and End. Text comes in one piece between two tags, references
-    // replaced and line ends as LF; comments and processing instructions are passed over.
+    /// Reads the next token. An empty element gives Start and End. All text and CDATA between two
+    /// tags is one Text token, with references replaced and line breaks converted to LF. Comments
+    /// and processing instructions are skipped.
     Token next();
 
-    QByteArrayView name() const { return m_name; } // of Start and End
-    QByteArrayView text() const { return m_text; } // of Text; valid until next()
+    /// Returns the qualified name of a Start or End token, as a view into the document.
+    QByteArrayView name() const { return m_name; }
+    /// Returns the text of a Text token. The view is valid until the next call of next().
+    QByteArrayView text() const { return m_text; }
+    /// Returns the names and decoded values of the attributes of a Start token.
     const std::vector<std::pair<QByteArrayView, QByteArray>> &attributes() const
     {
         return m_attributes;
-    } // of Start
-    qsizetype depth() const
-    {
-        return qsizetype(m_open.size());
-    } // elements open now, the one that starts included
+    }
+    /// Returns the number of open elements, including one that has just started.
+    qsizetype depth() const { return qsizetype(m_open.size()); }
 
-    // As the reference does before it parses: white space before an opening tag and after a closing
-    // one is no text.
+    /// Ignores white space before a start tag and after an end tag, as OIE's data types do.
     void dropWhiteSpaceAroundElements() { m_dropWhiteSpace = true; }
 
-    // Invalid, with line and column; only after Bad.
-    Error error() const
-    {
-        return errorHere(u"The XML is not well formed"_s, QLatin1String(m_failure));
-    }
-    // "<problem> at line l, column c: <detail>".
+    /// Returns an Invalid error with line and column. Call it only after Token::Bad.
+    Error error() const;
+    /// Returns the Invalid error "<problem> at line L, column C: <detail>" for the current
+    /// position. Columns count bytes.
     Error errorHere(const QString &problem, const QString &detail) const;
 
 private:
-    void clearText();
-    Token readText(qsizetype end);
-    Token readTag();
-    Token readEndTag();
-    Token readStartTag();
+    Token readContent(XmlTokenizer::Token token);
+    Token readMarkup(XmlTokenizer::Token token);
+    Token startElement();
     Token endElement();
-    bool readAttribute();
-    bool skipMarkup(); // comment, instruction; false: none is here, or it is bad
-    bool appendText(QByteArrayView raw);
-    bool appendReference(QByteArrayView reference);
-    QByteArrayView readName();
-    void skipWhiteSpace();
-    Token fail(const char *what);
-    QByteArrayView rest() const { return m_document.sliced(m_at); }
-    char peek() const { return m_at < m_document.size() ? m_document[m_at] : '\0'; }
+    bool readAttributes();
+    void readText();
+    void appendText(QByteArrayView raw, XmlContent content);
+    bool atEndOfText() const;
+    Token fail(qsizetype offset, std::string_view message);
 
     QByteArrayView m_document;
-    qsizetype m_at = 0;
+    XmlTokenizer m_tokenizer;
     std::vector<QByteArrayView> m_open;
     QByteArrayView m_name;
     QByteArrayView m_text;
-    QByteArray m_buffer; // text that differs from the document's bytes
+    std::string m_buffer; // Holds m_text if it differs from the document's bytes.
     std::vector<std::pair<QByteArrayView, QByteArray>> m_attributes;
-    const char *m_failure = nullptr;
-    char32_t m_highSurrogate = 0;
+    std::optional<XmlSyntaxError> m_failure;
     bool m_dropWhiteSpace = false;
-    bool m_afterElement = false; // the last tag closed an element
-    bool m_endPending = false; // an empty element was opened
+    bool m_afterElement = false; // Whether the last token closed an element.
+    bool m_endPending = false; // Whether the last token was an empty-element tag.
     bool m_rootSeen = false;
 };
 
