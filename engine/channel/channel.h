@@ -85,6 +85,8 @@ public:
     int waitingCount() const;
     /// Returns the number of messages in the source queue, or 0 if it is off.
     qint64 sourceQueueSize() const { return m_sourceQueue ? m_sourceQueue->size() : 0; }
+    /// Returns the source queue, or null if it is turned off.
+    SourceQueue *sourceQueue() const { return m_sourceQueue.get(); }
     /// Makes the queues reload from the store after messages were changed or deleted externally.
     /// Thread-safe.
     void invalidateQueues();

@@ -21,6 +21,7 @@ struct EventBus::Queue
     void push(const std::shared_ptr<const Event> &event);
     void work();
     void finish();
+    quint64 waitUntilIdle();
 
     const QString threadName;
     const unsigned kinds;
@@ -32,6 +33,9 @@ struct EventBus::Queue
     Events waiting; // guarded by mutex
     qint64 dropped = 0; // Since the last handler call; guarded by mutex.
     bool closing = false; // guarded by mutex
+    std::condition_variable idle;
+    quint64 acceptedCount = 0; // guarded by mutex
+    quint64 handledCount = 0; // guarded by mutex
     std::thread thread;
 };
 
@@ -46,6 +50,7 @@ void EventBus::Queue::push(const std::shared_ptr<const Event> &event)
             return;
         }
         waiting.push_back(event);
+        ++acceptedCount;
     }
     changed.notify_one();
 }
@@ -60,6 +65,7 @@ void EventBus::Queue::work()
             return;
         Events events;
         events.swap(waiting);
+        const quint64 accepted = acceptedCount;
         const qint64 lost = std::exchange(dropped, 0);
         lock.unlock();
         if (lost > 0)
@@ -70,6 +76,8 @@ void EventBus::Queue::work()
                        {{"listener", threadName}});
         events.clear(); // Free the events outside the lock.
         lock.lock();
+        handledCount = accepted;
+        idle.notify_all();
     }
 }
 
@@ -81,6 +89,29 @@ void EventBus::Queue::finish()
     }
     changed.notify_one();
     thread.join();
+}
+
+// Returns the number of events handled so far.
+quint64 EventBus::Queue::waitUntilIdle()
+{
+    std::unique_lock lock(mutex);
+    idle.wait(lock, [this] { return handledCount == acceptedCount; });
+    return handledCount;
+}
+
+void EventBus::flush()
+{
+    std::unique_lock lock(m_mutex);
+    const std::shared_ptr<const Queues> queues = m_queues;
+    lock.unlock();
+    // A handler may publish to a listener that was already idle, so repeat until nothing changes.
+    for (quint64 previous = 0;;) {
+        quint64 handled = 0;
+        for (const auto &queue : *queues)
+            handled += queue->waitUntilIdle();
+        if (handled == std::exchange(previous, handled))
+            return;
+    }
 }
 
 void EventBus::publish(Event event)

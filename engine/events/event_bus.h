@@ -36,6 +36,10 @@ public:
     /// Queues `event` for all listeners of its kind. Cheap if there are none.
     void publish(Event event);
 
+    /// Blocks until every listener is idle, so events that handlers publish are handled too. Does
+    /// not return while events keep arriving, and must not be called from a handler.
+    void flush();
+
     /// Calls `handler` on a new thread for later events of the given kinds, until the returned
     /// listener is destroyed. While `capacity` events are waiting, new ones are dropped and their
     /// number is logged.

@@ -2,11 +2,13 @@
 // `millrace import` as scripts run it: the program itself, beside an engine that runs and without
 // one.
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QtTest>
 
+using namespace millrace::test;
 namespace tst_import_command {
 
 class TestImportCommand : public QObject
@@ -79,7 +81,7 @@ void TestImportCommand::aKnownChannelIsReplacedOnlyIfAsked()
         const auto isReady = [&server, &said] {
             return (said += server.readAllStandardOutput()).contains("ready");
         };
-        QTRY_VERIFY_WITH_TIMEOUT(isReady(), 60000);
+        QTRY_VERIFY_WITH_TIMEOUT(isReady(), pollTimeoutMs);
     }
     Ended ended = run({QStringLiteral("import"), first});
     QVERIFY2(ended.exitCode == 0, qPrintable(ended.complained));

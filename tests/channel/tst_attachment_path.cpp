@@ -172,8 +172,9 @@ void TestAttachmentPath::putBackByTheQueue()
     h->config.removeAttachmentsOnCompletion = true;
     deploy();
     const MessageId id = h->process("all").messageId;
-    QTRY_COMPARE(h->load(id).connectorMessages[1].status, MessageStatus::Sent);
-    QTRY_COMPARE(h->load(id).attachments.size(), size_t(0)); // not before it was sent
+    QVERIFY(h->waitForQueues());
+    QCOMPARE(h->load(id).connectorMessages[1].status, MessageStatus::Sent);
+    QCOMPARE(h->load(id).attachments.size(), size_t(0)); // not before it was sent
     const std::lock_guard lock(mutex);
     QCOMPARE(got, QByteArrayList({"all", "all"}));
 }
@@ -505,7 +506,8 @@ void TestAttachmentPath::dicomByTheQueue()
         h->process(
              dicomFile(DicomUid::explicitLittle, sampleDataSet(DicomForm::Explicit)).toBase64())
             .messageId;
-    QTRY_COMPARE(h->load(id).connectorMessages[1].status, MessageStatus::Sent);
+    QVERIFY(h->waitForQueues());
+    QCOMPARE(h->load(id).connectorMessages[1].status, MessageStatus::Sent);
     const std::lock_guard lock(mutex);
     QCOMPARE(got.size(), 2);
     QCOMPARE(got[0], got[1]);

@@ -249,7 +249,7 @@ private Q_SLOTS:
         std::thread batch([&] { QVERIFY(b.dispatch(three)); });
         inFirst.wait();
         std::thread stopping([&] { b.h.channel().stop(); });
-        QTRY_COMPARE(b.h.channel().state(), ChannelState::Stopping);
+        QVERIFY(b.h.waitForState(ChannelState::Stopping));
         QCOMPARE(b.dispatch(three).error().code, ErrorCode::Stopped); // a new one is refused
         goOn.count_down();
         batch.join();

@@ -263,7 +263,8 @@ void TestCrashRig::everyPoint()
         const auto deployed = harness.deploy();
         QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
         work(harness, world);
-        QTRY_VERIFY_WITH_TIMEOUT(allFinished(harness), 30000);
+        QVERIFY(harness.waitForQueues());
+        QVERIFY(allFinished(harness));
         harness.channel().stop();
         moments = world.moments();
     }
@@ -277,7 +278,7 @@ void TestCrashRig::everyPoint()
         const auto deployed = harness.deploy();
         QVERIFY2(deployed,
                  deployed ? "" : qPrintable(describe(moment) + u": "_s + deployed.error().message));
-        if (!QTest::qWaitFor([&] { return allFinished(harness); }, 20000))
+        if (!harness.waitForQueues() || !allFinished(harness))
             qWarning("%s: not all came to an end", qPrintable(describe(moment)));
         harness.channel().stop();
 

@@ -8,6 +8,7 @@
 
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
+#include "tests/support/wait.h"
 
 #include <QtTest>
 
@@ -37,6 +38,7 @@ public:
                 m_attempts.push_back(message.message->messageId);
                 threads.insert(ThreadName::current());
             }
+            ++attemptCount;
             Response response = answer ? answer(message, stop)
                 : isUp                 ? PipelineHarness::sent()
                                        : down();
@@ -64,6 +66,7 @@ public:
     }
 
     std::atomic<bool> isUp = true;
+    Waitable<int> attemptCount;
     Send answer; // before deploy()
     std::set<QString> threads;
 
@@ -151,12 +154,6 @@ private:
     WatchedStore *m_watched = nullptr;
 };
 
-void hold(std::atomic<bool> &until, std::stop_token stop)
-{
-    while (!until && !stop.stop_requested())
-        std::this_thread::yield();
-}
-
 } // namespace
 
 class TestDestinationQueue : public QObject
@@ -204,16 +201,16 @@ void TestDestinationQueue::alwaysQueuesAndSendsFromItsThread()
 {
     QueueHarness h;
     Peer peer;
-    std::atomic<bool> goOn = false;
+    Waitable<bool> goOn = false;
     peer.answer = [&goOn](const OutgoingMessage &, std::stop_token stop) {
-        hold(goOn, stop);
+        goOn.waitFor(true, stop);
         return PipelineHarness::sent("thanks");
     };
     h.addQueue(peer);
     QVERIFY(h.deploy());
     const QString thread = u"Destination Queue Thread 1 on Test channel (%1), queue1 (1)"_s.arg(
         h.config.id);
-    QTRY_COMPARE(std::ranges::count(ThreadName::all(), thread), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(std::ranges::count(ThreadName::all(), thread), 1, pollTimeoutMs);
 
     const Message message = h.process("hello"); // does not wait for the peer
     QVERIFY(message.processed);
@@ -227,12 +224,14 @@ void TestDestinationQueue::alwaysQueuesAndSendsFromItsThread()
     QCOMPARE(response->status, MessageStatus::Queued);
     QCOMPARE(response->statusMessage, queuedText);
     QCOMPARE(h.queued(), 1);
-    QTRY_COMPARE(peer.attempts().size(), size_t(1));
+    QVERIFY(peer.attemptCount.waitForAtLeast(1));
+    QCOMPARE(peer.attempts().size(), size_t(1));
     QVERIFY(peer.threads.contains(
         u"Test Destination Process Thread on Test channel (%1), queue1 (1)"_s.arg(h.config.id)));
 
     goOn = true;
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
     const ConnectorMessage sent = h.row(1);
     QCOMPARE(sent.sendAttempts, 1);
     QCOMPARE(sent.response->message, QByteArray("thanks"));
@@ -254,16 +253,18 @@ void TestDestinationQueue::onFailureTriesFirstAndDoesNotJumpTheQueue()
     peer.isUp = false;
     h.process("2");
     h.process("3");
-    QTRY_VERIFY(h.row(2).sendAttempts > 2);
+    QVERIFY(h.waitForCommit([&] { return h.row(2).sendAttempts > 2; }));
     QCOMPARE(h.status(2), MessageStatus::Queued);
     QCOMPARE(h.status(3), MessageStatus::Queued);
     QCOMPARE(h.row(3).sendAttempts, 0);
     QVERIFY(!h.row(3).response);
     peer.isUp = true;
-    QTRY_COMPARE(h.status(3), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(3), MessageStatus::Sent);
     QCOMPARE(peer.got(), (std::vector<QByteArray>{"1", "2", "3"}));
     QCOMPARE(h.row(3).sendAttempts, 1);
-    QTRY_VERIFY(h.isEmpty());
+    QVERIFY(h.waitForQueues());
+    QVERIFY(h.isEmpty());
     QCOMPARE(h.connectorMessage(h.process("4"), 1)->status, MessageStatus::Sent); // at once again
 }
 
@@ -277,9 +278,10 @@ void TestDestinationQueue::afterADirectAttemptTheQueueWaits()
     h.addQueue(peer, {{"sendFirst", "true"}, {"retryIntervalMillis", "3600000"}});
     QVERIFY(h.deploy());
     h.process("1");
-    QTRY_COMPARE(h.status(1),
-                 MessageStatus::Sent); // but not at the first message after a start (case resp_d2)
-    QTRY_VERIFY(h.isEmpty());
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1),
+             MessageStatus::Sent); // but not at the first message after a start (case resp_d2)
+    QVERIFY(h.isEmpty());
     QCOMPARE(h.connectorMessage(h.process("2"), 1)->sendAttempts, 1);
     h.channel().stop();
     QCOMPARE(peer.attempts(), (std::vector<MessageId>{1, 1, 2}));
@@ -298,7 +300,8 @@ void TestDestinationQueue::allDirectAttemptsAreStoredAtOnce()
     h.addQueue(peer, {{"sendFirst", "true"}, {"retryCount", "2"}});
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
     QCOMPARE(h.row(1).sendAttempts, 4);
     QCOMPARE(store.count(Transaction::Destination), 1);
     QCOMPARE(store.count(Transaction::Queued), 1);
@@ -315,7 +318,8 @@ void TestDestinationQueue::aQueueThatTriesAgainWarnsOnce()
     QVERIFY(h.deploy());
     const std::vector<LogEntry> before = Log::after(0);
     h.process("x");
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
     std::vector<LogEntry> lines = Log::after(before.empty() ? 0 : before.back().number);
     std::erase_if(lines, [](const LogEntry &line) { return line.level < LogLevel::Warning; });
     QCOMPARE(lines.size(), size_t(1));
@@ -335,7 +339,8 @@ void TestDestinationQueue::anErrorIsNotQueued()
     h.addQueue(peer);
     QVERIFY(h.deploy());
     QCOMPARE(h.connectorMessage(h.process("x"), 1)->status, MessageStatus::Error);
-    QTRY_COMPARE(h.status(1, 2), MessageStatus::Error);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1, 2), MessageStatus::Error);
     QCOMPARE(h.row(1, 2).processingError, u"no"_s);
 }
 
@@ -371,7 +376,8 @@ void TestDestinationQueue::whatWasBuiltWhenQueuedIsSent()
     h.config.destinations[0].properties.set("template", "new ${message.encodedData}");
     peer.isUp = true;
     QVERIFY(h.deploy());
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
     QCOMPARE(peer.got(), std::vector<QByteArray>{"x\ry"});
 }
 
@@ -387,7 +393,8 @@ void TestDestinationQueue::regeneratedTemplatesAreThoseOfNow()
     h.config.destinations[0].properties.set("template", "new ${message.encodedData}");
     peer.isUp = true;
     QVERIFY(h.deploy());
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
     QCOMPARE(peer.got(), std::vector<QByteArray>{"new x"});
     QVERIFY(h.row(1).sent->data.contains("<template>new x</template>"));
 }
@@ -404,7 +411,8 @@ void TestDestinationQueue::anotherTypeOfConnectorCannotSendIt()
     h.config.destinations[0].properties.attributes = {{"class", "test.Other"}};
     peer.isUp = true;
     QVERIFY(h.deploy());
-    QTRY_COMPARE(h.status(1), MessageStatus::Error);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Error);
     const ConnectorMessage row = h.row(1);
     QVERIFY(row.processingError.startsWith(u"Mismatched connector properties"_s));
     QVERIFY(row.processingError.contains(u"test.Destination"_s)
@@ -429,7 +437,8 @@ void TestDestinationQueue::whatWasNeverTransformedCannotBeSent()
     h.channel().stop();
     QueueHarness::set(h.config.destinations[0], {{"includeFilterTransformer", "false"}});
     QVERIFY(h.deploy());
-    QTRY_COMPARE(h.status(1), MessageStatus::Error);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Error);
     QVERIFY(h.row(1).processingError.startsWith(u"Queued message has not yet been transformed"_s));
 }
 
@@ -446,7 +455,8 @@ void TestDestinationQueue::filterAndTransformerRunAtEachAttempt()
         "channelMap.put('n', n); msg = msg + n;")};
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
     const ConnectorMessage row = h.row(1);
     QCOMPARE(peer.got(), std::vector<QByteArray>{"x3"}); // from raw each time
     QCOMPARE(row.encoded->data, QByteArray("x3"));
@@ -469,12 +479,14 @@ void TestDestinationQueue::aFilterMayRejectOnARetry()
     h.config.destinations[1].transformer.steps = {PipelineHarness::script("throw 'broken';")};
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_COMPARE(h.status(1), MessageStatus::Filtered);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Filtered);
     const ConnectorMessage row = h.row(1);
     QCOMPARE(row.sendAttempts, 1);
     QVERIFY(row.sent && row.response); // of the first attempt
     QVERIFY(row.processingError.isEmpty());
-    QTRY_COMPARE(h.status(1, 2), MessageStatus::Error);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1, 2), MessageStatus::Error);
     QVERIFY(h.row(1, 2).processingError.contains(u"broken"_s));
     QCOMPARE(h.row(1, 2).sendAttempts, 0);
 }
@@ -487,10 +499,11 @@ void TestDestinationQueue::theErrorOfAnEarlierAttemptGoes()
     h.addQueue(peer);
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_COMPARE(h.row(1).processingError, u"unreachable"_s);
+    QVERIFY(h.waitForCommit([&] { return h.row(1).processingError == u"unreachable"_s; }));
     QCOMPARE(h.row(1).errorCode(), 1);
     peer.isUp = true;
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
     QCOMPARE(h.row(1).processingError, QString());
     MessageQuery all;
     all.channelId = h.config.id;
@@ -509,7 +522,8 @@ void TestDestinationQueue::pendingIsCommittedBeforeTheResponseTransformer()
         PipelineHarness::script("channelMap.put('done', 'yes');")};
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
     QCOMPARE(h.row(1).channelMap.value(u"done"_s).toText(), u"yes"_s);
     QCOMPARE(store.count(Transaction::QueuedPending), 1);
     QCOMPARE(store.count(Transaction::Queued), 1);
@@ -526,7 +540,8 @@ void TestDestinationQueue::aResponseTransformerMayQueue()
         "responseStatus = QUEUED;")};
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
     QCOMPARE(h.row(1).sendAttempts, 4);
     QCOMPARE(h.queued(), 0);
 }
@@ -542,7 +557,8 @@ void TestDestinationQueue::whatCouldNotBeStoredIsTriedAgain()
     QVERIFY(h.deploy());
     h.process("1");
     h.process("2");
-    QTRY_COMPARE(h.status(2), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(2), MessageStatus::Sent);
     QCOMPARE(peer.got(), (std::vector<QByteArray>{"1", "1", "1", "2"}));
     QCOMPARE(h.row(1).sendAttempts, 1); // what was not stored does not count
 }
@@ -563,8 +579,9 @@ void TestDestinationQueue::whatIsPendingIsNotSentAgainAfterAFailure()
         QVERIFY(h.deploy());
         h.process("1");
         h.process("2");
-        QTRY_COMPARE(h.status(2), MessageStatus::Sent);
-        QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+        QVERIFY(h.waitForQueues());
+        QCOMPARE(h.status(2), MessageStatus::Sent);
+        QCOMPARE(h.status(1), MessageStatus::Sent);
         QCOMPARE(peer.got(), (std::vector<QByteArray>{"1", "2"}));
         QCOMPARE(h.row(1).channelMap.value(u"done"_s).toText(), u"yes"_s);
         QCOMPARE(h.queued(), 0);
@@ -583,10 +600,11 @@ void TestDestinationQueue::theHeadBlocksWithoutRotation()
     QVERIFY(h.deploy());
     h.process("1");
     h.process("2");
-    QTRY_VERIFY(h.row(1).sendAttempts > 2);
+    QVERIFY(h.waitForCommit([&] { return h.row(1).sendAttempts > 2; }));
     QCOMPARE(h.status(2), MessageStatus::Queued);
     peer.isUp = true;
-    QTRY_COMPARE(h.status(2), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(2), MessageStatus::Sent);
     QCOMPARE(peer.got(), (std::vector<QByteArray>{"1", "2"}));
 }
 
@@ -594,9 +612,9 @@ void TestDestinationQueue::rotationLetsOthersPassAndWaitsAfterALap()
 {
     QueueHarness h;
     Peer peer;
-    std::atomic<bool> goOn = false;
+    Waitable<bool> goOn = false;
     peer.answer = [&goOn](const OutgoingMessage &m, std::stop_token stop) {
-        hold(goOn, stop);
+        goOn.waitFor(true, stop);
         return m.message->messageId == 1 ? Peer::down() : PipelineHarness::sent();
     };
     h.addQueue(peer, {{"rotate", "true"}, {"retryIntervalMillis", "3600000"}});
@@ -604,7 +622,7 @@ void TestDestinationQueue::rotationLetsOthersPassAndWaitsAfterALap()
     for (const char *text : {"1", "2", "3"})
         h.process(text);
     goOn = true;
-    QTRY_COMPARE(h.status(3), MessageStatus::Sent); // without waiting
+    QVERIFY(h.waitForCommit([&] { return h.status(3) == MessageStatus::Sent; })); // without waiting
     QCOMPARE(h.status(2), MessageStatus::Sent);
     QCOMPARE(h.status(1), MessageStatus::Queued);
     h.channel().stop(); // it waits now, and is woken
@@ -625,7 +643,8 @@ void TestDestinationQueue::messageBeyondTheBufferIsSent()
     }
     QCOMPARE(h.queued(), 11);
     peer.isUp = true;
-    QTRY_COMPARE(h.queued(), 0);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.queued(), 0);
     QCOMPARE(peer.got(), all);
 }
 
@@ -637,7 +656,7 @@ void TestDestinationQueue::stopWakesAThreadThatWaits()
     h.addQueue(peer, {{"retryIntervalMillis", "3600000"}});
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_COMPARE(h.row(1).sendAttempts, 1);
+    QVERIFY(h.waitForCommit([&] { return h.row(1).sendAttempts == 1; }));
     h.channel().stop();
     QCOMPARE(h.status(1), MessageStatus::Queued);
     QVERIFY(std::ranges::none_of(ThreadName::all(), [](const QString &name) {
@@ -649,15 +668,16 @@ void TestDestinationQueue::haltCutsASendAndLeavesItQueued()
 {
     QueueHarness h;
     Peer peer;
-    std::atomic<bool> never = false;
-    peer.answer = [&never](const OutgoingMessage &, std::stop_token stop) {
-        hold(never, stop);
+
+    peer.answer = [&](const OutgoingMessage &, std::stop_token stop) {
+        waitForStop(stop);
         return Peer::down();
     };
     h.addQueue(peer);
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_COMPARE(peer.attempts().size(), size_t(1));
+    QVERIFY(peer.attemptCount.waitForAtLeast(1));
+    QCOMPARE(peer.attempts().size(), size_t(1));
     h.channel().halt();
     QCOMPARE(h.status(1), MessageStatus::Queued);
     QCOMPARE(h.row(1).sendAttempts, 0);
@@ -674,7 +694,8 @@ void TestDestinationQueue::pauseGoesOnSending()
     h.process("x");
     QVERIFY(h.channel().pause());
     peer.isUp = true;
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
 }
 
 void TestDestinationQueue::aRestartGoesOnInOrder()
@@ -690,9 +711,10 @@ void TestDestinationQueue::aRestartGoesOnInOrder()
     const int attempts = h.row(1).sendAttempts;
     QVERIFY(h.channel().start());
     h.process("4"); // does not overtake the backlog
-    QTRY_VERIFY(h.row(1).sendAttempts > attempts); // goes on counting
+    QVERIFY(h.waitForCommit([&] { return h.row(1).sendAttempts > attempts; })); // goes on counting
     peer.isUp = true;
-    QTRY_COMPARE(h.status(4), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(4), MessageStatus::Sent);
     QCOMPARE(peer.got(), (std::vector<QByteArray>{"1", "2", "3", "4"}));
 }
 
@@ -707,8 +729,9 @@ void TestDestinationQueue::aDestinationStopsAndStartsAlone()
     QCOMPARE(h.connectorMessage(h.process("1"), 1)->status, MessageStatus::Queued);
     QVERIFY(peer.attempts().empty());
     QVERIFY(h.channel().startConnector(1));
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
-    QTRY_VERIFY(h.isEmpty());
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.isEmpty());
     QCOMPARE(h.connectorMessage(h.process("2"), 1)->status, MessageStatus::Sent);
 
     QVERIFY(h.channel().stopConnector(0)); // as pause
@@ -759,7 +782,8 @@ void TestDestinationQueue::backlogOfASwitchedOffQueueStays()
     QueueHarness::set(h.config.destinations[0], {{"queueEnabled", "true"}, {"sendFirst", "true"}});
     QVERIFY(h.deploy());
     h.process("5");
-    QTRY_COMPARE(h.status(5), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(5), MessageStatus::Sent);
     QCOMPARE(peer.got(), (std::vector<QByteArray>{"4", "1", "2", "5"}));
     QCOMPARE(h.queued(), 0);
 }
@@ -813,7 +837,8 @@ void TestDestinationQueue::orderPerKeyWithSeveralThreads()
     h.channel().stop();
     QVERIFY(h.deploy());
     sendHalf(perKey / 2, perKey);
-    QTRY_COMPARE_WITH_TIMEOUT(h.queued(), 0, 90000);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.queued(), 0);
     h.channel().stop();
 
     std::map<QByteArray, std::vector<int>> got;
@@ -874,12 +899,13 @@ void TestDestinationQueue::contentGoesWhenAllIsComplete()
     }
     QVERIFY(h.deploy());
     h.process("x");
-    QTRY_VERIFY(h.row(1).sendAttempts > 1);
+    QVERIFY(h.waitForCommit([&] { return h.row(1).sendAttempts > 1; }));
     QVERIFY(h.row(1, 0).raw); // nothing goes while one is queued
     QVERIFY(outcome != "filtered" || h.row(1, 2).channelMap.contains(u"k"_s));
     first.isUp = true;
-    QTRY_COMPARE(h.queued(), 0);
-    QTRY_COMPARE(h.queued(2), 0);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.queued(), 0);
+    QCOMPARE(h.queued(2), 0);
     h.channel().stop();
 
     const bool isComplete = outcome != "error";
@@ -915,7 +941,8 @@ void TestDestinationQueue::aStorageModeThatKeepsTooLittleIsRefused()
         return;
     }
     h.process("x"); // what is stored is enough to send it
-    QTRY_COMPARE(h.status(1), MessageStatus::Sent);
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.status(1), MessageStatus::Sent);
 }
 
 MILLRACE_TEST(TestDestinationQueue)

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QtTest>
 
@@ -237,7 +238,8 @@ void TestMessagePath::eachStorageModeKeepsWhatItsTableSays()
     auto result = h.dispatch("hello");
     QVERIFY(result);
     result->delivered({});
-    QTRY_COMPARE(h.store().statistics(h.config.id).channel.current.sent, qint64(1));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.store().statistics(h.config.id).channel.current.sent, qint64(1));
     MessageQuery all;
     all.channelId = h.config.id;
     const auto page = h.store().openReader()->find(all);
@@ -632,9 +634,8 @@ void TestMessagePath::sendersAreServedInArrivalOrder()
             if (result)
                 completed += content;
         });
-        QTRY_VERIFY(sending
-                    && h.channel().waitingCount()
-                        == i); // the first is inside, the others stand in line
+        QTRY_VERIFY_WITH_TIMEOUT(sending && h.channel().waitingCount() == i,
+                                 pollTimeoutMs); // the first is inside, the others stand in line
     }
     open = true;
     open.notify_all();
@@ -649,14 +650,14 @@ void TestMessagePath::haltCutsAnEndlessScriptAndAStuckSend()
     PipelineHarness scripted;
     scripted.config.source.transformer.steps = {
         PipelineHarness::script("router.routeMessageByChannelId('in', ''); while (true) {}")};
-    std::atomic<bool> inside = false;
+    Waitable<bool> inside = false;
     scripted.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
         inside = true;
         return std::optional<Response>();
     };
     QVERIFY(scripted.deploy());
     std::thread sender([&] { (void)scripted.dispatch("x"); });
-    QTRY_VERIFY(inside);
+    QVERIFY(inside.waitFor(true));
     scripted.channel().halt();
     sender.join();
     QCOMPARE(scripted.channel().state(), ChannelState::Stopped);
@@ -664,17 +665,16 @@ void TestMessagePath::haltCutsAnEndlessScriptAndAStuckSend()
     QCOMPARE(scripted.load(1).connectorMessages[0].status, MessageStatus::Received);
     QVERIFY(!scripted.load(1).processed);
 
-    std::atomic<bool> sending = false;
+    Waitable<bool> sending;
     PipelineHarness stuck;
     stuck.addDestination(u"one"_s, [&](const OutgoingMessage &, std::stop_token stop) {
         sending = true;
-        while (!stop.stop_requested())
-            std::this_thread::yield();
+        waitForStop(stop);
         return PipelineHarness::failed(MessageStatus::Queued, u"halted"_s);
     });
     QVERIFY(stuck.deploy());
     std::thread second([&] { (void)stuck.dispatch("x"); });
-    QTRY_VERIFY(sending);
+    QVERIFY(sending.waitFor(true));
     stuck.channel().halt();
     second.join();
     QCOMPARE(stuck.channel().state(), ChannelState::Stopped);
@@ -687,14 +687,14 @@ void TestMessagePath::haltCutsAnEndlessScriptAndAStuckSend()
     });
     answered.config.destinations[0].responseTransformer->steps = {
         PipelineHarness::script("router.routeMessageByChannelId('in', ''); while (true) {}")};
-    std::atomic<bool> transforming = false;
+    Waitable<bool> transforming = false;
     answered.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
         transforming = true;
         return std::optional<Response>();
     };
     QVERIFY(answered.deploy());
     std::thread third([&] { (void)answered.dispatch("x"); });
-    QTRY_VERIFY(transforming);
+    QVERIFY(transforming.waitFor(true));
     answered.channel().halt();
     third.join();
     QCOMPARE(answered.connectorMessage(answered.load(1), 1)->status, MessageStatus::Pending);
@@ -702,12 +702,11 @@ void TestMessagePath::haltCutsAnEndlessScriptAndAStuckSend()
 
 void TestMessagePath::stopLetsTheMessageInsideFinish()
 {
-    std::atomic<bool> sending = false, release = false;
+    Waitable<bool> sending, release;
     PipelineHarness h;
     h.addDestination(u"one"_s, [&](const OutgoingMessage &, std::stop_token) {
         sending = true;
-        while (!release)
-            std::this_thread::yield();
+        release.waitFor(true);
         return PipelineHarness::sent();
     });
     QVERIFY(h.deploy());
@@ -716,9 +715,9 @@ void TestMessagePath::stopLetsTheMessageInsideFinish()
         const auto result = h.dispatch("x");
         stored = result.ok();
     });
-    QTRY_VERIFY(sending);
+    QVERIFY(sending.waitFor(true));
     std::thread stopper([&] { h.channel().stop(); });
-    QTRY_COMPARE(h.channel().state(), ChannelState::Stopping);
+    QVERIFY(h.waitForState(ChannelState::Stopping));
     QVERIFY(!h.dispatch("too late"));
     release = true;
     sender.join();

@@ -3,6 +3,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/queue/queue_buffer.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QtTest>
 
@@ -13,6 +14,7 @@
 namespace tst_queue_buffer {
 
 using namespace millrace;
+using namespace millrace::test;
 using namespace std::chrono_literals;
 
 namespace {
@@ -586,7 +588,7 @@ void TestQueueBuffer::manyThreadsLoseAndDoubleNothing()
 
     std::vector<std::atomic<int>> finished(size_t(last) + 1);
     std::vector<std::atomic<int>> holders(size_t(last) + 1);
-    std::atomic<int> left = int(last);
+    Waitable<int> left = int(last);
     std::atomic<bool> overtaken = false;
     std::atomic<bool> doubled = false;
     std::vector<std::jthread> all;
@@ -623,7 +625,7 @@ void TestQueueBuffer::manyThreadsLoseAndDoubleNothing()
         if (id % 500 == 1)
             q.buffer.invalidate();
     }
-    QTRY_VERIFY_WITH_TIMEOUT(left <= 0, 60000);
+    QVERIFY(left.waitFor(0));
     all.clear();
     QVERIFY(!overtaken);
     QVERIFY(!doubled);

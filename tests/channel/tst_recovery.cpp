@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QtTest>
 
@@ -308,7 +309,7 @@ void TestRecovery::aDestinationAddedLaterGetsNoOldMessage()
     h.config.source.transformer.steps = {
         PipelineHarness::script("if (msg != 'new') { router.routeMessageByChannelId('sleeping', "
                                 "''); while (!$g('awake')) {} }")};
-    std::atomic<int> sleeping = 0;
+    Waitable<int> sleeping = 0;
     h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
         ++sleeping;
         return std::optional<Response>();
@@ -318,7 +319,7 @@ void TestRecovery::aDestinationAddedLaterGetsNoOldMessage()
     std::vector<std::thread> senders;
     for (int i = 0; i < 3; ++i)
         senders.emplace_back([&] { (void)h.dispatch("old"); });
-    QTRY_COMPARE(sleeping.load(), 3);
+    QVERIFY(sleeping.waitFor(3));
     h.channel().halt();
     for (std::thread &sender : senders)
         sender.join();
@@ -501,8 +502,9 @@ void TestRecovery::aPendingResponseMayQueueTheMessage()
             "x", {{1, MessageStatus::Pending, PipelineHarness::sent("busy")}});
         QVERIFY(h.deploy());
         QVERIFY(h.load(id).processed);
-        QTRY_COMPARE(h.connectorMessage(h.load(id), 1)->status,
-                     queueEnabled ? MessageStatus::Sent : MessageStatus::Error);
+        QVERIFY(h.waitForQueues());
+        QCOMPARE(h.connectorMessage(h.load(id), 1)->status,
+                 queueEnabled ? MessageStatus::Sent : MessageStatus::Error);
         QCOMPARE(arrivals.list().size(), queueEnabled ? 1 : 0); // its thread sent it again
     }
 }
@@ -550,8 +552,9 @@ void TestRecovery::queuesWaitForRecovery()
     QVERIFY(h.deploy());
     QCOMPARE(recovered.load(), 50);
     QCOMPARE(overtaken.load(), 0);
-    QTRY_COMPARE(arrivals.list(), expected); // each once, in order
-    QTRY_COMPARE(h.store().statistics(h.config.id).channel.lifetime.sent, qint64(100));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(arrivals.list(), expected); // each once, in order
+    QCOMPARE(h.store().statistics(h.config.id).channel.lifetime.sent, qint64(100));
     QCOMPARE(arrivals.list(), expected);
 }
 
@@ -584,7 +587,8 @@ void TestRecovery::receivedWithoutAStoredRawIsAnError()
         h.config.source.properties.set("sourceConnectorProperties/respondAfterProcessing",
                                        sourceQueue ? "false" : "true");
         QVERIFY(h.deploy());
-        QTRY_VERIFY(h.load(id).processed);
+        QVERIFY(h.waitForQueues());
+        QVERIFY(h.load(id).processed);
         const Message message = h.load(id);
         QCOMPARE(message.connectorMessages.size(), size_t(1));
         QCOMPARE(message.connectorMessages[0].status, MessageStatus::Error);
@@ -613,20 +617,18 @@ void TestRecovery::aFailingMessageIsSkipped()
 
 void TestRecovery::aHaltAbortsTheStart()
 {
-    std::atomic<bool> sending = false;
+    Waitable<bool> sending = false;
     PipelineHarness h;
     h.addDestination(u"one"_s, [&](const OutgoingMessage &, std::stop_token stop) {
         sending = true;
-        while (!stop.stop_requested())
-            std::this_thread::yield();
+        waitForStop(stop);
         return PipelineHarness::failed(MessageStatus::Queued, u"halted"_s);
     });
     CrashSite crash(h);
     const MessageId first = crash.received("first");
     const MessageId second = crash.received("second");
     std::thread halter([&] {
-        while (!sending)
-            std::this_thread::yield();
+        sending.waitFor(true);
         h.channel().interrupt();
     });
     const auto started = h.deploy();
@@ -674,14 +676,14 @@ void TestRecovery::aHaltLeavesAllToTheNextStart()
         case 2: h.config.destinations[0].responseTransformer->steps = {step}; break;
         case 3: h.config.scripts.postprocessing = QString::fromUtf8(wait); break;
         }
-        std::atomic<bool> inside = false;
+        Waitable<bool> inside = false;
         h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
             inside = true;
             return std::optional<Response>();
         };
         QVERIFY(h.deploy());
         std::thread sender([&] { (void)h.dispatch("x"); });
-        QTRY_VERIFY(inside);
+        QVERIFY(inside.waitFor(true));
         h.channel().halt();
         sender.join();
         QVERIFY(!h.load(1).processed);

@@ -5,6 +5,7 @@
 #include "engine/base/log.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QtTest>
 
@@ -404,7 +405,7 @@ void tst_ScriptsAndErrors::aHaltIsNoError()
 {
     PipelineHarness h;
     Published published(h.eventBus);
-    std::atomic<bool> inside = false;
+    Waitable<bool> inside = false;
     h.route = [&inside](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
         inside = true;
         return std::optional<Response>();
@@ -413,7 +414,7 @@ void tst_ScriptsAndErrors::aHaltIsNoError()
         PipelineHarness::script("router.routeMessage('x', 'y'); for (;;) ;")};
     QVERIFY(h.deploy());
     std::thread sender([&h] { (void)h.dispatch("m").ok(); });
-    QTRY_VERIFY(inside);
+    QVERIFY(inside.waitFor(true));
     h.channel().halt();
     sender.join();
     published.finish();

@@ -6,6 +6,7 @@
 #include "engine/base/thread_name.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QtTest>
 
@@ -39,11 +40,7 @@ public:
     }
     void open() { set(true); }
     void close() { set(false); }
-    int inside() const
-    {
-        const std::lock_guard lock(m_mutex);
-        return m_inside;
-    }
+    const Waitable<int> &inside() const { return m_inside; }
     QByteArrayList passed() const
     {
         const std::lock_guard lock(m_mutex);
@@ -63,7 +60,7 @@ private:
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
     bool m_open = true;
-    int m_inside = 0;
+    Waitable<int> m_inside;
     QByteArrayList m_arrived;
     QByteArrayList m_passed;
 };
@@ -110,7 +107,7 @@ public:
     std::unique_ptr<MessageReader> openReader() override { return m_real.openReader(); }
 
     std::optional<Transaction> fullFor; // set while nothing runs, or before what is to fail
-    std::atomic<int> refusals = 0;
+    Waitable<int> refusals = 0;
 
 private:
     MessageStore &m_real;
@@ -188,11 +185,12 @@ void TestSourceQueue::theReplyLeavesBeforeTheMessageIsProcessed()
         QCOMPARE(result->response->status, MessageStatus::Received);
         result->delivered({});
     }
-    QTRY_COMPARE(gate.inside(), 1);
+    QVERIFY(gate.inside().waitFor(1));
     QCOMPARE(h.load(1).processed, false);
     QCOMPARE(h.channel().sourceQueueSize(), qint64(1));
     gate.open();
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     const Message message = h.load(1);
     QVERIFY(message.processed);
     const ConnectorMessage source = message.connectorMessages[0];
@@ -251,7 +249,8 @@ void TestSourceQueue::anAcknowledgementThatFailsHoldsNothingUp()
     const auto result = h.dispatch("short");
     QVERIFY(result);
     QVERIFY(!result->response);
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     const Message message = h.load(1);
     QVERIFY(message.processed);
     QCOMPARE(message.connectorMessages[0].errorCode(), 4);
@@ -282,7 +281,8 @@ void TestSourceQueue::errorsOfBothThreadsAreKept()
     before->delivered(u"gone"_s);
     auto after = h.dispatch("y");
     QVERIFY(after);
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     after->delivered(u"gone"_s);
     for (const MessageId id : {1, 2}) {
         const ConnectorMessage source = h.load(id).connectorMessages[0];
@@ -309,10 +309,12 @@ void TestSourceQueue::contentIsRemovedWhicheverThreadIsLast()
     }
     QVERIFY(h.load(1).connectorMessages[0].response);
     gate.open();
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     auto processedFirst = h.dispatch("y");
     QVERIFY(processedFirst && processedFirst->response);
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     processedFirst->delivered({});
     for (const MessageId id : {1, 2}) {
         const Message message = h.load(id);
@@ -338,7 +340,8 @@ void TestSourceQueue::oneThreadKeepsTheOrderOfCommits()
     QCOMPARE(h.channel().sourceQueueSize(), qint64(60));
     gate.open();
     dispatchAll(h, numbers(61, 100));
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     QCOMPARE(gate.passed(), numbers(1, 100));
     const Counters counters = h.store().statistics(h.config.id).channel.lifetime;
     QCOMPARE(counters.received, qint64(100));
@@ -355,7 +358,7 @@ void TestSourceQueue::threadsAreAsManyAsTheProcessingThreads()
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 10));
-    QTRY_COMPARE(gate.inside(), 3);
+    QVERIFY(gate.inside().waitFor(3));
     QStringList names;
     for (const QString &name : ThreadName::all()) {
         if (name.contains(u"Test Destination Process Thread"_s))
@@ -363,17 +366,19 @@ void TestSourceQueue::threadsAreAsManyAsTheProcessingThreads()
     }
     QCOMPARE(names.size(), 3);
     gate.open();
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     QByteArrayList passed = gate.passed();
     QCOMPARE(passed.size(), 10);
-    QTRY_VERIFY(std::ranges::count_if(
-                    ThreadName::all(),
-                    [](const QString &name) {
-                        return name.startsWith(u"Source Queue Thread "_s)
-                            && name.endsWith(
-                                u"on Test channel (11111111-2222-3333-4444-555555555555)"_s);
-                    })
-                == 3);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        std::ranges::count_if(
+            ThreadName::all(),
+            [](const QString &name) {
+                return name.startsWith(u"Source Queue Thread "_s)
+                    && name.endsWith(u"on Test channel (11111111-2222-3333-4444-555555555555)"_s);
+            })
+            == 3,
+        pollTimeoutMs);
 }
 
 void TestSourceQueue::thePermitIsForReceivingOnly()
@@ -390,7 +395,8 @@ void TestSourceQueue::thePermitIsForReceivingOnly()
     QVERIFY(h.dispatch("2"));
     first->delivered({});
     gate.open();
-    QTRY_COMPARE(gate.passed(), numbers(1, 2));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed(), numbers(1, 2));
 }
 
 void TestSourceQueue::theChannelMaySendToItself()
@@ -409,8 +415,9 @@ void TestSourceQueue::theChannelMaySendToItself()
     });
     QVERIFY(h.deploy());
     QVERIFY(h.dispatch("x"));
-    QTRY_COMPARE(h.store().statistics(h.config.id).channel.lifetime.sent,
-                 qint64(4)); // x, x+, x++, x+++
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.store().statistics(h.config.id).channel.lifetime.sent,
+             qint64(4)); // x, x+, x++, x+++
     QCOMPARE(refused.load(), 0);
 }
 
@@ -426,10 +433,12 @@ void TestSourceQueue::pauseDrainsTheQueue()
     QVERIFY(h.channel().pause());
     QVERIFY(!h.dispatch("refused"));
     gate.open();
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     QCOMPARE(gate.passed(), numbers(1, 5));
     QVERIFY(h.dispatch("6", Channel::Admission::Forced)); // from a person
-    QTRY_COMPARE(gate.passed(), numbers(1, 6));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed(), numbers(1, 6));
 }
 
 void TestSourceQueue::stopEndsTheMessageInHand()
@@ -441,9 +450,9 @@ void TestSourceQueue::stopEndsTheMessageInHand()
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 5));
-    QTRY_COMPARE(gate.inside(), 1);
+    QVERIFY(gate.inside().waitFor(1));
     std::thread stopper([&] { h.channel().stop(); });
-    QTRY_COMPARE(h.channel().state(), ChannelState::Stopping);
+    QVERIFY(h.waitForState(ChannelState::Stopping));
     gate.open();
     stopper.join();
     QCOMPARE(h.channel().state(), ChannelState::Stopped);
@@ -454,7 +463,8 @@ void TestSourceQueue::stopEndsTheMessageInHand()
     QVERIFY(h.load(1).processed);
     QCOMPARE(h.channel().sourceQueueSize(), 5 - passed.size());
     QVERIFY(h.channel().start());
-    QTRY_COMPARE(gate.passed(), numbers(1, 5));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed(), numbers(1, 5));
 }
 
 void TestSourceQueue::haltLeavesAllToTheNextStart()
@@ -466,7 +476,7 @@ void TestSourceQueue::haltLeavesAllToTheNextStart()
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 5));
-    QTRY_COMPARE(gate.inside(), 1);
+    QVERIFY(gate.inside().waitFor(1));
     h.channel().halt();
     QCOMPARE(gate.passed(), QByteArrayList());
     QCOMPARE(h.connectorMessage(h.load(1), 1)->status,
@@ -475,8 +485,9 @@ void TestSourceQueue::haltLeavesAllToTheNextStart()
     QCOMPARE(h.channel().sourceQueueSize(), qint64(4));
     gate.open();
     QVERIFY(h.channel().start());
-    QTRY_COMPARE(gate.passed(), numbers(1, 5)); // recovered first, then the queue
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed(), numbers(1, 5)); // recovered first, then the queue
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     const Counters counters = h.store().statistics(h.config.id).channel.lifetime;
     QCOMPARE(counters.received, qint64(5));
     QCOMPARE(counters.sent, qint64(5));
@@ -495,26 +506,28 @@ void TestSourceQueue::olderUnfinishedMessagesComeFirst()
         PipelineHarness::script("if (msg == '2' && $gc('halted') != 'yes') { "
                                 "router.routeMessageByChannelId('inside', ''); while (true) {} }")};
     h.config.clearGlobalChannelMap = false;
-    std::atomic<bool> inside = false;
+    Waitable<bool> inside = false;
     h.route = [&](const ChannelId &, RawMessage) -> Result<std::optional<Response>> {
         inside = true;
         return std::optional<Response>();
     };
     QVERIFY(h.deploy());
     dispatchAll(h, {"1"});
-    QTRY_COMPARE(gate.passed(), QByteArrayList{"1"});
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed(), QByteArrayList{"1"});
     gate.close();
     dispatchAll(h, {"2"});
-    QTRY_VERIFY(inside);
+    QVERIFY(inside.waitFor(true));
     dispatchAll(h, numbers(3, 6));
-    QTRY_COMPARE(gate.inside(), 1);
+    QVERIFY(gate.inside().waitFor(1));
     h.channel().halt(); // 2, 4, 5, 6: RECEIVED at the source; 3: RECEIVED at the destination
 
     gate.open();
     h.config.source.properties.set("sourceConnectorProperties/processingThreads", "1");
     h.config.scripts.deploy = u"globalChannelMap.put('halted', 'yes');"_s;
     QVERIFY(h.deploy());
-    QTRY_COMPARE(gate.passed(), numbers(1, 6));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed(), numbers(1, 6));
 }
 
 void TestSourceQueue::rawModeKeepsTheSourceMap()
@@ -538,8 +551,9 @@ void TestSourceQueue::rawModeKeepsTheSourceMap()
         QVERIFY(h.channel().dispatch(std::move(raw), Channel::Admission::Normal));
     }
     gate.open();
-    QTRY_COMPARE(gate.passed(), expected);
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed(), expected);
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     for (int i = 1; i <= 20; ++i) {
         const Message message = h.load(i);
         QVERIFY(message.processed);
@@ -588,20 +602,21 @@ void TestSourceQueue::aFailingStoreIsTriedAgain()
     QVERIFY(h.channel().pause());
     disk->fullFor = Transaction::Source;
     QVERIFY(h.dispatch("1", Channel::Admission::Forced));
-    QTRY_VERIFY(disk->refusals >= 1);
+    QVERIFY(disk->refusals.waitForAtLeast(1));
     QVERIFY(h.dispatch("2", Channel::Admission::Forced));
     h.channel().stop();
     QCOMPARE(gate.passed(), QByteArrayList());
     QCOMPARE(h.channel().sourceQueueSize(), qint64(2));
     QCOMPARE(h.load(1).connectorMessages[0].status, MessageStatus::Received);
     QVERIFY(h.channel().start());
-    QTRY_VERIFY(disk->refusals >= 3); // twice while it runs: it tries again
+    QVERIFY(disk->refusals.waitForAtLeast(3)); // twice while it runs: it tries again
     h.channel().stop();
     disk->fullFor = Transaction::Receive; // a sender is not answered for what is not stored
     QVERIFY(h.channel().start());
     QVERIFY(!h.dispatch("never"));
-    QTRY_COMPARE(gate.passed(), numbers(1, 2));
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(gate.passed(), numbers(1, 2));
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
 }
 
 void TestSourceQueue::aMessageThatOthersEndedIsForgotten()
@@ -613,7 +628,7 @@ void TestSourceQueue::aMessageThatOthersEndedIsForgotten()
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 3));
-    QTRY_COMPARE(gate.inside(), 1);
+    QVERIFY(gate.inside().waitFor(1));
     ConnectorMessage second; // its row is changed behind the queue's back
     second.messageId = 2;
     second.status = MessageStatus::Error;
@@ -622,7 +637,8 @@ void TestSourceQueue::aMessageThatOthersEndedIsForgotten()
     QVERIFY(h.store().commit(std::move(batch), Durability::Durable));
     h.channel().invalidateQueues();
     gate.open();
-    QTRY_COMPARE(h.channel().sourceQueueSize(), qint64(0));
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(h.channel().sourceQueueSize(), qint64(0));
     QCOMPARE(gate.passed(), (QByteArrayList{"1", "3"}));
 }
 
@@ -635,7 +651,7 @@ void TestSourceQueue::switchedOffTheBacklogIsRecovered()
     QVERIFY(h.deploy());
     gate.close();
     dispatchAll(h, numbers(1, 5));
-    QTRY_COMPARE(gate.inside(), 1);
+    QVERIFY(gate.inside().waitFor(1));
     h.channel().halt();
     gate.open();
     h.config.source.properties.set("sourceConnectorProperties/respondAfterProcessing", "true");
@@ -653,14 +669,15 @@ void TestSourceQueue::aDestinationAddedLaterGetsNoQueuedMessage()
     QVERIFY(h.deploy());
     a.close();
     dispatchAll(h, numbers(1, 3));
-    QTRY_COMPARE(a.inside(), 1);
+    QVERIFY(a.inside().waitFor(1));
     h.channel().halt();
     a.open();
     h.addDestination(u"B"_s, b.send());
     QVERIFY(h.deploy());
     dispatchAll(h, {"4"});
-    QTRY_COMPARE(a.passed(), numbers(1, 4));
-    QTRY_COMPARE(b.passed(), QByteArrayList{"4"});
+    QVERIFY(h.waitForQueues());
+    QCOMPARE(a.passed(), numbers(1, 4));
+    QCOMPARE(b.passed(), QByteArrayList{"4"});
 }
 
 MILLRACE_TEST(TestSourceQueue)

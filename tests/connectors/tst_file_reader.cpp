@@ -4,6 +4,7 @@
 #include "engine/connectors/file/file_reader.h"
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -362,7 +363,7 @@ private Q_SLOTS:
         write("in/new.txt", "half", -3'600'000); // changed in an hour: never old enough
         start({"afterProcessingAction=DELETE", "fileAge=10000"});
         QVERIFY(m_received->waitFor(1));
-        QTRY_VERIFY(!QFile::exists(path("in/old.txt")));
+        QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(path("in/old.txt")), pollTimeoutMs);
         write("in/second.txt", "old");
         QVERIFY(m_received->waitFor(2)); // polls went by
         QCOMPARE(m_received->names(), (QByteArrayList{"old.txt", "second.txt"}));
@@ -555,7 +556,7 @@ private Q_SLOTS:
         QVERIFY(QFile::exists(path("in/a.txt")));
         isWell = true;
         QVERIFY(m_received->waitFor(1));
-        QTRY_VERIFY(!QFile::exists(path("in/a.txt")));
+        QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(path("in/a.txt")), pollTimeoutMs);
         m_reader->stop();
         QCOMPARE(m_received->messages().size(), 1u);
     }
@@ -570,7 +571,7 @@ private Q_SLOTS:
         });
         start({"afterProcessingAction=DELETE"});
         QVERIFY(m_received->waitFor(2));
-        QTRY_VERIFY(!QFile::exists(path("in/a.txt")));
+        QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(path("in/a.txt")), pollTimeoutMs);
         m_reader->stop();
         const auto messages = m_received->messages();
         QCOMPARE(messages.size(), 2u);
@@ -588,7 +589,8 @@ private Q_SLOTS:
         write("in/a.txt", "another"); // that one is new
         QVERIFY(m_received->waitFor(2));
         QVERIFY(QFile::remove(path("blocked")));
-        QTRY_COMPARE(contentOf(path("blocked/done/1.txt")), QByteArray("another"));
+        QTRY_COMPARE_WITH_TIMEOUT(contentOf(path("blocked/done/1.txt")), QByteArray("another"),
+                                  pollTimeoutMs);
         m_reader->stop();
         QCOMPARE(m_received->messages().size(), 2u);
     }

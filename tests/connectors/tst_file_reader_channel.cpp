@@ -4,6 +4,7 @@
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -87,7 +88,7 @@ private Q_SLOTS:
         useFileReader();
         write(u"a.txt"_s, "hello");
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE(filesIn(u"done"_s), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"done"_s), 1, pollTimeoutMs);
         QCOMPARE(sent(), QByteArrayList{"hello a.txt true"});
     }
 
@@ -101,7 +102,7 @@ private Q_SLOTS:
                        "errorMoveToDirectory=" + path(u"bad"_s).toUtf8()});
         write(u"a.txt"_s, "hello");
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE(filesIn(u"bad"_s), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"bad"_s), 1, pollTimeoutMs);
         const Message message = m_pipeline->load(1);
         const ConnectorMessage *source = m_pipeline->connectorMessage(message, 0);
         QCOMPARE(source->sendAttempts, 0);
@@ -124,7 +125,7 @@ private Q_SLOTS:
         write(u"b.txt"_s, "");
         write(u"c.txt"_s, "last");
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE(filesIn(u"done"_s), 3);
+        QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"done"_s), 3, pollTimeoutMs);
         QCOMPARE(
             sent(),
             (QByteArrayList{"M\xc3\xbcller 1falsea.txt", "Meier 2truea.txt", "last 1truec.txt"}));
@@ -144,7 +145,7 @@ private Q_SLOTS:
                        "errorMoveToDirectory=" + path(u"bad"_s).toUtf8()});
         write(u"a.txt"_s, "one\ntwo\nbad\nthree\n");
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE(filesIn(u"bad"_s), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"bad"_s), 1, pollTimeoutMs);
         QCOMPARE(sent(), (QByteArrayList{"one", "two"}));
         QCOMPARE(m_pipeline->events().filter(u"bad line"_s).size(), 1);
     }
@@ -173,9 +174,10 @@ private Q_SLOTS:
             expected.append("content " + name.toUtf8());
         }
         QVERIFY(m_pipeline->deploy().ok());
-        QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"done"_s), count, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"done"_s), count, pollTimeoutMs);
         allStored.open();
-        QTRY_COMPARE_WITH_TIMEOUT(sent(), expected, 30'000);
+        QVERIFY(m_pipeline->waitForSends(expected.size()));
+        QCOMPARE(sent(), expected);
         m_pipeline->channel().stop();
         for (int i = 1; i <= count; ++i) {
             const Message message = m_pipeline->load(i);

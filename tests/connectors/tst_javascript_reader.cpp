@@ -4,6 +4,7 @@
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 namespace tst_javascript_reader {
 
@@ -110,7 +111,8 @@ private Q_SLOTS:
         QVERIFY(deploy(script).ok());
         for (QByteArray &content : expected)
             content.prepend("one ");
-        QTRY_COMPARE(sent(), expected);
+        QVERIFY(m_pipeline->waitForSends(expected.size()));
+        QCOMPARE(sent(), expected);
         m_pipeline->channel().stop();
         QCOMPARE(sent(), expected);
         QCOMPARE(m_pipeline->events().filter(u"FAILURE"_s), QStringList());
@@ -121,7 +123,8 @@ private Q_SLOTS:
         m_pipeline->config.source.transformer.steps = {
             PipelineHarness::script("msg = msg + sourceMap.get('k');")};
         QVERIFY(deploy("return new RawMessage('a', [2], {k: 'v'});").ok());
-        QTRY_COMPARE(sent(), QByteArrayList{"two av"});
+        QVERIFY(m_pipeline->waitForSends(1));
+        QCOMPARE(sent(), QByteArrayList{"two av"});
         const Message message = m_pipeline->load(1);
         QCOMPARE(message.connectorMessages.size(), 2u);
         QCOMPARE(message.connectorMessages[0].sourceMap.value(u"k"_s).toText(), u"v"_s);
@@ -140,7 +143,8 @@ private Q_SLOTS:
         QVERIFY(deploy("return router.routeMessage('other', new RawMessage('x', [3], {k: "
                        "'v'})).getMessage();")
                     .ok());
-        QTRY_COMPARE(sent(), (QByteArrayList{"one re other", "two re other"}));
+        QVERIFY(m_pipeline->waitForSends(2));
+        QCOMPARE(sent(), (QByteArrayList{"one re other", "two re other"}));
         const std::lock_guard lock(m_mutex);
         QCOMPARE(routed.size(), 1u);
         QCOMPARE(routed[0].content, QByteArray("x"));
@@ -155,7 +159,8 @@ private Q_SLOTS:
                        "throw new Error('not yet'); return n == 2 ? 'second' : null;",
                        {"pollConnectorProperties/pollingFrequency=20"})
                     .ok());
-        QTRY_COMPARE(sent(), (QByteArrayList{"one second", "two second"}));
+        QVERIFY(m_pipeline->waitForSends(2));
+        QCOMPARE(sent(), (QByteArrayList{"one second", "two second"}));
         QCOMPARE(m_pipeline->events().filter(u"not yet"_s).size(), 1);
         QVERIFY(m_pipeline->events().filter(u"not yet"_s).first().contains(u"line 1"_s));
     }
@@ -183,7 +188,7 @@ private Q_SLOTS:
         QVERIFY(deploy("return ['a', 'b', 'c'];").ok());
         QVERIFY(first.wait());
         std::thread stopping([this] { m_pipeline->channel().stop(); });
-        QTRY_VERIFY(m_pipeline->channel().state() == ChannelState::Stopping);
+        QVERIFY(m_pipeline->waitForState(ChannelState::Stopping));
         go.open();
         stopping.join();
         QCOMPARE(sent(), (QByteArrayList{"a", "b", "c"}));
@@ -218,13 +223,14 @@ private Q_SLOTS:
                                                                      "return reader.readLine();");
         QVERIFY(
             deploy("return ['a\\nb', 'c'];", {"sourceConnectorProperties/processBatch=true"}).ok());
-        QTRY_COMPARE(sent(), (QByteArrayList{"one a", "one b", "one c"}));
+        QVERIFY(m_pipeline->waitForSends(3));
+        QCOMPARE(sent(), (QByteArrayList{"one a", "one b", "one c"}));
     }
 
     void haltEndsAScript()
     {
         QVERIFY(deploy("globalMap.put('running', 1); for (;;) ;").ok());
-        QTRY_VERIFY(m_pipeline->globalMap().contains(u"running"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(m_pipeline->globalMap().contains(u"running"_s), pollTimeoutMs);
         m_pipeline->channel().interrupt();
         m_pipeline->channel().halt();
         QVERIFY(sent().isEmpty());

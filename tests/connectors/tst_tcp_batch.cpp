@@ -5,6 +5,7 @@
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 namespace tst_tcp_batch {
 
@@ -58,7 +59,8 @@ public:
     std::mutex mutex;
     QByteArrayList messages; // guarded by mutex
     ValueMap sourceMap; // guarded by mutex
-    std::atomic<int> delivered = 0;
+    Waitable<int> messageCount;
+    Waitable<int> delivered;
     std::optional<Error> error;
     std::unique_ptr<SourceConnector>
         connector; // last: goes first, and ends the threads that use the rest
@@ -83,6 +85,7 @@ private:
             const std::lock_guard lock(mutex);
             messages << *last;
             sourceMap = envelope.sourceMap;
+            ++messageCount;
         }
     }
     void reply(const QByteArray &message, const StreamOptions &stream)
@@ -114,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(client.ask("FHS|\rMSH|1\rPID|1\rMSH|2\rFTS|1\r"), QByteArray("to MSH|2\r"));
         QCOMPARE(client.ask("MSH|3\n"), QByteArray("to MSH|3\n"));
         QCOMPARE(listener.received(), QByteArrayList({"MSH|1\rPID|1\r", "MSH|2\r", "MSH|3\n"}));
-        QTRY_COMPARE(listener.delivered, 2);
+        QVERIFY(listener.delivered.waitFor(2));
         const std::lock_guard lock(listener.mutex);
         QCOMPARE(*listener.sourceMap.value(u"remotePort"_s).get<qint32>(),
                  qint32(client.localPort()));
@@ -130,7 +133,8 @@ private Q_SLOTS:
         QCOMPARE(client.receive(), QByteArray("to MSH|1\rPID|1\r"));
         QVERIFY(client.sendRaw("|3\r\x1c"));
         QVERIFY(client.sendRaw("\r"));
-        QTRY_COMPARE(listener.received(), QByteArrayList({"MSH|1\rPID|1\r", "MSH|2\r", "MSH|3\r"}));
+        QVERIFY(listener.messageCount.waitForAtLeast(3));
+        QCOMPARE(listener.received(), QByteArrayList({"MSH|1\rPID|1\r", "MSH|2\r", "MSH|3\r"}));
     }
 
     // cases/bugs.md 24.
@@ -176,7 +180,8 @@ private Q_SLOTS:
         BatchListener listener;
         MllpClient client(listener.port);
         QVERIFY(client.sendRaw("\x0bMSH|1\rMSH|2\rPID|cut"));
-        QTRY_COMPARE(listener.received(), QByteArrayList{"MSH|1\r"});
+        QVERIFY(listener.messageCount.waitForAtLeast(1));
+        QCOMPARE(listener.received(), QByteArrayList{"MSH|1\r"});
         client.close();
         QVERIFY(
             listener.host.waitFor(ConnectionState::Failure,
@@ -227,7 +232,8 @@ private Q_SLOTS:
         MllpClient idle(listener.port);
         MllpClient client(listener.port);
         QVERIFY(client.sendRaw("\x0bMSH|1\rMSH|2\r"));
-        QTRY_COMPARE(listener.received().size(), 1);
+        QVERIFY(listener.messageCount.waitForAtLeast(1));
+        QCOMPARE(listener.received().size(), 1);
         std::thread stopper([&] { listener.connector->stop(); });
         QVERIFY(idle.waitForClose()); // stopping has begun
         QVERIFY(client.sendRaw("MSH|3\r\x1c\r\x0bMSH|4\r\x1c\r"));
@@ -243,7 +249,8 @@ private Q_SLOTS:
         BatchListener listener;
         MllpClient client(listener.port);
         QVERIFY(client.sendRaw("\x0bMSH|1\rMSH|2\r"));
-        QTRY_COMPARE(listener.received().size(), 1);
+        QVERIFY(listener.messageCount.waitForAtLeast(1));
+        QCOMPARE(listener.received().size(), 1);
         listener.connector->halt();
         QCOMPARE(listener.received(), QByteArrayList{"MSH|1\r"});
         QCOMPARE(listener.delivered, 0);

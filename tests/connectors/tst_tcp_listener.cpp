@@ -6,6 +6,7 @@
 #include "tests/connectors/connector_fixture.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <latch>
 
@@ -227,7 +228,7 @@ private Q_SLOTS:
         QVERIFY(listener.host.waitFor(ConnectionState::Failure, u"2 connections already"_s));
         QCOMPARE(one.ask("1"), QByteArray("1"));
         one.close();
-        QTRY_COMPARE(listener.connector->connectionCount(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(listener.connector->connectionCount(), 1, pollTimeoutMs);
         MllpClient four(listener.port);
         QCOMPARE(four.ask("4"), QByteArray("4"));
     }
@@ -240,14 +241,14 @@ private Q_SLOTS:
             return QDir(u"/proc/self/task"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot).size();
         };
         MllpClient(listener.port).ask("x");
-        QTRY_COMPARE(listener.connector->connectionCount(), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(listener.connector->connectionCount(), 0, pollTimeoutMs);
         const auto filesBefore = openFiles();
         const auto threadsBefore = threads();
         for (int i = 0; i < 40; ++i) {
             MllpClient client(listener.port);
             QCOMPARE(client.ask("x"), QByteArray("x"));
             client.close();
-            QTRY_COMPARE(listener.connector->connectionCount(), 0);
+            QTRY_COMPARE_WITH_TIMEOUT(listener.connector->connectionCount(), 0, pollTimeoutMs);
         }
         QVERIFY(threads() <= threadsBefore
                     + 1); // the next connection may come before its thread is seen to be idle
@@ -256,7 +257,7 @@ private Q_SLOTS:
         MllpClient last(listener.port);
         QCOMPARE(last.ask("x"), QByteArray("x")); // so all before it have been accepted
         last.close();
-        QTRY_COMPARE(listener.connector->connectionCount(), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(listener.connector->connectionCount(), 0, pollTimeoutMs);
         QCOMPARE(openFiles(), filesBefore);
     }
 
@@ -432,9 +433,11 @@ private Q_SLOTS:
         // One after the other: two connections are read by two threads of the responder, in either
         // order.
         QVERIFY(client.send("a"));
-        QTRY_COMPARE(responder.received(), std::vector<QByteArray>{"a"});
+        QVERIFY(responder.waitForFrames(1));
+        QCOMPARE(responder.received(), std::vector<QByteArray>{"a"});
         QVERIFY(client.send("b"));
-        QTRY_COMPARE(responder.received(), (std::vector<QByteArray>{"a", "b"}));
+        QVERIFY(responder.waitForFrames(2));
+        QCOMPARE(responder.received(), (std::vector<QByteArray>{"a", "b"}));
         QCOMPARE(responder.connectionCount(), 2);
     }
 
@@ -451,7 +454,8 @@ private Q_SLOTS:
         const Delivery sent = listener.connector->respondToRecovered(late, {}, {});
         QVERIFY(sent.attempted);
         QCOMPARE(sent.error, QString());
-        QTRY_COMPARE(responder.received(), std::vector<QByteArray>{"late"});
+        QVERIFY(responder.waitForFrames(1));
+        QCOMPARE(responder.received(), std::vector<QByteArray>{"late"});
 
         std::stop_source halt;
         halt.request_stop();
@@ -480,7 +484,8 @@ private Q_SLOTS:
                            "remotePort=" + QByteArray::number(peer.port()), "reconnectInterval=1"});
         QVERIFY2(!listener.error, qPrintable(listener.error ? listener.error->message : QString()));
         QCOMPARE(listener.connector->endpoint(), u"127.0.0.1:%1"_s.arg(peer.port()));
-        QTRY_VERIFY(peer.received().size() >= 3);
+        QVERIFY(peer.waitForFrames(3));
+        QVERIFY(peer.received().size() >= 3);
         QCOMPARE(peer.received()[2], QByteArray("hello"));
         listener.connector->stop();
         QVERIFY(peer.connectionCount() >= 3);

@@ -224,7 +224,8 @@ private Q_SLOTS:
         QCOMPARE(response.statusMessage, u"Message successfully sent."_s);
         QCOMPARE(response.message, QByteArray());
         QVERIFY(response.check == ResponseCheck::None);
-        QTRY_COMPARE(peer.received().size(), 1u);
+        QVERIFY(peer.waitForFrames(1));
+        QCOMPARE(peer.received().size(), 1u);
     }
 
     void connectionsAreKeptWhereThatIsSet_data()
@@ -249,7 +250,8 @@ private Q_SLOTS:
             std::thread([&] {
                 QVERIFY(send(QByteArray::number(i)).status == MessageStatus::Sent);
             }).join();
-        QTRY_COMPARE(peer.received().size(), 5u);
+        QVERIFY(peer.waitForFrames(5));
+        QCOMPARE(peer.received().size(), 5u);
         QCOMPARE(peer.connectionCount(), connections);
     }
 
@@ -283,7 +285,7 @@ private Q_SLOTS:
         use(peer.port(), {"keepConnectionOpen=true"});
         for (int i = 0; i < 20; ++i) {
             QVERIFY(send("x").status == MessageStatus::Sent);
-            QTRY_COMPARE(peer.openConnectionCount(), 0);
+            QVERIFY(peer.waitUntilDisconnected());
         }
         QCOMPARE(peer.connectionCount(), 20);
     }
@@ -305,7 +307,7 @@ private Q_SLOTS:
         use(peer.port(), {"keepConnectionOpen=true", "sendTimeout=20"});
         QVERIFY(send("x").status == MessageStatus::Sent);
         QVERIFY(m_host.waitFor(ConnectionState::Disconnected, QString::number(peer.port())));
-        QTRY_COMPARE(peer.openConnectionCount(), 0);
+        QVERIFY(peer.waitUntilDisconnected());
         QVERIFY(send("x").status == MessageStatus::Sent);
     }
 
@@ -316,7 +318,7 @@ private Q_SLOTS:
         QVERIFY(send("x").status == MessageStatus::Sent);
         QCOMPARE(peer.openConnectionCount(), 1);
         m_sender->stop();
-        QTRY_COMPARE(peer.openConnectionCount(), 0);
+        QVERIFY(peer.waitUntilDisconnected());
         QVERIFY(m_sender->start().ok());
         QVERIFY(send("x").status == MessageStatus::Sent);
     }

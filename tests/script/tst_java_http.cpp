@@ -2,6 +2,7 @@
 #include "engine/base/literals.h"
 #include "tests/script/java_rows.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <arpa/inet.h>
 #include <atomic>
@@ -12,6 +13,7 @@
 namespace tst_java_http {
 
 using namespace millrace;
+using namespace millrace::test;
 
 namespace {
 
@@ -45,10 +47,7 @@ public:
     EchoServer &operator=(const EchoServer &) = delete;
 
     QByteArray url() const { return "http://127.0.0.1:" + QByteArray::number(m_port); }
-    bool waitForHanging() const
-    {
-        return QTest::qWaitFor([this] { return m_hangs > 0; });
-    }
+    bool waitForHanging() const { return m_hangs.waitForAtLeast(1); }
 
 private:
     static QByteArray header(const QByteArray &request, const QByteArray &name)
@@ -97,7 +96,7 @@ private:
 
     int m_socket = -1;
     int m_port = 0;
-    std::atomic<int> m_hangs = 0;
+    Waitable<int> m_hangs = 0;
     std::vector<int> m_hanging; // the server's thread's, then the destructor's
     std::thread m_thread;
 };

@@ -6,6 +6,7 @@
 #include "tests/store/store_samples.h"
 #include "tests/store/test_database.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <array>
 #include <atomic>
@@ -17,6 +18,7 @@
 namespace tst_message_store {
 
 using namespace millrace;
+using namespace millrace::test;
 
 class TestMessageStore : public QObject
 {
@@ -463,12 +465,12 @@ void TestMessageStore::whoWaitsAloneCommits()
 
 void TestMessageStore::whatNobodyWaitsForIsWritten()
 {
-    std::atomic<int> committed = 0;
+    Waitable<int> committed;
     for (MessageId id = 1; id <= 10; ++id) {
         WriteBatch batch = received(id);
         batch.whenCommitted([&committed] { ++committed; });
         (void)m_store->submit(std::move(batch), Durability::Durable);
-        QTRY_COMPARE(committed.load(), int(id));
+        QVERIFY(committed.waitFor(int(id)));
     }
     QVERIFY(m_store->openReader()->load(channelA, 10).ok());
 }
@@ -723,7 +725,8 @@ void TestMessageStore::countersOfDisabledModeReachTheDatabase()
     QVERIFY_OK(commit(received(2, "raw", channelA, StorageMode::Disabled)));
     auto beside = SqlMessageStore::open({m_databases.current(), DatabaseAccess::ReadOnly});
     QVERIFY_OK(beside);
-    QTRY_COMPARE_WITH_TIMEOUT((*beside)->statistics(channelA).channel.current.received, 2, 20'000);
+    QTRY_COMPARE_WITH_TIMEOUT((*beside)->statistics(channelA).channel.current.received, 2,
+                              pollTimeoutMs);
 }
 
 void TestMessageStore::clearedCountersKeepLifetime()
@@ -920,7 +923,7 @@ void TestMessageStore::removedChannelIsFreedInSlices()
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelB, {}));
     QVERIFY_OK(m_store->commit(received(1, "raw", channelB), Durability::Durable)); // not held up
-    QTRY_COMPARE_WITH_TIMEOUT(tableCount(), 7, 20'000);
+    QTRY_COMPARE_WITH_TIMEOUT(tableCount(), 7, pollTimeoutMs);
     QVERIFY_OK(m_store->openReader()->load(channelB, 1));
 }
 

@@ -7,6 +7,7 @@
 #include "tests/store/store_samples.h"
 #include "tests/support/postgres_server.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 
 #include <array>
 #include <atomic>
@@ -16,6 +17,7 @@
 namespace tst_postgres {
 
 using namespace millrace;
+using namespace millrace::test;
 
 class TestPostgres : public QObject
 {
@@ -332,7 +334,7 @@ void TestPostgres::reusedChannelNumberHasFreshStatements()
     QVERIFY_OK(m_store->commit(std::move(batch), Durability::Durable));
     QVERIFY_OK(reader->load(channelB, 1));
     QVERIFY_OK(m_store->removeChannel(channelB));
-    QTRY_COMPARE_WITH_TIMEOUT(number(u"SELECT count(*) FROM removed_channels"_s), 0, 20'000);
+    QTRY_COMPARE_WITH_TIMEOUT(number(u"SELECT count(*) FROM removed_channels"_s), 0, pollTimeoutMs);
 
     const ChannelId other = u"other"_s;
     QVERIFY_OK(m_store->openChannel(

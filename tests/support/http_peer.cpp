@@ -91,10 +91,7 @@ QList<HttpPeer::Request> HttpPeer::requests() const
 
 bool HttpPeer::waitForRequests(int count) const
 {
-    QDeadlineTimer deadline(patience);
-    while (requests().size() < count && !deadline.hasExpired())
-        std::this_thread::yield();
-    return requests().size() >= count;
+    return m_requestCount.waitForAtLeast(count);
 }
 
 void HttpPeer::accept()
@@ -121,6 +118,7 @@ void HttpPeer::talk(int fd, int connection)
         {
             const std::lock_guard lock(m_mutex);
             m_requests << request;
+            ++m_requestCount;
         }
         const Answer answer = m_script(request);
         for (qsizetype sent = 0; sent < answer.bytes.size();) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "tests/support/wait.h"
+
 #include <QByteArray>
 #include <QList>
 
@@ -66,6 +68,7 @@ private:
     quint16 m_port = 0;
     std::atomic<bool> m_isStopping = false;
     std::atomic<int> m_connections = 0;
+    Waitable<int> m_requestCount;
     mutable std::mutex m_mutex;
     QList<Request> m_requests; // guarded by m_mutex
     std::vector<std::jthread> m_talking; // guarded by m_mutex

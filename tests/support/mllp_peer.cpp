@@ -154,12 +154,6 @@ std::vector<QByteArray> MllpResponder::received() const
     return m_received;
 }
 
-int MllpResponder::openConnectionCount() const
-{
-    const std::lock_guard lock(m_mutex);
-    return int(m_open.size());
-}
-
 void MllpResponder::dropConnections()
 {
     const std::lock_guard lock(m_mutex);
@@ -180,6 +174,7 @@ void MllpResponder::acceptAll()
             m_open.push_back(fd);
         }
         ++m_connections;
+        ++m_openCount;
         m_threads.emplace_back([this, fd] { talk(fd); });
     }
 }
@@ -199,6 +194,7 @@ void MllpResponder::talk(int fd)
                 const std::lock_guard lock(m_mutex);
                 m_received.push_back(*content);
             }
+            ++m_frameCount;
             const Answer answer = m_script(*content);
             sendAll(fd, answer.bytes);
             then = answer.then;
@@ -211,6 +207,7 @@ void MllpResponder::talk(int fd)
     const std::lock_guard lock(m_mutex);
     std::erase(m_open, fd);
     ::close(fd);
+    --m_openCount;
 }
 
 } // namespace millrace::test

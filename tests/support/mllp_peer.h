@@ -5,6 +5,7 @@
 /// MLLP peers on plain loopback sockets. They share no code with the engine.
 
 #include "tests/support/free_port.h"
+#include "tests/support/wait.h"
 
 #include <QByteArray>
 
@@ -74,8 +75,12 @@ public:
     quint16 port() const { return m_port; }
     /// Returns the number of connections accepted so far.
     int connectionCount() const { return m_connections; }
-    int openConnectionCount() const;
+    int openConnectionCount() const { return m_openCount; }
     std::vector<QByteArray> received() const;
+    /// Blocks until `count` frames have arrived in total. Returns false after waitTimeout.
+    bool waitForFrames(int count) const { return m_frameCount.waitForAtLeast(count); }
+    /// Blocks until all accepted connections are closed. Returns false after waitTimeout.
+    bool waitUntilDisconnected() const { return m_openCount.waitFor(0); }
     /// Closes the open connections.
     void dropConnections();
 
@@ -91,6 +96,8 @@ private:
     int m_listening = -1;
     quint16 m_port = 0;
     std::atomic<int> m_connections = 0;
+    Waitable<int> m_frameCount;
+    Waitable<int> m_openCount;
     mutable std::mutex m_mutex;
     std::vector<int> m_open; // guarded by m_mutex
     std::vector<QByteArray> m_received; // guarded by m_mutex

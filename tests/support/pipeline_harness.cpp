@@ -2,6 +2,8 @@
 #include "tests/support/pipeline_harness.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/queue/destination_queue.h"
+#include "tests/support/forwarding_store.h"
 
 #include <QDir>
 #include <QtTest>
@@ -9,6 +11,23 @@
 namespace millrace::test {
 
 namespace {
+
+class CommitCountingStore : public ForwardingStore
+{
+public:
+    CommitCountingStore(MessageStore &real, Waitable<qint64> &count)
+        : ForwardingStore(real), m_count(count)
+    {}
+    CommitTicket submit(WriteBatch batch, Durability durability) override
+    {
+        if (!batch.isEmpty()) // A callback would keep the store from skipping it.
+            batch.whenCommitted([&count = m_count] { ++count; });
+        return ForwardingStore::submit(std::move(batch), durability);
+    }
+
+private:
+    Waitable<qint64> &m_count;
+};
 
 class TestSource : public SourceConnector
 {
@@ -88,6 +107,7 @@ PipelineHarness::PipelineHarness(std::vector<ConnectorType> others, const QStrin
     if (!opened)
         qFatal("%s", qPrintable(opened.error().message));
     m_store = std::move(*opened);
+    m_countingStore = std::make_unique<CommitCountingStore>(*m_store, m_commitCount);
 
     config.id = u"11111111-2222-3333-4444-555555555555"_s;
     config.name = u"Test channel"_s;
@@ -110,7 +130,12 @@ ConnectorConfig &PipelineHarness::addDestination(const QString &name, Send send)
     destination.properties.name = "properties";
     destination.properties.attributes = {{"class", "test.Destination"}};
     destination.properties.set("template", "${message.encodedData}");
-    m_sends[destination.metaDataId] = std::move(send);
+    m_sends[destination.metaDataId] = [this, send = std::move(send)](const OutgoingMessage &message,
+                                                                     std::stop_token stop) {
+        Response response = send(message, std::move(stop));
+        ++m_sendCount;
+        return response;
+    };
     config.destinations.push_back(std::move(destination));
     return config.destinations.back();
 }
@@ -137,13 +162,13 @@ Response PipelineHarness::failed(MessageStatus status, const QString &error)
 
 void PipelineHarness::useStore(std::function<std::unique_ptr<MessageStore>(MessageStore &)> wrap)
 {
-    m_wrapped = wrap(*m_store);
+    m_wrapped = wrap(*m_countingStore);
 }
 
 Result<void> PipelineHarness::deploy()
 {
     m_channel.reset();
-    const ChannelServices services{m_wrapped ? *m_wrapped : *m_store,
+    const ChannelServices services{m_wrapped ? *m_wrapped : *m_countingStore,
                                    m_connectors,
                                    m_dataTypes,
                                    *this,
@@ -183,12 +208,55 @@ Message PipelineHarness::process(const QByteArray &content)
     return load(id);
 }
 
-Message PipelineHarness::load(MessageId id)
+bool PipelineHarness::waitForQueues()
 {
-    // Batches are applied in order, so an empty one ends behind all that went before it (T5 is not
-    // waited for).
+    const auto deadline = std::chrono::steady_clock::now() + waitTimeout;
+    flushStore(); // A message enters a queue when its batch is committed.
+    if (SourceQueue *queue = m_channel->sourceQueue();
+        queue && !queue->buffer().waitUntilEmpty(deadline))
+        return false;
+    flushStore();
+    for (const auto &destination : m_channel->parts().destinations) {
+        if (destination->queue() && !destination->queue()->buffer().waitUntilEmpty(deadline))
+            return false;
+    }
+    flushStore();
+    return true;
+}
+
+bool PipelineHarness::waitForCommit(const std::function<bool()> &isStored)
+{
+    for (const QDeadlineTimer deadline(waitTimeout); !deadline.hasExpired();) {
+        const qint64 seen = m_commitCount;
+        if (isStored())
+            return true;
+        m_commitCount.waitForAtLeast(seen + 1);
+    }
+    return false;
+}
+
+bool PipelineHarness::waitForState(ChannelState state)
+{
+    Waitable<bool> reached;
+    const auto listener = eventBus.listen(u"State Listener"_s, {EventKind::DeployedState},
+                                          [&](const EventBus::Events &) {
+                                              if (m_channel->state() == state)
+                                                  reached = true;
+                                              return Result<void>();
+                                          });
+    return m_channel->state() == state || reached.waitFor(true);
+}
+
+// Batches are applied in order, so an empty one completes after all earlier ones.
+void PipelineHarness::flushStore()
+{
     if (auto flushed = m_store->commit(WriteBatch(config.id, {}), Durability::Relaxed); !flushed)
         qFatal("%s", qPrintable(flushed.error().message));
+}
+
+Message PipelineHarness::load(MessageId id)
+{
+    flushStore();
     auto message = m_store->openReader()->load(config.id, id);
     if (!message)
         qFatal("message %lld: %s", id, qPrintable(message.error().message));

@@ -4,6 +4,7 @@
 #include "engine/channel/channel.h"
 #include "engine/events/event_bus.h"
 #include "engine/store/sql_message_store.h"
+#include "tests/support/wait.h"
 
 #include <QTemporaryDir>
 
@@ -46,6 +47,17 @@ public:
     Message load(MessageId id);
     const ConnectorMessage *connectorMessage(const Message &message, MetaDataId metaDataId) const;
 
+    /// Blocks until all queues of the running channel are empty and all writes are committed.
+    /// Like the other waits, returns false after waitTimeout.
+    bool waitForQueues();
+    /// Blocks until `isStored` returns true. It is called now and after each of the channel's
+    /// commits.
+    bool waitForCommit(const std::function<bool()> &isStored);
+    /// Blocks until the channel is in `state`.
+    bool waitForState(ChannelState state);
+    /// Blocks until the test destinations have returned from `count` sends in total.
+    bool waitForSends(qsizetype count) const { return m_sendCount.waitForAtLeast(count); }
+
     Channel &channel() { return *m_channel; }
     SqlMessageStore &store() { return *m_store; }
     /// Inserts a store between the channel and the real one. Call this before deploy().
@@ -68,8 +80,13 @@ public:
     SharedMap &globalMap() { return m_globalMap; }
 
 private:
+    void flushStore();
+
+    Waitable<qint64> m_commitCount;
+    Waitable<qsizetype> m_sendCount;
     QTemporaryDir m_folder;
     std::unique_ptr<SqlMessageStore> m_store;
+    std::unique_ptr<MessageStore> m_countingStore;
     std::unique_ptr<MessageStore> m_wrapped;
     std::map<MetaDataId, Send> m_sends;
     ConnectorRegistry m_connectors;

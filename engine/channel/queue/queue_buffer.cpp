@@ -197,6 +197,17 @@ qint64 QueueBuffer::size() const
 bool QueueBuffer::isEmpty() const
 {
     const std::lock_guard lock(m_mutex);
+    return isDrained();
+}
+
+bool QueueBuffer::waitUntilEmpty(std::chrono::steady_clock::time_point deadline)
+{
+    std::unique_lock lock(m_mutex);
+    return m_changed.wait_until(lock, deadline, [this] { return isDrained(); });
+}
+
+bool QueueBuffer::isDrained() const
+{
     return m_taken.empty() && waitingCount() == 0 && hasAllRows();
 }
 

@@ -102,6 +102,8 @@ public:
     qint64 size() const;
     /// Returns whether the queue is empty. Rows that are not in memory are assumed to still exist.
     bool isEmpty() const;
+    /// Blocks until isEmpty() is true. Returns false if `deadline` passes first.
+    bool waitUntilEmpty(std::chrono::steady_clock::time_point deadline);
 
 private:
     /// Greater than any ID; means that no row is missing.
@@ -145,6 +147,7 @@ private:
     void merge(std::vector<Row> rows, MessageId after);
     qint64 waitingCount() const;
     bool hasAllRows() const;
+    bool isDrained() const;
 
     const Options m_options;
     const size_t m_share; ///< Maximum messages per bucket.

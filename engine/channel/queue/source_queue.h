@@ -38,6 +38,8 @@ public:
     qint64 size() const { return m_buffer.size(); }
     /// Reloads the queue after an external change to its rows.
     void invalidate() { m_buffer.invalidate(); }
+    /// Returns the in-memory part of the queue.
+    QueueBuffer &buffer() { return m_buffer; }
 
 private:
     void work(WorkerPool &chains, std::stop_token halted, std::stop_token stop);
