@@ -2235,7 +2235,7 @@
         <translation>XPath-Abfrage</translation>
     </message>
     <message>
-        <source>A value is required.</source>
+        <source>This must not be empty.</source>
         <translation>Darf nicht leer sein.</translation>
     </message>
 </context>

@@ -476,11 +476,12 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<bool>("closes");
         QTest::addColumn<QString>("says");
-        QTest::newRow("no answer") << QByteArray() << false << u"silent"_s;
-        QTest::newRow("half a header") << QByteArray("HTTP/1.1 200 O") << false << u"silent"_s;
+        QTest::newRow("no answer") << QByteArray() << false << u"sent no data"_s;
+        QTest::newRow("half a header")
+            << QByteArray("HTTP/1.1 200 O") << false << u"sent no data"_s;
         QTest::newRow("half a body")
             << QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf") << false
-            << u"silent"_s;
+            << u"sent no data"_s;
         QTest::newRow("closed at once") << QByteArray() << true << QString();
         QTest::newRow("cut body") << QByteArray(
             "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf")
@@ -490,7 +491,7 @@ private Q_SLOTS:
             << QString();
         QTest::newRow("no HTTP") << QByteArray("MSH|^~\\&|\r\n\r\n") << true << QString();
         QTest::newRow("too long") << HttpPeer::reply("200 OK", {}, "twelve bytes").bytes << true
-                                  << u"longer than 10 bytes"_s;
+                                  << u"exceeds the limit of 10 bytes"_s;
     }
     void failuresAreQueued()
     {

@@ -225,7 +225,7 @@ private Q_SLOTS:
         QCOMPARE(two.ask("2"), QByteArray("2"));
         MllpClient three(listener.port);
         QVERIFY(three.waitForClose());
-        QVERIFY(listener.host.waitFor(ConnectionState::Failure, u"2 connections already"_s));
+        QVERIFY(listener.host.waitFor(ConnectionState::Failure, u"limit of 2 connections"_s));
         QCOMPARE(one.ask("1"), QByteArray("1"));
         one.close();
         QTRY_COMPARE_WITH_TIMEOUT(listener.connector->connectionCount(), 1, pollTimeoutMs);

@@ -364,7 +364,7 @@ private Q_SLOTS:
         row("<tag00100010 vr=\"PN\">a</tag00100010><tag00100010 vr=\"PN\">b</tag00100010>",
             "(0010,0010) occurs twice");
         row("<tag00100010 vr=\"PN\"><item/></tag00100010>", "(0010,0010) has items");
-        row("<tag00100010 vr=\"PN\"><b/></tag00100010>", "<b> stands in (0010,0010)");
+        row("<tag00100010 vr=\"PN\"><b/></tag00100010>", "<b> is in (0010,0010)");
         row("<tag00400275 vr=\"SQ\">a<item/></tag00400275>", "(0040,0275) has text");
         row("<tag00431001 vr=\"UN\">a\\0</tag00431001>", "two hexadecimal digits");
         row("text", "text between elements");
@@ -394,7 +394,7 @@ private Q_SLOTS:
         row("a length of 4 GB", DicomBytes().head(0x00100010, "UN", 0xfffffff0).raw("abc").bytes,
             "(0010,0010) at byte 186 declares 4294967280 bytes, but only 3 remain");
         row("a length of 60 KB", DicomBytes().head(0x00100010, "PN", 60000).raw("abc").bytes,
-            "60000 bytes long");
+            "declares 60000 bytes");
         row("half a head", DicomBytes().element(0x00100010, "PN", "AB").raw("\x10\0\x20").bytes,
             "at byte 196 has a truncated header");
         row("no VR", QByteArray("\x10\0\x10\0??\2\0AB", 10),
@@ -415,7 +415,7 @@ private Q_SLOTS:
             "has a truncated header");
         row("an item larger than its sequence",
             DicomBytes().head(0x00400275, "SQ", 10).item(20).raw(QByteArray(30, 'x')).bytes,
-            "20 bytes long");
+            "declares 20 bytes");
         row("a length undefined", DicomBytes().head(0x00104000, "UT", DicomBytes::undefined).bytes,
             "(0010,4000) at byte 186 has no length");
         row("fragments",
@@ -457,13 +457,13 @@ private Q_SLOTS:
                 .bytes,
             "nested too deep");
         const QByteArray small = DicomBytes().item(8).head(0x00081150, "UI", 0).bytes;
-        row("exceeds the limit",
+        row("too many",
             DicomBytes()
                 .head(0x00081140, "SQ", DicomBytes::undefined)
                 .raw(small.repeated(250000))
                 .endSequence()
                 .bytes,
-            "more than 500000 are not read");
+            "exceeds the limit of 500000 elements");
         QTest::newRow("text") << QByteArray("MSH|^~\\&|A|B\rPID|1") << QByteArray("broken");
         QTest::newRow("empty") << QByteArray() << QByteArray("Invalid DICOM");
     }

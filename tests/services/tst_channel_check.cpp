@@ -259,7 +259,7 @@ void TestChannelCheck::finds_data()
     row("a setting's own rule",
         setting("sourceConnector/properties/sourceConnectorProperties/processingThreads", "0"),
         {"Error Property 0 Properties sourceConnectorProperties/processingThreads:0"},
-        "Source (TCP Listener), Messages at once: this must be a whole number");
+        "Source (TCP Listener), Max processing threads: this must be a whole number");
     row("a template that is none", destinationSetting(0, "properties/template", "#if($mrn)"),
         {"Warning Property 1 Properties template:0"},
         "Destination 1 \"to file\" (File Writer), Template: the template is invalid");
@@ -267,7 +267,7 @@ void TestChannelCheck::finds_data()
         "");
     row("no folder to write to", destinationSetting(0, folder, " "),
         {"Error Property 1 Properties host:0"},
-        "Destination 1 \"to file\" (File Writer), Folder: this must not be empty.");
+        "Destination 1 \"to file\" (File Writer), Directory: this must not be empty.");
     row("no name of the file", destinationSetting(0, "properties/outputPattern", ""),
         {"Error Property 1 Properties outputPattern:0"}, "File name: this must not be empty.");
     row(
@@ -347,7 +347,7 @@ void TestChannelCheck::finds_data()
 
     row("a folder that can't be made", destinationSetting(0, folder, "/dev/null/out"),
         {"Warning Folder 1 Properties host:0"},
-        "Destination 1 \"to file\" (File Writer), Folder: the folder /dev/null/out can't be "
+        "Destination 1 \"to file\" (File Writer), Directory: the folder /dev/null/out can't be "
         "written to.");
     row(
         "a folder that can be made",

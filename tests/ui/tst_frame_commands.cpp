@@ -220,7 +220,7 @@ void tst_FrameCommands::locatorFindsCommands()
     QAbstractItemModelTester tester(locator()->list()->model());
     QTest::keyClick(m_window.get(), Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(QApplication::focusWidget(), locator());
-    QTest::keyClicks(locator(), u"keys"_s);
+    QTest::keyClicks(locator(), u"shortcuts"_s);
     QCOMPARE(found().value(0), u"Shortcuts"_s);
     QVERIFY(locator()->list()->isVisible());
     QTest::keyClick(locator(), Qt::Key_Return);

@@ -281,7 +281,7 @@ void tst_FrameLook::locatorIsReachedAtEveryScale()
     QVERIFY(!used->list()->isVisible());
     // A command by its name, and it does what it says.
     QTest::keyClick(filter, Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(type(u"keys"_s), u"> keys"_s);
+    QCOMPARE(type(u"shortcuts"_s), u"> shortcuts"_s);
     QTest::keyClick(focused(), Qt::Key_Return);
     QCOMPARE(m_window->pages()->current()->place().page, u"keys"_s);
     QCOMPARE(used->isVisible(), isInToolBar);

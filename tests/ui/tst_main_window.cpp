@@ -869,7 +869,7 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
         m_window.get(),
         &MainWindow::rebuildRequested); // as another workspace does, without a dialog of files
     m_window->registry()->run(u"view.scale.150"_s);
-    clickLink(notice(), u"Discard and go on"_s);
+    clickLink(notice(), u"Discard and continue"_s);
     QCOMPARE(asked.size(), 1);
     QCoreApplication::processEvents();
     QCOMPARE(copies(), 1U);
@@ -881,7 +881,7 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
         m_window.get(), &MainWindow::rebuildRequested, this, [this] { m_window.reset(); },
         Qt::QueuedConnection);
     m_window->registry()->run(u"view.scale.200"_s);
-    clickLink(notice(), u"Discard and go on"_s);
+    clickLink(notice(), u"Discard and continue"_s);
     QTRY_VERIFY(!m_window);
     QCOMPARE(copies(), 0U);
 }

@@ -17,7 +17,7 @@ constexpr int mostPorts = 65535;
 
 // Marks a validator message of the engine for translation.
 [[maybe_unused]] constexpr const char *sentences[] = {
-    QT_TRANSLATE_NOOP("PropertySpec", "A value is required.")};
+    QT_TRANSLATE_NOOP("PropertySpec", "This must not be empty.")};
 
 struct PropertyCheckTr
 {

@@ -34,7 +34,7 @@ void StallWatchdog::beat()
     if (late <= limitMillis)
         return;
     ++m_stalls;
-    Log::debug("window", u"The window's thread was busy for %1 ms"_s.arg(late));
+    Log::debug("window", u"The UI thread was busy for %1 ms"_s.arg(late));
 }
 
 } // namespace millrace::ui
