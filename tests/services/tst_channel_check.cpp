@@ -683,10 +683,15 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
 {
     QDirIterator files(QStringLiteral(MILLRACE_TEST_DATA "/cases"), {u"channel*.xml"_s},
                        QDir::Files, QDirIterator::Subdirectories);
+    const QByteArray expectedFailures = fileText(
+        QStringLiteral(MILLRACE_TEST_DATA "/cases/expected_failures.txt"));
     QStringList alarms;
     int count = 0;
     while (files.hasNext()) {
         QByteArray xml = fileText(files.next());
+        const QByteArray caseName = files.fileInfo().dir().dirName().toUtf8();
+        if (expectedFailures.contains("\n    " + caseName + '\n'))
+            continue; // Known not to deploy.
         xml.replace("@OUT@", m_folder->path().toUtf8()).replace("@IN@", m_folder->path().toUtf8());
         const auto config = Engine::readChannelFile(xml);
         if (!config)

@@ -1,21 +1,21 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bad input, end to end: each must end in a clear error that names the place, and nothing else may be lost by it.
+"""Checks that bad input produces a clear error with its location and affects no other message.
 
     bad_input.py --millrace BIN [--only START-OF-NAME]
 
-Prints a line a check and closes with 'N passed, N failed'. Standard library only.
+Prints one line per check, then 'N passed, N failed'.
 """
 import argparse, contextlib, json, pathlib, re, socket, sqlite3, subprocess, sys, tempfile, threading, time
 
-from rig import Millrace, Mllp, Tally, accepted, adt, free_port, load_channel
+from rig import Millrace, Mllp, Tally, accepted, adt, reserve_port, load_channel
 
 FRAME_LIMIT = 128 << 20         # the default of the frame limit
 DONE, FAILED, USAGE, NOT_DEPLOYED, IN_USE, NOT_RUNNING = range(6)
 
 
 class Wrong(Exception):
-    """A check that did not hold."""
+    """A failed check."""
 
 
 def expect(holds, words):
@@ -28,7 +28,7 @@ def run(binary, *arguments, timeout=60):
 
 
 def expect_exit(result, codes, *patterns):
-    """The exit code is one of these, and stderr, in lines of a sane number, matches every pattern."""
+    """Checks the exit code, and that stderr is short and matches every pattern."""
     codes = codes if isinstance(codes, tuple) else (codes,)
     text = result.stderr.decode(errors="replace")
     expect(result.returncode in codes, f"exit {result.returncode}, wanted {codes}; stderr: {text[-500:]!r}")
@@ -42,7 +42,7 @@ class Folder:
     def __init__(self, binary, top, mode="development"):
         self.binary, self.top, self.data = binary, pathlib.Path(top), pathlib.Path(top) / "data"
         self.data.mkdir()
-        self.port = free_port()
+        self.port = reserve_port()
         self.channel_file, self.channel = load_channel(mode, self.top, self.port)
 
     def edited(self, *replacements, name="bad.xml"):
@@ -116,7 +116,7 @@ def port_no_number(folder):
 
 
 def script_syntax_in_step(folder):
-    # The step's second line is broken; the step's name and that line must be told.
+    # The step's second line is broken; the step's name and that line must be reported.
     bad = folder.edited(("msg['MSH']['MSH.3']['MSH.3.1'] = 'ENGINE';", "msg['MSH'] = = 'ENGINE';"))
     expect_exit(folder.serve(bad), NOT_DEPLOYED, folder.channel, r"edit two fields", r"line 2\b")
 
@@ -135,10 +135,10 @@ def script_unclosed_xml(folder):
 
 
 def bad_channel_beside_a_good_one(folder):
-    """Refused as a whole; with --keep-going the good one runs and the reason for the other is told."""
+    """Startup fails. With --keep-going, the valid channel runs and the other is reported."""
     bad = folder.edited(("<transportName>File Writer</transportName>", "<transportName>Pigeon Sender</transportName>"),
                         ("<id>", "<id>0"), (f"<name>{folder.channel}</name>", "<name>bad one</name>"),
-                        (f"<port>{folder.port}</port>", f"<port>{free_port()}</port>"))
+                        (f"<port>{folder.port}</port>", f"<port>{reserve_port()}</port>"))
     expect_exit(folder.serve(folder.channel_file, bad), NOT_DEPLOYED, r"bad one", r"Pigeon Sender")
     log = folder.top / "keep-going.log"
     with open(log, "wb") as errors:
@@ -155,6 +155,7 @@ def bad_channel_beside_a_good_one(folder):
 
 def port_in_use(folder):
     with socket.socket() as other:
+        other.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         other.bind(("127.0.0.1", folder.port))
         other.listen()
         expect_exit(folder.serve(folder.channel_file), NOT_DEPLOYED, folder.channel, str(folder.port), r"(?i)in use")
@@ -296,7 +297,7 @@ def frame_not_hl7(folder):
 
 
 def frame_empty(folder):
-    """Nothing at all in a frame, and a header without fields: stored as errors, no answer, the connection goes on."""
+    """Empty frames and bare headers are stored as errors; the connection stays open."""
     with beside_a_bystander(folder):
         connection = Mllp(folder.port)
         connection.socket.sendall(b"\x0b\x1c\r" + b"\x0bMSH|\r\x1c\r")
@@ -347,7 +348,7 @@ def script_over_its_memory_limit(folder):
 
 
 def send_until_closed(connection, start, chunk, most):
-    """Sends start and then chunk after chunk until the peer closes; how many bytes went out. Wrong after `most`."""
+    """Sends until the peer closes and returns the byte count. Fails after `most` bytes."""
     sent = 0
     try:
         connection.socket.sendall(start)
@@ -403,7 +404,7 @@ def frame_cut_off(folder):
 
 
 def frame_amid_noise(folder):
-    """Bytes outside frames are passed over, and two frames in one packet are two messages."""
+    """Bytes outside frames are ignored, and two frames in one packet are two messages."""
     with beside_a_bystander(folder):
         connection = Mllp(folder.port)
         connection.socket.sendall(b"\r\n noise \x00" + b"\x0b" + adt(b"ONE") + b"\x1c\r" + b"\r\n" + b"\x0b" + adt(b"TWO") + b"\x1c\r")

@@ -4,10 +4,10 @@
 
     kill_file_reader.py --millrace BIN [--runs 3] [--kills 3] [--files 300] [--modes development,production,raw] [--seed N]
 
-A channel with a File Reader moves each file away when it is processed. The engine gets SIGKILL several times at random
-moments. After each kill every file is either where it was or where it is moved to, whole, and those that were moved have
-their message, with the file's bytes. At the end all files are moved and each has one message; one file a kill may have two,
-the one that was in work. Prints a row a run and closes with 'N passed, N failed'. Standard library only.
+A File Reader moves each file after processing while the engine is killed at random times. After
+each kill, every file must be intact in one of the two folders, and every moved file must have a
+matching message. At the end each file must have one message, except for at most one duplicate per
+kill.
 """
 import argparse, os, pathlib, random, subprocess, sys, tempfile, time
 import xml.etree.ElementTree as ET

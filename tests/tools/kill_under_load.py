@@ -4,15 +4,13 @@
 
     kill_under_load.py --millrace BIN [--runs 10] [--modes development,production,raw] [--connections 8] [--seed N]
 
-Every run has a fresh data folder. Several connections send, each waiting for its acknowledgement; at a random moment the
-engine gets SIGKILL. Then, beside no engine, `millrace messages` must show every acknowledged message exactly once and with
-the bytes that were sent. At last the engine opens the folder again and must process one more message, under a new number.
-A message that was sent but not acknowledged may be there or not. Prints a row a run and closes with 'N passed, N failed'.
-Power loss, which the page cache does not survive, is tests/store's part. Standard library only.
+Several connections send messages until the engine is killed at a random time. Every acknowledged
+message must then be stored exactly once and unchanged. After a restart, the engine must process
+another message under a new ID. Power loss is covered by tests/store.
 """
 import argparse, collections, json, os, pathlib, random, subprocess, sys, tempfile, threading, time
 
-from rig import Millrace, Mllp, Tally, accepted, adt, free_port, load_channel
+from rig import Millrace, Mllp, Tally, accepted, adt, reserve_port, load_channel
 
 
 class Sender(threading.Thread):
@@ -65,7 +63,7 @@ def one_run(binary, mode, connections, chance):
     with tempfile.TemporaryDirectory(prefix="millrace-kill-") as top:
         data, out = pathlib.Path(top) / "data", pathlib.Path(top) / "out"
         data.mkdir(), out.mkdir()
-        port = free_port()
+        port = reserve_port()
         file, channel = load_channel(mode, out, port)
         engine = Millrace(binary, data, [file])
         stop = threading.Event()

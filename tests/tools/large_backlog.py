@@ -12,7 +12,7 @@ Closes with 'N passed, N failed'. Standard library only.
 """
 import argparse, os, pathlib, subprocess, sys, tempfile, time
 
-from rig import Millrace, Tally, free_port, load_channel
+from rig import Millrace, Tally, reserve_port, load_channel
 
 
 def peak_mb(pid):
@@ -23,7 +23,7 @@ def peak_mb(pid):
 
 
 def channel_file(folder):
-    path, name = load_channel("raw", folder, free_port(), connections=1)
+    path, name = load_channel("raw", folder, reserve_port(), connections=1)
     text = path.read_text().replace("<respondAfterProcessing>true<", "<respondAfterProcessing>false<", 1)
     path.write_text(text)
     return path, name, text.split("<id>", 1)[1].split("</id>", 1)[0]

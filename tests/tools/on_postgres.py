@@ -5,9 +5,9 @@
     on_postgres.py --millrace BIN TOOL [the tool's other arguments]
     on_postgres.py --millrace build/release/app/millrace bench.py --modes raw
 
-Starts a server of its own in a temporary folder, reachable through a socket only, and hands the tool a program in the place of
-millrace: it gives each new data folder a database, writes its address into the folder's file `database`, and goes on as
-BIN. So the tool itself knows nothing of it. Exit code 77: no server is installed here. Standard library only.
+Starts a private server on a Unix socket and passes the tool a wrapper in place of millrace. The
+wrapper creates a database for each new workspace, writes its URL to the file `database`, and runs
+BIN. Exits with 77 if PostgreSQL is not installed.
 """
 import os, pathlib, shutil, signal, stat, subprocess, sys, tempfile, time
 

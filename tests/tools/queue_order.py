@@ -4,16 +4,15 @@
 
     queue_order.py --millrace BIN [--keys 200] [--messages 50] [--threads 8] [--ends stop,kill] [--seed N]
 
-MLLP in, one TCP Sender: queue Always, rotate off, N queue threads that share the messages by record number. The peer fails one
-send in five: it closes without an answer, or answers what is no acknowledgement. In the middle the engine is stopped in order,
-or killed, and started again. Then: every acknowledged message has arrived; what arrives with a positive acknowledgement is
-strictly ascending per record number; after a stop nothing is sent again that was acknowledged, after a kill at most one message
-a sending thread. Closes with 'N passed, N failed'. Standard library only.
+The channel has one TCP Sender that always queues, with N queue threads assigned by record number.
+The peer fails one send in five. Halfway through, the engine is stopped or killed and then
+restarted. Every acknowledged message must arrive, in order per record number. A stop must cause no
+duplicates, and a kill at most one per sending thread.
 """
 import argparse, collections, os, pathlib, random, socketserver, sys, tempfile, threading, time
 import xml.etree.ElementTree as xml
 
-from rig import Millrace, Mllp, Tally, accepted, free_port, load_channel
+from rig import Millrace, Mllp, Tally, accepted, reserve_port, load_channel
 
 HERE = pathlib.Path(__file__).resolve().parent
 
@@ -132,7 +131,7 @@ def one_run(binary, end, keys, each, threads, chance):
         top = pathlib.Path(top)
         data = top / "data"
         data.mkdir()
-        peer, port = Peer(random.Random(chance.random())), free_port()
+        peer, port = Peer(random.Random(chance.random())), reserve_port()
         file, channel = channel_file(top, port, peer.server_address[1], threads)
         messages = [message(key, number) for number in range(each) for key in range(keys)]
         acknowledged = {}

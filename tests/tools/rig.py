@@ -1,26 +1,83 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the end-to-end rigs share: a channel under load on a free port, an MLLP client, a tally. Standard library only."""
-import itertools, pathlib, random, re, socket
-
-from run_cases import Millrace  # noqa: F401, one way to run the program
+"""Shared helpers for the end-to-end tests: the engine process, ports and an MLLP client."""
+import json, pathlib, re, socket, subprocess, threading, time
 
 HERE = pathlib.Path(__file__).resolve().parent
-PORTS = itertools.cycle(random.sample(range(20000, 32000), 12000))
+NOT_DEPLOYED = 3    # exit code of `millrace serve`
+_reservations = []
 
 
-def free_port():
-    """Below the range from which the system takes the ports of outgoing connections, so that none of them takes it before its use."""
-    while True:
-        with socket.socket() as s:
-            try:
-                s.bind(("127.0.0.1", next(PORTS)))
-                return s.getsockname()[1]
-            except OSError:
-                pass
+def reserve_port():
+    """Returns a port that the system will not assign to anyone else until this process exits.
+
+    The port stays bound but not listening, so it refuses connections until a server binds it with
+    SO_REUSEADDR, as Millrace does. The reservation survives restarts of that server.
+    """
+    reservation = socket.socket()
+    reservation.bind(("127.0.0.1", 0))
+    reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    _reservations.append(reservation)
+    return reservation.getsockname()[1]
+
+
+class StartupError(RuntimeError):
+    """The engine exited or timed out before it printed "ready"."""
+
+    def __init__(self, exit_code, log):
+        super().__init__(f"no 'ready' line (exit {exit_code}): {log[-800:]}")
+        self.exit_code = exit_code
+
+
+class Millrace:
+    """Runs `millrace serve` on the workspace `data` and waits until it is ready."""
+
+    def __init__(self, binary, data, channels):
+        self.binary, self.data = binary, data
+        args = [binary, "serve", "--data-dir", str(data)]
+        for c in channels:
+            args += ["--deploy", str(c)]
+        self.log = open(data / "serve.log", "wb")
+        self.process = subprocess.Popen(args, stdout=subprocess.PIPE, stderr=self.log)
+        self.ready = threading.Event()
+        threading.Thread(target=self._watch, daemon=True).start()
+        deadline = time.monotonic() + 30
+        while not self.ready.wait(0.05):
+            if self.process.poll() is None and time.monotonic() < deadline:
+                continue
+            self.stop()
+            log = (data / "serve.log").read_text(errors="replace")
+            raise StartupError(self.process.returncode, log)
+
+    def _watch(self):
+        for line in self.process.stdout:
+            if line.strip() == b"ready":
+                self.ready.set()
+
+    def cli(self, *args, stdin=None):
+        r = subprocess.run([self.binary, *args], input=stdin, capture_output=True, timeout=60)
+        if r.returncode:
+            raise RuntimeError(f"{' '.join(args)}: exit {r.returncode}: {r.stderr.decode(errors='replace')[-600:]}")
+        return r.stdout.decode("utf-8")
+
+    def messages(self, channel):
+        out = self.cli("messages", "--data-dir", str(self.data), "--channel", channel)
+        return sorted((json.loads(l) for l in out.splitlines() if l.strip()), key=lambda m: m["messageId"])
+
+    def statistics(self, channel):
+        rows = json.loads(self.cli("status", "--data-dir", str(self.data)))["channels"]
+        return next(r for r in rows if r["name"] == channel)["statistics"]
+
+    def stop(self):
+        self.process.terminate()
+        try:
+            self.process.wait(20)
+        except subprocess.TimeoutExpired:
+            self.process.kill()
+        self.log.close()
 
 
 def load_channel(mode, folder, port, connections=8):
-    """Writes the bench's channel of a storage mode to a file of its own, on this port; returns (path, channel name)."""
+    """Writes the benchmark channel for a storage mode to `folder`. Returns (path, name)."""
     text = (HERE.parent / "bench" / "channels" / f"load_{mode}_{connections}.xml").read_text()
     text = text.replace("@OUT@", str(folder)).replace("<port>16700</port>", f"<port>{port}</port>")
     path = folder / f"load_{mode}.xml"
@@ -38,7 +95,7 @@ def adt(control, filler=b""):
 
 
 class Mllp:
-    """One connection. `send` returns the reply's bytes without its frame; None where the peer closed before one came."""
+    """An MLLP connection. `send` returns the unframed reply, or None if the peer closed."""
 
     def __init__(self, port, timeout=30):
         self.socket = socket.create_connection(("127.0.0.1", port), timeout=timeout)
@@ -77,6 +134,6 @@ class Tally:
             self.failed += 1
 
     def close(self):
-        """Prints the line that test runners read; the exit code."""
+        """Prints the summary line and returns the exit code."""
         print(f"{self.passed} passed, {self.failed} failed")
         return 1 if self.failed or not self.passed else 0

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""SIGTERM, and commands, while a running `millrace serve` is busy: it answers, ends in order, and a second signal cuts what hangs.
+"""Checks that a busy engine responds to commands, stops on SIGTERM and halts on a second signal.
 
     signals.py --millrace BIN
 
