@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <vector>
 
 namespace millrace::ui {
 
@@ -21,7 +22,7 @@ constexpr QChar maskCharacter(u'\u2022');
 struct Fields
 {
     const char *segment;
-    std::initializer_list<int> fields;
+    std::vector<int> fields;
 };
 
 // Names, identifiers, dates of birth, addresses, phones, accounts.
