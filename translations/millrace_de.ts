@@ -476,7 +476,7 @@
         <translation>%1 ist eine Zeit: %2</translation>
     </message>
     <message>
-        <source>Unknown keyword “%1”. Keywords include status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw: and sent:</source>
+        <source>Unknown keyword “%1”. Keywords include status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw:, sent: and others</source>
         <translation>Das Wort „%1“ gibt es nicht. Möglich sind status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw:, sent: und ähnliche</translation>
     </message>
     <message>
@@ -3047,6 +3047,14 @@
 <context>
     <name>Text</name>
     <message>
+        <source>1 byte</source>
+        <translation>1 Byte</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <translation>%1 Bytes</translation>
+    </message>
+    <message>
         <source>%1 B</source>
         <translation>%1 B</translation>
     </message>
@@ -4553,10 +4561,6 @@
     <message>
         <source>Binary</source>
         <translation>Binär</translation>
-    </message>
-    <message>
-        <source>%1 bytes</source>
-        <translation>%1 Bytes</translation>
     </message>
     <message>
         <source>First %1 of %2 shown</source>
@@ -7711,8 +7715,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 ist kein UTF-8-Text. Die Datei wird Byte für Byte gesendet.</translation>
     </message>
     <message>
-        <source>%1 bytes, exactly as in %2</source>
-        <translation>%1 Bytes, genau wie in %2</translation>
+        <source>%1, exactly as in %2</source>
+        <translation>%1, genau wie in %2</translation>
     </message>
     <message>
         <source>Not sent.</source>
@@ -7751,8 +7755,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Zeilenumbrüche wie in %1</translation>
     </message>
     <message>
-        <source>%1 bytes, UTF-8, %2</source>
-        <translation>%1 Bytes, UTF-8, %2</translation>
+        <source>%1, UTF-8, %2</source>
+        <translation>%1, UTF-8, %2</translation>
     </message>
     <message>
         <source>, with its source map</source>

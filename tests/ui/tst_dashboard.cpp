@@ -133,6 +133,10 @@ QModelIndex tst_Dashboard::cell(const QString &channel, int column) const
 
 void tst_Dashboard::numbersAndTimes()
 {
+    QCOMPARE(byteCount(1), u"1 byte"_s);
+    QCOMPARE(byteCount(2), u"2 bytes"_s);
+    QCOMPARE(durationText(18), u"18\u202Fms"_s);
+    QCOMPARE(durationText(591'871), u"9 min"_s);
     QCOMPARE(grouped(0), u"0"_s);
     QCOMPARE(grouped(999), u"999"_s);
     QCOMPARE(grouped(12040), u"12\u202F040"_s);

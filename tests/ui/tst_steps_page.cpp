@@ -399,7 +399,7 @@ private Q_SLOTS:
                                                QEvent::DeferredDelete); // the editor of this cell
         }
         QTRY_VERIFY_WITH_TIMEOUT(problem->isVisible(), 30000); // when the engine's check is back
-        QVERIFY2(problem->text().startsWith(u"ADT^A01: "_s), qPrintable(problem->text()));
+        QVERIFY2(problem->text().startsWith(u"ADT^A01 contains "_s), qPrintable(problem->text()));
         QVERIFY(!values->property("invalid").toBool()); // it may be right
         const std::vector<ChannelProblem> &all = m_problems->problemsOf(m_id);
         QVERIFY(std::any_of(all.begin(), all.end(), [](const ChannelProblem &one) {

@@ -142,8 +142,8 @@ private Q_SLOTS:
         row("a script", StepKind::JavaScript, "script", "var a = 1;\nif (a {", "Line 2");
         row("a right script", StepKind::JavaScript, "script", "return;", "");
         row("E4X", StepKind::JavaScript, "script", "tmp.appendChild(<ZNT>{a}</ZNT>);", "");
-        row("Invalid variable name", StepKind::Iterator, "properties/indexVariable", "2i",
-            "no name");
+        row("invalid variable name", StepKind::Iterator, "properties/indexVariable", "2i",
+            "Invalid variable name");
         row("no target", StepKind::Iterator, "properties/target", " ", "iterate on");
         row("no file", StepKind::ExternalScript, "scriptPath", "/nowhere/x.js", "/nowhere/x.js");
     }

@@ -232,9 +232,9 @@ void SendDialog::describe()
     const qint64 size = content().size();
     QString what;
     if (m_fromFile)
-        what = tr("%1 bytes, exactly as in %2").arg(grouped(size), m_fileName);
+        what = tr("%1, exactly as in %2").arg(byteCount(size), m_fileName);
     else if (size > 0)
-        what = tr("%1 bytes, UTF-8, %2").arg(grouped(size), lineEndsText());
+        what = tr("%1, UTF-8, %2").arg(byteCount(size), lineEndsText());
     if (!m_sourceMap.isEmpty())
         what += tr(", with its source map");
     m_what->setText(what);

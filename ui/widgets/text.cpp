@@ -16,6 +16,17 @@ struct TextTr
     Q_DECLARE_TR_FUNCTIONS(Text)
 };
 
+QString inLargestUnit(qint64 seconds)
+{
+    if (seconds < 60)
+        return TextTr::tr("%1 s").arg(seconds);
+    if (seconds < 3600)
+        return TextTr::tr("%1 min").arg(seconds / 60);
+    if (seconds < 48 * 3600)
+        return TextTr::tr("%1 h").arg(seconds / 3600);
+    return TextTr::tr("%1 d").arg(seconds / (24 * 3600));
+}
+
 } // namespace
 
 QString grouped(qint64 number)
@@ -39,18 +50,24 @@ QString byteSize(qint64 bytes)
     return u"%1 %2"_s.arg(QLocale().toString(size, 'f', 1), QLatin1String(units[unit]));
 }
 
+QString byteCount(qint64 bytes)
+{
+    return bytes == 1 ? TextTr::tr("1 byte") : TextTr::tr("%1 bytes").arg(grouped(bytes));
+}
+
+QString durationText(qint64 milliseconds)
+{
+    if (milliseconds >= 10'000)
+        return inLargestUnit(milliseconds / 1000);
+    return grouped(milliseconds) + u"\u202fms"_s;
+}
+
 QString age(Timestamp time, Timestamp now)
 {
     if (time == 0)
         return u"–"_s;
     const qint64 seconds = std::max<qint64>(0, (now - time) / 1000);
-    if (seconds < 60)
-        return TextTr::tr("%1 s").arg(seconds);
-    if (seconds < 3600)
-        return TextTr::tr("%1 min").arg(seconds / 60);
-    if (seconds < 48 * 3600)
-        return TextTr::tr("%1 h").arg(seconds / 3600);
-    return TextTr::tr("%1 d").arg(seconds / (24 * 3600));
+    return inLargestUnit(seconds);
 }
 
 QString clockTime(Timestamp time)

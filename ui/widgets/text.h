@@ -14,6 +14,10 @@ namespace millrace::ui {
 QString grouped(qint64 number);
 /// Formats a size in units of 1024: "4.1 KB".
 QString byteSize(qint64 bytes);
+/// Formats an exact size: "1 byte", "4 200 bytes".
+QString byteCount(qint64 bytes);
+/// Formats a duration as "18 ms", or from ten seconds on in the largest whole unit: "9 min".
+QString durationText(qint64 milliseconds);
 /// Formats the time elapsed, such as "2 s" or "3 d". Returns a dash if `time` is 0.
 QString age(Timestamp time, Timestamp now);
 /// Formats the local time of day: "10:15:02.418".

@@ -80,7 +80,7 @@ QVariant MessageTableModel::messageText(const MessageSummary &message, int colum
     case Column::Destinations: return destinationsText(message);
     case Column::Time: {
         const qint64 duration = messageDuration(message);
-        return duration < 0 ? u"–"_s : grouped(duration) + u"\u202fms"_s;
+        return duration < 0 ? u"–"_s : durationText(duration);
     }
     case Column::Size: return message.rawSize < 0 ? u"–"_s : byteSize(message.rawSize);
     case Column::Note:
@@ -104,7 +104,7 @@ QVariant MessageTableModel::connectorText(const MessageSummary &message,
     case Column::Time: {
         const Timestamp end = connector.responseDate ? connector.responseDate : connector.sendDate;
         const Timestamp begin = connector.sendDate ? connector.sendDate : message.receivedDate;
-        return end >= begin && end ? grouped(end - begin) + u"\u202fms"_s : u"–"_s;
+        return end >= begin && end ? durationText(end - begin) : u"–"_s;
     }
     case Column::Note: return connectorNote(connector);
     case Column::MetaData:

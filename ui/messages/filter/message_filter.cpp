@@ -386,7 +386,7 @@ private:
         QString sentence = MessageFilterTr::tr(
                                "Unknown keyword “%1”. Keywords include status:, connector:, "
                                "after:, before:, on:, id:, original:, import:, attempts:, has:, "
-                               "processed:, error:, text:, raw: and sent:")
+                               "processed:, error:, text:, raw:, sent: and others")
                                .arg(m_term->key);
         if (!columns.isEmpty())
             sentence +=

@@ -280,8 +280,7 @@ void ContentPane::showBytes(const QByteArray &bytes, const QString &dataType)
     m_isText = isReadableText(startOfText(bytes, initialDisplayBytes));
     m_kind = m_isText ? textKindOf(bytes, dataType) : TextKind::Plain;
     const QString shown = m_kind == TextKind::Hl7 && dataType.isEmpty() ? u"HL7V2"_s : dataType;
-    m_header->setType(m_isText ? dataTypeLabel(shown) : tr("Binary"),
-                      tr("%1 bytes").arg(grouped(bytes.size())));
+    m_header->setType(m_isText ? dataTypeLabel(shown) : tr("Binary"), byteCount(bytes.size()));
     m_header->views()->segment(0)->setEnabled(m_isText);
     m_header->views()->segment(1)->setEnabled(m_isText && m_kind != TextKind::Plain);
     if (m_isText) {
