@@ -59,7 +59,7 @@ AlertTrigger readTrigger(const PropertyTree &tree)
         if (const auto known = errorEventTypeFromName(trimmedText(type)))
             trigger.types.insert(*known);
     }
-    trigger.regex.setPattern(tree.string("regex"));
+    trigger.regex = tree.string("regex");
     if (const PropertyTree *channels = tree.child("alertChannels"))
         trigger.channels = readAlertChannels(*channels);
     return trigger;

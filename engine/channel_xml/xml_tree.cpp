@@ -2,10 +2,11 @@
 #include "engine/channel_xml/xml_tree.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/charset.h"
 #include "engine/xml/xml_reader.h"
 
 #include <QByteArrayList>
-#include <QStringDecoder>
+#include <QStringConverter>
 
 namespace millrace {
 
@@ -95,23 +96,21 @@ QByteArray declaredEncoding(const QByteArray &xml)
 
 Result<QByteArray> toUtf8(const QByteArray &xml)
 {
-    auto encoding = QStringConverter::encodingForData(xml); // by a byte order mark
-    if (!encoding) {
-        const QByteArray declared = declaredEncoding(xml);
-        encoding = declared == "us-ascii" ? QStringConverter::Utf8
-                                          : QStringConverter::encodingForName(declared.constData());
-        if (!encoding)
-            return Error{ErrorCode::Invalid,
-                         u"The file's encoding \"%1\" is not supported"_s.arg(
-                             QString::fromLatin1(declared))};
-    }
-    QStringDecoder decoder(*encoding);
-    const QString text = decoder.decode(xml);
-    if (decoder.hasError())
+    // A byte order mark overrides the declaration. XmlReader skips the mark itself.
+    const auto marked = QStringConverter::encodingForData(xml);
+    const QString name = QString::fromLatin1(
+        marked ? QByteArray(QStringConverter::nameForEncoding(*marked)) : declaredEncoding(xml));
+    const std::optional<Charset> charset = name == "us-ascii"_L1 ? Charset() : Charset::find(name);
+    if (!charset)
         return Error{ErrorCode::Invalid,
-                     u"The file is not in the encoding %1"_s.arg(
-                         QLatin1String(QStringConverter::nameForEncoding(*encoding)))};
-    return *encoding == QStringConverter::Utf8 ? xml : text.toUtf8();
+                     u"The file's encoding \"%1\" is not supported"_s.arg(name)};
+    CharsetDecoder decoder(*charset);
+    const QByteArray utf8 = decoder.decode(xml, CharsetDecoder::Chunk::Last);
+    if (decoder.hasError())
+        return Error{
+            ErrorCode::Invalid,
+            u"The file is not in the encoding %1"_s.arg(QString::fromLatin1(charset->name()))};
+    return utf8;
 }
 
 } // namespace

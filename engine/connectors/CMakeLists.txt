@@ -8,7 +8,6 @@ millrace_add_module(millrace_connectors UNITY_PER_FOLDER
         millrace_script
         millrace_channel
     PRIVATE_DEPENDS
-        PkgConfig::zlib
     SOURCES
         builtin_connectors.cpp
         channel/channel_reader.cpp

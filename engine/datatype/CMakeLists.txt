@@ -7,7 +7,6 @@ millrace_add_module(millrace_datatype UNITY_PER_FOLDER
         millrace_model
     PRIVATE_DEPENDS
         DCMTK::dcmdata
-        PkgConfig::zlib
     SOURCES
         data_type_registry.cpp
         delimited/delimited_batch.cpp

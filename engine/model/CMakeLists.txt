@@ -2,6 +2,7 @@
 millrace_add_module(millrace_model
     DEPENDS
         millrace_base
+        millrace_text
     SOURCES
         alert.cpp
         channel_config.cpp
@@ -11,7 +12,6 @@ millrace_add_module(millrace_model
         configuration_file.cpp
         error_text.cpp
         event.cpp
-        json_text.cpp
         message.cpp
         message_document.cpp
         message_json.cpp

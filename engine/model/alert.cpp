@@ -2,6 +2,7 @@
 #include "engine/model/alert.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/java_regex.h"
 
 namespace millrace {
 
@@ -28,13 +29,18 @@ bool AlertChannels::select(const ChannelId &channelId, std::optional<MetaDataId>
 
 bool AlertTrigger::matches(const ErrorEvent &event) const
 {
-    if (!isSupported || !regex.isValid())
+    if (!isSupported)
         return false;
     if (!types.count(ErrorEventType::Any) && !types.count(event.type))
         return false;
     if (!channels.select(event.channelId, event.metaDataId))
         return false;
-    return regex.pattern().isEmpty() || regex.match(event.error).hasMatch();
+    const Result<JavaRegex> pattern = JavaRegex::compile(regex);
+    if (!pattern)
+        return false;
+    // If matching fails, a needless alert is better than a missed one.
+    const Result<QRegularExpressionMatch> match = pattern->match(event.error);
+    return !match || match->hasMatch();
 }
 
 bool isActionSupported(const AlertAction &action)
@@ -50,9 +56,8 @@ QStringList alertProblems(const Alert &alert)
     };
     if (!alert.trigger.isSupported)
         add(u"its trigger requires an unavailable plugin; it never fires"_s);
-    if (!alert.trigger.regex.isValid())
-        add(u"its regular expression is wrong (%1); it never fires"_s.arg(
-            alert.trigger.regex.errorString()));
+    if (const Result<JavaRegex> pattern = JavaRegex::compile(alert.trigger.regex); !pattern)
+        add(u"its regular expression is wrong (%1); it never fires"_s.arg(pattern.error().message));
     for (const AlertActionGroup &group : alert.actionGroups) {
         for (const AlertAction &action : group.actions) {
             if (!isActionSupported(action)) {

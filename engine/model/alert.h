@@ -4,7 +4,6 @@
 #include "engine/model/event.h"
 #include "engine/model/property_tree.h"
 
-#include <QRegularExpression>
 #include <QStringList>
 
 #include <map>
@@ -40,7 +39,7 @@ struct AlertTrigger
 {
     bool isSupported = true; ///< False for the trigger of an OIE plugin.
     std::set<ErrorEventType> types;
-    QRegularExpression regex; ///< Searched for in the error text. Empty matches any.
+    QString regex; ///< A Java pattern to find in the error text. Empty matches any text.
     AlertChannels channels;
 
     /// Returns whether `event` fires the alert. An unsupported trigger or an invalid regular

@@ -2,7 +2,7 @@
 #include "engine/model/response.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/json_text.h"
+#include "engine/text/json_text.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

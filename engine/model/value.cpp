@@ -2,8 +2,8 @@
 #include "engine/model/value.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/json_text.h"
 #include "engine/model/response.h"
+#include "engine/text/json_text.h"
 
 #include <QDateTime>
 #include <QJsonArray>

@@ -6,7 +6,6 @@ millrace_add_module(millrace_net
         millrace_model
     PRIVATE_DEPENDS
         PkgConfig::libcurl
-        PkgConfig::zlib
     SOURCES
         connection_pool.cpp
         http_authentication.cpp

@@ -6,8 +6,6 @@
 
 #include <QUrl>
 
-#include <zlib.h>
-
 namespace millrace {
 
 namespace {
@@ -198,14 +196,13 @@ Charset HttpContentType::charset(const Charset &defaultValue) const
 Result<BinaryMimeTypes> BinaryMimeTypes::from(const QString &text, bool isRegex)
 {
     BinaryMimeTypes types;
-    types.m_isRegex = isRegex;
     if (isRegex) {
-        types.m_pattern = QRegularExpression(QRegularExpression::anchoredPattern(text),
-                                             QRegularExpression::CaseInsensitiveOption);
-        if (!types.m_pattern.isValid())
+        const Result<JavaRegex> pattern = JavaRegex::compile(u"(?i)"_s + text);
+        if (!pattern)
             return Error{ErrorCode::Invalid,
                          u"responseBinaryMimeTypes is not a valid regular expression: "_s
-                             + types.m_pattern.errorString()};
+                             + pattern.error().message};
+        types.m_pattern = *pattern;
     } else {
         for (const QByteArray &start : text.toUtf8().toLower().split(',')) {
             if (const QByteArray trimmed = start.trimmed(); !trimmed.isEmpty())
@@ -217,8 +214,11 @@ Result<BinaryMimeTypes> BinaryMimeTypes::from(const QString &text, bool isRegex)
 
 bool BinaryMimeTypes::contains(const QByteArray &mimeType) const
 {
-    if (m_isRegex)
-        return m_pattern.match(QString::fromLatin1(mimeType)).hasMatch();
+    if (m_pattern) {
+        // If matching fails, treating the content as binary loses nothing.
+        const Result<bool> matches = m_pattern->matches(QString::fromLatin1(mimeType));
+        return !matches || *matches;
+    }
     return std::any_of(m_starts.begin(), m_starts.end(),
                        [&mimeType](const QByteArray &start) { return mimeType.startsWith(start); });
 }
@@ -244,25 +244,6 @@ std::pair<QByteArray, QByteArray> multipartBody(const QByteArray &content,
         + "\r\nContent-Transfer-Encoding: binary\r\n\r\n" + content + "\r\n--" + boundary
         + "--\r\n";
     return {body, "multipart/form-data; boundary=" + boundary};
-}
-
-QByteArray gzipped(const QByteArray &content)
-{
-    z_stream stream = {};
-    constexpr int gzipWindow = 15 + 16;
-    if (deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, gzipWindow, 8, Z_DEFAULT_STRATEGY)
-        != Z_OK)
-        return {};
-    QByteArray out(qsizetype(deflateBound(&stream, uLong(content.size()))) + 32, Qt::Uninitialized);
-    stream.next_in = reinterpret_cast<Bytef *>(
-        const_cast<char *>(content.constData())); // zlib only reads it
-    stream.avail_in = uInt(content.size());
-    stream.next_out = reinterpret_cast<Bytef *>(out.data());
-    stream.avail_out = uInt(out.size());
-    deflate(&stream, Z_FINISH);
-    out.truncate(qsizetype(stream.total_out));
-    deflateEnd(&stream);
-    return out;
 }
 
 QByteArray responseXml(const HttpResponse &response, const Charset &charset,

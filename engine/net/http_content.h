@@ -7,10 +7,10 @@
 
 #include "engine/net/http_client.h"
 #include "engine/text/charset.h"
+#include "engine/text/java_regex.h"
 
 #include <QByteArray>
 #include <QHash>
-#include <QRegularExpression>
 
 #include <functional>
 
@@ -36,9 +36,8 @@ public:
     bool contains(const QByteArray &mimeType) const;
 
 private:
-    QRegularExpression m_pattern;
+    std::optional<JavaRegex> m_pattern;
     QByteArrayList m_starts;
-    bool m_isRegex = false;
 };
 
 /// Encodes `parameters` as application/x-www-form-urlencoded in `charset`.
@@ -48,8 +47,6 @@ std::pair<QByteArray, QByteArray> multipartBody(const QByteArray &content,
                                                 const QByteArray &contentType,
                                                 const QByteArray &partName,
                                                 const QByteArray &boundary);
-/// Compresses `content` in gzip format.
-QByteArray gzipped(const QByteArray &content);
 
 /// Selects what responseXml() includes. Metadata is the status line and headers.
 struct ResponseXmlOptions

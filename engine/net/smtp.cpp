@@ -2,10 +2,10 @@
 #include "engine/net/smtp.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/charset.h"
 
 #include <QDateTime>
 #include <QLocale>
-#include <QStringConverter>
 
 #include <algorithm>
 #include <memory>
@@ -108,10 +108,10 @@ Result<QByteArray> mailText(const Mail &mail, const QString &date)
         if (header.contains(QLatin1Char('\r')) || header.contains(QLatin1Char('\n')))
             return Error{ErrorCode::Invalid, u"An address or the subject contains a line break"_s};
     }
-    QStringEncoder encoder(mail.charset.toLatin1().constData());
-    if (!encoder.isValid())
+    const std::optional<Charset> charset = Charset::find(mail.charset);
+    if (!charset)
         return Error{ErrorCode::Invalid, u"The character set %1 is not known"_s.arg(mail.charset)};
-    const QByteArray encoded = QByteArray(encoder.encode(mail.body)).toBase64();
+    const QByteArray encoded = charset->fromUtf8(mail.body.toUtf8()).toBase64();
     QByteArray text = "Date: " + date.toLatin1() + "\r\nFrom: " + headerText(mail.from) + "\r\n";
     if (!mail.to.isEmpty())
         text += "To: " + headerText(mail.to.join(u", "_s)) + "\r\n";

@@ -3,6 +3,7 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
     DEPENDS
         millrace_base
         millrace_text
+        millrace_xml
         millrace_model
         millrace_net
         QuickJs::QuickJs
@@ -54,7 +55,9 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         host/xml_natives.cpp
         host/xml_output.cpp
         host/xslt.cpp
+        java/charset_natives.cpp
         java/crypto_natives.cpp
+        java/date_natives.cpp
         java/file_natives.cpp
         java/http_natives.cpp
         java/java_box.cpp
@@ -84,7 +87,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
 set(runtime_parts
     runtime=host/runtime.js
     javaValues=host/java_values.js
-    javaDates=host/java_dates.js
     scriptApi=host/script_api.js
     attachments=host/attachments.js
     utilities=host/utilities.js
@@ -109,8 +111,13 @@ set(java_parts
     javaFormat=java/format.js
     javaMath=java/math.js
     javaUtil=java/util.js
-    javaUtilValues=java/util_values.js
-    javaUtilMore=java/util_more.js
+    javaCalendar=java/calendar.js
+    javaObjects=java/objects.js
+    javaRandom=java/random.js
+    javaStrings=java/strings.js
+    javaConcurrent=java/concurrent.js
+    javaRegex=java/regex.js
+    javaStream=java/stream.js
     javaText=java/text.js
     javaTime=java/time.js
     javaTimeFormat=java/time_format.js

@@ -2,6 +2,7 @@
 #include "engine/store/message_matcher.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/search_pattern.h"
 
 #include <QStringList>
 
@@ -33,10 +34,7 @@ QRegularExpression wholeText(const QString &text, ColumnCondition::Comparison co
 
 Result<QRegularExpression> patternOf(const QString &text)
 {
-    // HL7's lines end in CR.
-    QRegularExpression pattern(u"(*ANYCRLF)"_s + text,
-                               QRegularExpression::CaseInsensitiveOption
-                                   | QRegularExpression::MultilineOption);
+    QRegularExpression pattern = compileSearchPattern(text);
     if (!pattern.isValid())
         return Error{
             ErrorCode::Invalid,

@@ -6,13 +6,11 @@ millrace_add_module(millrace_template
         millrace_xml
         millrace_model
     SOURCES
-        template_expression_parser.cpp
         template_methods.cpp
         template_operators.cpp
         template_parser.cpp
         template_renderer.cpp
         template_string_methods.cpp
-        template_text_tools.cpp
         template_tools.cpp
         template_value.cpp
         velocity_template.cpp

@@ -2,8 +2,8 @@
 #include "engine/template/template_string_methods.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/java_regex.h"
 
-#include <QRegularExpression>
 #include <QString>
 
 #include <algorithm>
@@ -126,103 +126,35 @@ TemplateCall lastIndexOf(const QString &text, const TemplateArguments &arguments
                                 sought, std::min(qsizetype(*from), text.size() - sought.size()))));
 }
 
-// What replaces a match: $1 and ${name} stand for groups, a backslash takes the next character as
-// it is.
-std::optional<QString> expanded(const QString &replacement, const QRegularExpressionMatch &match)
+TemplateCall regexFailure(const Error &error)
 {
-    QString out;
-    for (qsizetype i = 0; i < replacement.size(); ++i) {
-        const QChar c = replacement[i];
-        if (c == QLatin1Char('\\') && i + 1 < replacement.size()) {
-            out += replacement[++i];
-        } else if (c == QLatin1Char('$') && i + 1 < replacement.size()
-                   && replacement[i + 1].isDigit()) {
-            int group = replacement[++i].digitValue();
-            if (group > match.regularExpression().captureCount())
-                return std::nullopt;
-            while (i + 1 < replacement.size() && replacement[i + 1].isDigit()
-                   && group * 10 + replacement[i + 1].digitValue()
-                       <= match.regularExpression().captureCount())
-                group = group * 10 + replacement[++i].digitValue();
-            out += match.captured(group);
-        } else if (c == QLatin1Char('$')) {
-            const qsizetype end = replacement.indexOf(QLatin1Char('}'), i);
-            if (i + 1 >= replacement.size() || replacement[i + 1] != QLatin1Char('{') || end < 0)
-                return std::nullopt;
-            out += match.captured(replacement.mid(i + 2, end - i - 2));
-            i = end;
-        } else {
-            out += c;
-        }
-    }
-    return out;
+    return TemplateCall::failed(u"the regular expression cannot be used: "_s + error.message);
 }
-
-TemplateCall badPattern(const QString &why)
-{
-    return TemplateCall::failed(u"the regular expression can't be used: "_s + why);
-}
-
-enum class Occurrences { First, All };
 
 TemplateCall replaceMatches(const QString &text, const TemplateArguments &arguments,
-                            Occurrences which)
+                            JavaRegex::Replace scope)
 {
-    const QRegularExpression pattern(textAt(arguments, 0), QRegularExpression::NoPatternOption);
-    if (!pattern.isValid())
-        return badPattern(pattern.errorString());
-    const QString replacement = textAt(arguments, 1);
-    QString out;
-    qsizetype copied = 0;
-    QRegularExpressionMatchIterator matches = pattern.globalMatch(text);
-    while (matches.isValid() && matches.hasNext()) {
-        const QRegularExpressionMatch match = matches.next();
-        const std::optional<QString> put = expanded(replacement, match);
-        if (!put)
-            return badPattern(u"no such group in \"%1\""_s.arg(replacement));
-        out.append(QStringView(text).mid(copied, match.capturedStart() - copied)).append(*put);
-        copied = match.capturedEnd();
-        if (out.size() > maxLength)
-            return tooLarge();
-        if (which == Occurrences::First)
-            break;
-    }
-    return done(out.append(QStringView(text).mid(copied)));
+    const Result<JavaRegex> regex = JavaRegex::compile(textAt(arguments, 0));
+    const Result<QString> result = regex ? regex->replace(text, textAt(arguments, 1), scope)
+                                         : regex.error();
+    return result ? done(*result) : regexFailure(result.error());
 }
 
-// Empty parts at the end go, unless a limit says how many there are to be.
 TemplateCall split(const QString &text, const TemplateArguments &arguments)
 {
-    const QRegularExpression pattern(textAt(arguments, 0));
-    if (!pattern.isValid())
-        return badPattern(pattern.errorString());
     const std::optional<qint32> limit = arguments.size() > 1 ? intAt(arguments, 1) : 0;
     if (!limit)
         return {};
-    QStringList parts;
-    qsizetype start = 0;
-    QRegularExpressionMatchIterator matches = pattern.globalMatch(text);
-    while (matches.isValid() && matches.hasNext() && (*limit <= 0 || parts.size() + 1 < *limit)) {
-        const QRegularExpressionMatch match = matches.next();
-        if (match.capturedEnd() == 0
-            || (match.capturedLength() == 0 && match.capturedStart() == text.size()))
-            continue;
-        parts << text.mid(start, match.capturedStart() - start);
-        start = match.capturedEnd();
-        if (parts.size() > maxParts)
-            return tooLarge();
-    }
-    parts << text.mid(start);
-    while (*limit == 0 && parts.size() > 1 && parts.constLast().isEmpty())
-        parts.removeLast();
-    return done(listOf(parts));
+    const Result<JavaRegex> regex = JavaRegex::compile(textAt(arguments, 0));
+    const Result<QStringList> parts = regex ? regex->split(text, *limit) : regex.error();
+    return parts ? done(listOf(*parts)) : regexFailure(parts.error());
 }
 
 TemplateCall matches(const QString &text, const TemplateArguments &arguments)
 {
-    const QRegularExpression pattern(QRegularExpression::anchoredPattern(textAt(arguments, 0)));
-    return pattern.isValid() ? done(pattern.match(text).hasMatch())
-                             : badPattern(pattern.errorString());
+    const Result<JavaRegex> regex = JavaRegex::compile(textAt(arguments, 0));
+    const Result<bool> result = regex ? regex->matches(text) : regex.error();
+    return result ? done(*result) : regexFailure(result.error());
 }
 
 TemplateCall repeat(const QString &text, const TemplateArguments &arguments)
@@ -298,9 +230,9 @@ constexpr Method methods[] = {
     {"lastIndexOf", 1, 2, lastIndexOf},
     {"replace", 2, 2, replace},
     {"replaceAll", 2, 2,
-     [](Text t, Arguments a) { return replaceMatches(t, a, Occurrences::All); }},
+     [](Text t, Arguments a) { return replaceMatches(t, a, JavaRegex::Replace::All); }},
     {"replaceFirst", 2, 2,
-     [](Text t, Arguments a) { return replaceMatches(t, a, Occurrences::First); }},
+     [](Text t, Arguments a) { return replaceMatches(t, a, JavaRegex::Replace::First); }},
     {"matches", 1, 1, matches},
     {"split", 1, 2, split},
     {"repeat", 1, 1, repeat},

@@ -2,12 +2,11 @@
 #include "engine/template/template_tools.h"
 
 #include "engine/base/literals.h"
-#include "engine/template/template_text_tools.h"
 #include "engine/text/java_date_format.h"
+#include "engine/xml/xml_json_util.h"
 
 #include <QDateTime>
 
-#include <algorithm>
 #include <utility>
 
 namespace millrace {
@@ -92,32 +91,33 @@ private:
     }
 };
 
-// A class of which only static methods are called, each from text to text; nothing where it fails.
-class TextTool final : public TemplateObject
+// XmlUtil or JsonUtil.
+class XmlJsonTool final : public TemplateObject
 {
 public:
-    using Method = std::optional<QByteArray> (*)(const QByteArray &text);
-    using Methods = std::vector<std::pair<QByteArray, Method>>;
-    TextTool(QByteArray className, Methods methods)
-        : m_className(std::move(className)), m_methods(std::move(methods))
-    {}
+    explicit XmlJsonTool(QByteArray name) : m_name(std::move(name)) {}
 
-    QByteArray className() const override { return m_className; }
+    QByteArray className() const override { return "com.mirth.connect.userutil." + m_name; }
+
     TemplateCall call(const QByteArray &method, const TemplateArguments &arguments) override
     {
-        const auto found = std::find_if(
-            m_methods.begin(), m_methods.end(),
-            [&method](const auto &known) { return known.first == method; });
-        if (found == m_methods.end() || arguments.size() != 1 || arguments[0].isNull())
+        QList<bool> flags;
+        for (size_t i = 1; i < arguments.size(); ++i) {
+            const bool *flag = arguments[i].get<bool>();
+            if (!flag)
+                return {};
+            flags += *flag;
+        }
+        const QByteArray name = m_name + '.' + method;
+        const XmlJsonUtilMethod function = findXmlJsonUtilMethod(name, flags.size());
+        if (!function || arguments.empty() || arguments[0].isNull())
             return {};
-        const std::optional<QByteArray> result = found->second(arguments[0].text());
-        return result ? TemplateCall::done(*result)
-                      : TemplateCall::failed(u"the text can't be read"_s);
+        const Result<QByteArray> result = function(arguments[0].text(), flags);
+        return result ? TemplateCall::done(*result) : TemplateCall::failed(result.error().message);
     }
 
 private:
-    QByteArray m_className;
-    Methods m_methods;
+    const QByteArray m_name;
 };
 
 } // namespace
@@ -130,23 +130,11 @@ TemplateValue formattedDate(const QByteArray &pattern, Timestamp time)
 
 std::optional<TemplateValue> findTemplateTool(const QByteArray &name)
 {
-    std::shared_ptr<TemplateObject> tool;
-    if (name == "date") {
-        tool = std::make_shared<DateTool>();
-    } else if (name == "JsonUtil") {
-        tool = std::make_shared<TextTool>(
-            "com.mirth.connect.userutil.JsonUtil",
-            TextTool::Methods{{"escape", escapedForJson}, {"prettyPrint", prettyJson}});
-    } else if (name == "XmlUtil") {
-        tool = std::make_shared<TextTool>("com.mirth.connect.userutil.XmlUtil",
-                                          TextTool::Methods{{"encode", encodedForXml},
-                                                            {"decode", decodedEntity},
-                                                            {"prettyPrint", prettyXml},
-                                                            {"toJson", xmlToJson}});
-    } else {
-        return std::nullopt;
-    }
-    return TemplateValue(std::move(tool));
+    if (name == "date")
+        return TemplateValue(std::make_shared<DateTool>());
+    if (name == "XmlUtil" || name == "JsonUtil")
+        return TemplateValue(std::make_shared<XmlJsonTool>(name));
+    return std::nullopt;
 }
 
 } // namespace millrace

@@ -3,65 +3,205 @@
 
 #include "engine/base/literals.h"
 
-#include <QStringDecoder>
-#include <QStringEncoder>
+// QStringConverter cannot choose the replacement character or report truncated input.
+#include <unicode/ucnv.h>
+#include <unicode/ucnv_cb.h>
+
+#include <algorithm>
+#include <array>
 
 namespace millrace {
+
+namespace {
+
+// Returns ICU's own name for the converter that `alias` selects, or an empty array.
+QByteArray converterName(const char *alias)
+{
+    UErrorCode status = U_ZERO_ERROR;
+    const icu::LocalUConverterPointer converter(ucnv_open(alias, &status));
+    return converter.isValid() ? ucnv_getName(converter.getAlias(), &status) : "";
+}
+
+// `name` is known to exist, so this can only run out of memory.
+UConverter *openConverter(const QByteArray &name)
+{
+    UErrorCode status = U_ZERO_ERROR;
+    return q_check_ptr(ucnv_open(name.constData(), &status));
+}
+
+// ICU's default callback drops invisible characters instead of replacing them.
+void writeSubstitute(const void *, UConverterFromUnicodeArgs *arguments, const UChar *, int32_t,
+                     UChar32, UConverterCallbackReason reason, UErrorCode *status)
+{
+    if (reason > UCNV_IRREGULAR)
+        return;
+    *status = U_ZERO_ERROR;
+    ucnv_cbFromUWriteSub(arguments, 0, status);
+}
+
+// ICU's default writes U+001A for some bytes.
+void writeReplacementCharacter(const void *hasError, UConverterToUnicodeArgs *arguments,
+                               const char *, int32_t, UConverterCallbackReason reason,
+                               UErrorCode *status)
+{
+    if (reason > UCNV_IRREGULAR)
+        return;
+    *static_cast<bool *>(const_cast<void *>(hasError)) = true;
+    *status = U_ZERO_ERROR;
+    ucnv_cbToUWriteUChars(arguments, u"\ufffd", 1, 0, status);
+}
+
+// ICU counts in 32 bits, so input is converted in slices of this many units.
+constexpr qsizetype conversionSlice = 1 << 20;
+
+} // namespace
+
+std::optional<Charset> Charset::find(const QString &name)
+{
+    // ICU would interpret other characters as a path or as converter options.
+    const auto isLegal = [](QChar c) {
+        return c.unicode() < 0x80 && (c.isLetterOrNumber() || "-+:_."_L1.contains(c));
+    };
+    if (name.isEmpty() || !std::all_of(name.begin(), name.end(), isLegal))
+        return std::nullopt;
+
+    // Java's aliases that ICU lacks or defines differently.
+    static constexpr std::pair<const char *, const char *> javaAliases[] = {
+        {"ISO-10646-UCS-2", "UTF-16BE"},
+        {"UNICODEBIG", "UTF-16"},
+        {"X-UTF-32BE", "UTF-32BE"},
+        {"X-UTF-32LE", "UTF-32LE"},
+    };
+    Charset charset;
+    charset.m_alias = name.toLatin1().toUpper();
+    for (const auto &[alias, standardName] : javaAliases) {
+        if (charset.m_alias == alias)
+            charset.m_alias = standardName;
+    }
+    charset.m_converterName = converterName(charset.m_alias.constData());
+    return charset.m_converterName.isEmpty() ? std::nullopt : std::optional(charset);
+}
 
 Result<Charset> Charset::named(const QString &name)
 {
     const QString trimmed = name.trimmed();
-    for (const char *const utf8 : {"", "DEFAULT_ENCODING", "UTF-8", "UTF8"}) {
-        if (trimmed.compare(QLatin1String(utf8), Qt::CaseInsensitive) == 0)
-            return Charset(QByteArray());
+    if (trimmed.isEmpty() || trimmed.compare("DEFAULT_ENCODING"_L1, Qt::CaseInsensitive) == 0)
+        return Charset();
+    if (const std::optional<Charset> charset = find(trimmed))
+        return *charset;
+    return Error{ErrorCode::Invalid,
+                 u"charsetEncoding: unknown character set \"%1\""_s.arg(trimmed)};
+}
+
+QByteArray Charset::name() const
+{
+    for (const char *standard : {"MIME", "IANA"}) {
+        UErrorCode status = U_ZERO_ERROR;
+        const char *name = ucnv_getStandardName(m_alias.constData(), standard, &status);
+        // Variants of a character set can share a standard name.
+        if (name && converterName(name) == m_converterName)
+            return name;
     }
-    const QByteArray bytes = trimmed.toLatin1();
-    if (!QStringDecoder(bytes.constData()).isValid())
-        return Error{ErrorCode::Invalid,
-                     u"charsetEncoding: unknown character set \"%1\""_s.arg(trimmed)};
-    return Charset(bytes);
+    return m_alias;
 }
 
 QByteArray Charset::toUtf8(const QByteArray &bytes) const
 {
-    if (m_name.isEmpty())
-        return bytes;
-    const QString text = QStringDecoder(m_name.constData()).decode(bytes);
+    return isUtf8() ? bytes : CharsetDecoder(*this).decode(bytes, CharsetDecoder::Chunk::Last);
+}
+
+QByteArray Charset::fromUtf8(const QByteArray &utf8) const
+{
+    if (isUtf8() || utf8.isEmpty())
+        return utf8;
+    // ICU would write these two in the machine's byte order.
+    const bool needsByteOrder = m_converterName == "UTF-16" || m_converterName == "UTF-32";
+    const icu::LocalUConverterPointer owner(
+        openConverter(m_converterName + (needsByteOrder ? "BE" : "")));
+    UConverter *converter = owner.getAlias();
+    UErrorCode status = U_ZERO_ERROR;
+    ucnv_setFromUCallBack(converter, writeSubstitute, nullptr, nullptr, nullptr, &status);
+    // Java writes the byte 0x3F even in EBCDIC. The wider Unicode encodings need no substitute.
+    if (ucnv_getMinCharSize(converter) == 1)
+        ucnv_setSubstChars(converter, "?", 1, &status);
+
+    // QString::fromUtf8() drops a leading U+FEFF, which users add to get a byte order mark.
+    const QString text = QString::fromUtf8(QByteArray(' ' + utf8));
+    const UChar *source = QStringView(text).utf16() + 1;
+    const UChar *const end = source + text.size() - 1;
+    QByteArray bytes = m_converterName == "UTF-16" ? "\xfe\xff" : "";
+    std::array<char, 4096> buffer;
+    do {
+        const UChar *limit = source + std::min<qsizetype>(end - source, conversionSlice);
+        char *target = buffer.data();
+        status = U_ZERO_ERROR;
+        ucnv_fromUnicode(converter, &target, buffer.data() + buffer.size(), &source, limit, nullptr,
+                         limit == end, &status);
+        bytes.append(buffer.data(), target - buffer.data());
+    } while (status == U_BUFFER_OVERFLOW_ERROR || (U_SUCCESS(status) && source < end));
+    return bytes;
+}
+
+CharsetDecoder::CharsetDecoder(const Charset &charset)
+    : m_converter(openConverter(charset.m_converterName)),
+      m_skipsByteOrderMark(charset.m_converterName == "UTF-32BE"
+                           || charset.m_converterName == "UTF-32LE")
+{
+    UErrorCode status = U_ZERO_ERROR;
+    ucnv_setToUCallBack(m_converter, writeReplacementCharacter, &m_hasError, nullptr, nullptr,
+                        &status);
+}
+
+CharsetDecoder::~CharsetDecoder()
+{
+    ucnv_close(m_converter);
+}
+
+QByteArray CharsetDecoder::decode(QByteArrayView bytes, Chunk chunk)
+{
+    const char *source = bytes.isNull() ? "" : bytes.data();
+    const char *const end = source + bytes.size();
+    QString text;
+    std::array<UChar, 2048> buffer;
+    UErrorCode status = U_ZERO_ERROR;
+    do {
+        const char *limit = source + std::min<qsizetype>(end - source, conversionSlice);
+        UChar *target = buffer.data();
+        status = U_ZERO_ERROR;
+        ucnv_toUnicode(m_converter, &target, buffer.data() + buffer.size(), &source, limit, nullptr,
+                       chunk == Chunk::Last && limit == end, &status);
+        text += QStringView(buffer.data(), target);
+    } while (status == U_BUFFER_OVERFLOW_ERROR || (U_SUCCESS(status) && source < end));
+    if (!text.isEmpty() && std::exchange(m_skipsByteOrderMark, false) && text[0] == u'\ufeff')
+        text.remove(0, 1);
     return text.toUtf8();
 }
 
 Utf8Source::Utf8Source(ByteSource &bytes, const Charset &charset) : m_bytes(bytes)
 {
-    if (!charset.m_name.isEmpty())
-        m_decoder.emplace(charset.m_name.constData());
+    if (!charset.isUtf8())
+        m_decoder.emplace(charset);
 }
 
 Result<qsizetype> Utf8Source::read(char *buffer, qsizetype size)
 {
     if (!m_decoder)
         return m_bytes.read(buffer, size);
-    while (m_at == m_text.size()) { // a piece may end within its only character
-        QByteArray piece;
-        const Result<bool> more = readMore(m_bytes, piece);
+    // A chunk may be too short to complete a character.
+    while (m_offset == m_decoded.size() && !m_atEnd) {
+        QByteArray bytes;
+        const Result<bool> more = readMore(m_bytes, bytes);
         if (!more)
             return more.error();
-        if (!*more)
-            return 0;
-        const QString text = m_decoder->decode(piece);
-        m_text = text.toUtf8();
-        m_at = 0;
+        using Chunk = CharsetDecoder::Chunk;
+        m_atEnd = !*more;
+        m_decoded = m_decoder->decode(bytes, m_atEnd ? Chunk::Last : Chunk::More);
+        m_offset = 0;
     }
-    const qsizetype length = std::min(size, m_text.size() - m_at);
-    std::memcpy(buffer, m_text.constData() + m_at, size_t(length));
-    m_at += length;
+    const qsizetype length = std::min(size, m_decoded.size() - m_offset);
+    std::memcpy(buffer, m_decoded.constData() + m_offset, size_t(length));
+    m_offset += length;
     return length;
-}
-
-QByteArray Charset::fromUtf8(const QByteArray &utf8) const
-{
-    if (m_name.isEmpty())
-        return utf8;
-    return QStringEncoder(m_name.constData()).encode(QString::fromUtf8(utf8));
 }
 
 } // namespace millrace

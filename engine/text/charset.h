@@ -1,52 +1,91 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The character set that a connector speaks outside; inside, text is always UTF-8. Names are the
-// reference's: Java's names and DEFAULT_ENCODING, which is UTF-8. Const after construction: any
-// thread.
-
 #include "engine/base/byte_source.h"
 
 #include <QByteArray>
 #include <QString>
-#include <QStringDecoder>
+
+#include <optional>
+
+struct UConverter;
 
 namespace millrace {
 
+/// Converts between an external character set and UTF-8, which the engine uses internally.
+///
+/// The names and rules are those of java.nio.charset, with ICU's mapping tables: unmappable
+/// characters become '?', malformed bytes become U+FFFD, UTF-16 and UTF-32 default to big-endian,
+/// and UTF-16 is written with a byte order mark. Immutable and thread-safe.
 class Charset
 {
 public:
-    // Error: Invalid, for a name nobody knows; it names the property `charsetEncoding`.
+    /// Constructs UTF-8.
+    Charset() = default;
+
+    /// Looks up a name or alias, ignoring case. Returns nullopt if it is unknown.
+    static std::optional<Charset> find(const QString &name);
+    /// Looks up the value of a connector's `charsetEncoding` setting, in which an empty string and
+    /// DEFAULT_ENCODING mean UTF-8. Fails with ErrorCode::Invalid if the name is unknown.
     static Result<Charset> named(const QString &name);
 
-    // From outside to UTF-8. Bytes that the character set does not have become U+FFFD; UTF-8 is
-    // passed through untouched.
+    /// Returns the canonical name, such as "windows-1252" for "Cp1252".
+    QByteArray name() const;
+
+    /// Decodes `bytes`. UTF-8 is passed through unchanged, even if it is malformed.
     QByteArray toUtf8(const QByteArray &bytes) const;
-    // From UTF-8 to outside. A character that the character set does not have becomes its
-    // substitute ('?' or SUB).
+    /// Encodes `utf8`. UTF-8 is passed through unchanged, even if it is malformed.
     QByteArray fromUtf8(const QByteArray &utf8) const;
 
 private:
+    friend class CharsetDecoder;
     friend class Utf8Source;
-    explicit Charset(QByteArray name) : m_name(std::move(name)) {}
 
-    QByteArray m_name; // empty: UTF-8
+    bool isUtf8() const { return m_converterName == "UTF-8"; }
+
+    QByteArray m_alias = "UTF-8";
+    QByteArray m_converterName = "UTF-8";
 };
 
-// As Charset::toUtf8, for bytes that are read piece by piece; a character may be spread over two.
-// Used by one thread.
+/// Decodes a stream in chunks, which may end in the middle of a character. Malformed input,
+/// including malformed UTF-8, becomes U+FFFD and sets hasError(). Not thread-safe.
+class CharsetDecoder
+{
+public:
+    /// Whether more input follows. An incomplete character in the last chunk is malformed.
+    enum class Chunk { More, Last };
+
+    explicit CharsetDecoder(const Charset &charset);
+    ~CharsetDecoder();
+    Q_DISABLE_COPY_MOVE(CharsetDecoder)
+
+    /// Returns the characters that `bytes` completes, as UTF-8.
+    QByteArray decode(QByteArrayView bytes, Chunk chunk);
+    /// Returns whether any input so far was malformed.
+    bool hasError() const { return m_hasError; }
+
+private:
+    UConverter *m_converter;
+    bool m_skipsByteOrderMark;
+    bool m_hasError = false;
+};
+
+/// Reads another source and converts it as Charset::toUtf8() does. Fails only if that source
+/// fails. Not thread-safe.
 class Utf8Source final : public ByteSource
 {
 public:
+    /// `bytes` must outlive this object.
     Utf8Source(ByteSource &bytes, const Charset &charset);
 
     Result<qsizetype> read(char *buffer, qsizetype size) override;
 
 private:
     ByteSource &m_bytes;
-    std::optional<QStringDecoder> m_decoder; // none: the bytes are UTF-8
-    QByteArray m_text; // decoded and not yet taken
-    qsizetype m_at = 0;
+    std::optional<CharsetDecoder> m_decoder; ///< Unset for UTF-8.
+    QByteArray m_decoded;
+    qsizetype m_offset = 0;
+    bool m_atEnd = false;
 };
 
 } // namespace millrace

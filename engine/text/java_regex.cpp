@@ -4,172 +4,276 @@
 #include "engine/base/literals.h"
 
 #include <algorithm>
-#include <array>
-#include <utility>
 
 namespace millrace {
 
 namespace {
 
-// PCRE speaks Java's dialect but for the POSIX classes that Java writes as properties.
-QString translated(const QString &pattern)
+constexpr auto javaLineEnds = "(*ANYCRLF)"_L1;
+constexpr qsizetype maxReplacedLength = 1 << 28;
+constexpr qsizetype maxSplitParts = 1 << 22;
+
+// Rewrites the constructs that PCRE2 reads differently: POSIX properties, Unicode escapes, and
+// unions and intersections of character classes. Syntax errors are left for PCRE2 to report.
+class PatternTranslator
 {
-    static constexpr std::array<std::pair<const char *, const char *>, 13> classes{{
-        {"Alpha", "[:alpha:]"},
-        {"Digit", "[:digit:]"},
-        {"Alnum", "[:alnum:]"},
-        {"Upper", "[:upper:]"},
-        {"Lower", "[:lower:]"},
-        {"Punct", "[:punct:]"},
-        {"Space", "[:space:]"},
-        {"Blank", "[:blank:]"},
-        {"Cntrl", "[:cntrl:]"},
-        {"Graph", "[:graph:]"},
-        {"Print", "[:print:]"},
-        {"XDigit", "[:xdigit:]"},
-        {"ASCII", "\\x00-\\x7F"},
-    }};
-    if (!pattern.contains(QLatin1String("\\p{")) && !pattern.contains(QLatin1String("\\P{")))
-        return pattern;
-    QString result;
-    int brackets = 0;
-    for (qsizetype i = 0; i < pattern.size(); ++i) {
-        const QChar c = pattern[i];
-        if (c != QLatin1Char('\\') || i + 1 >= pattern.size()) {
-            brackets += c == QLatin1Char('[') ? 1 : c == QLatin1Char(']') && brackets > 0 ? -1 : 0;
-            result += c;
-            continue;
+public:
+    explicit PatternTranslator(QStringView pattern) : m_rest(pattern) {}
+
+    QString translate()
+    {
+        QString result;
+        while (!m_rest.isEmpty()) {
+            if (skip(u"["))
+                result += characterClass(0);
+            else if (const QString posix = posixProperty(); !posix.isEmpty())
+                result += u'[' + posix + u']';
+            else
+                result += atom();
         }
-        const QChar kind = pattern[i + 1];
-        const qsizetype end = pattern.indexOf(QLatin1Char('}'), i);
-        const char *posix = nullptr;
-        if ((kind == QLatin1Char('p') || kind == QLatin1Char('P')) && i + 2 < pattern.size()
-            && pattern[i + 2] == QLatin1Char('{') && end > 0) {
-            const QString name = pattern.mid(i + 3, end - i - 3);
-            for (const auto &[javaName, posixClass] : classes) {
-                if (name == QLatin1String(javaName))
-                    posix = posixClass;
-            }
-        }
-        if (!posix) {
-            result += c;
-            result += kind;
-            ++i;
-            continue;
-        }
-        const bool negated = kind == QLatin1Char('P');
-        if (brackets > 0 && !negated)
-            result += QLatin1String(posix);
-        else
-            result += (negated ? QLatin1String("[^") : QLatin1String("[")) + QLatin1String(posix)
-                + QLatin1Char(']');
-        i = end;
+        return result;
     }
+
+private:
+    QString take(qsizetype length)
+    {
+        const QStringView taken = m_rest.left(length);
+        m_rest = m_rest.sliced(taken.size());
+        return taken.toString();
+    }
+
+    bool skip(QStringView prefix)
+    {
+        if (!m_rest.startsWith(prefix))
+            return false;
+        m_rest = m_rest.sliced(prefix.size());
+        return true;
+    }
+
+    // Translates \p{Alpha} to [:alpha:]. Returns an empty string if something else follows.
+    QString posixProperty()
+    {
+        static constexpr QStringView names[] = {u"Alpha", u"Digit",  u"Alnum", u"Upper", u"Lower",
+                                                u"Punct", u"Space",  u"Blank", u"Cntrl", u"Graph",
+                                                u"Print", u"XDigit", u"ASCII"};
+        if (!m_rest.startsWith(u"\\p{", Qt::CaseInsensitive))
+            return {};
+        const qsizetype end = m_rest.indexOf(u'}');
+        const QStringView name = end < 0 ? QStringView() : m_rest.sliced(3, end - 3);
+        if (std::find(std::begin(names), std::end(names), name) == std::end(names))
+            return {};
+        const bool isNegated = take(end + 1).at(1) == u'P';
+        return (isNegated ? u"[:^%1:]"_s : u"[:%1:]"_s).arg(name.toString().toLower());
+    }
+
+    // Translates one character, escape sequence or quoted section.
+    QString atom()
+    {
+        if (m_rest.startsWith(u"\\Q")) {
+            const qsizetype end = m_rest.indexOf(u"\\E");
+            return take(end < 0 ? m_rest.size() : end + 2);
+        }
+        if (m_rest.size() >= 6 && skip(u"\\u"))
+            return u"\\x{%1}"_s.arg(take(4));
+        return take(m_rest.startsWith(u"\\c") ? 3 : m_rest.startsWith(u'\\') ? 2 : 1);
+    }
+
+    // Translates a class whose '[' has been consumed.
+    QString characterClass(int depth)
+    {
+        constexpr int maxDepth = 50;
+        const bool isNegated = skip(u"^");
+        QString characters = skip(u"]") ? u"\\]"_s : QString();
+        QStringList alternatives;
+        QString operands; // One lookahead for each operand of `&&`.
+        const auto finishOperand = [&] {
+            if (!characters.isEmpty())
+                alternatives += u'[' + std::exchange(characters, {}) + u']';
+            if (!alternatives.isEmpty())
+                operands += u"(?=%1)"_s.arg(std::exchange(alternatives, {}).join(u'|'));
+        };
+        while (!skip(u"]")) {
+            if (m_rest.isEmpty() || depth > maxDepth) {
+                m_rest = {};
+                return u"["_s;
+            }
+            if (skip(u"["))
+                alternatives += characterClass(depth + 1);
+            else if (skip(u"&&"))
+                finishOperand();
+            else if (const QString posix = posixProperty(); !posix.isEmpty())
+                characters += posix;
+            else if (m_rest.startsWith(u'^'))
+                characters += u'\\' + take(1);
+            else
+                characters += atom();
+        }
+        if (operands.isEmpty() && alternatives.isEmpty())
+            return (isNegated ? u"[^%1]"_s : u"[%1]"_s).arg(characters);
+        finishOperand();
+        return (isNegated ? u"(?s:(?!%1).)"_s : u"(?s:%1.)"_s).arg(operands);
+    }
+
+    QStringView m_rest;
+};
+
+Result<QRegularExpressionMatch> checkedMatch(const QRegularExpression &expression,
+                                             const QString &text, qsizetype from,
+                                             QRegularExpression::MatchOption option)
+{
+    if (from > text.size())
+        return QRegularExpressionMatch();
+    // PCRE2 does not accept an offset inside a surrogate pair.
+    if (from > 0 && from < text.size() && text[from].isLowSurrogate())
+        ++from;
+    const auto result = expression.match(text, from, QRegularExpression::NormalMatch, option);
+    if (!result.isValid())
+        return Error{ErrorCode::Timeout, u"The regular expression is too complex for this text"_s};
     return result;
 }
 
-const QLatin1String javaLines("(*ANYCRLF)"); // to be first in a pattern
-
-// Appends what `replacement` gives for `match`. False where it names a group that is not there.
-bool appendReplacement(QString &result, const QString &replacement,
-                       const QRegularExpressionMatch &match, int groups)
+Error resultSizeError()
 {
-    for (qsizetype i = 0; i < replacement.size(); ++i) {
-        const QChar c = replacement[i];
-        if (c == QLatin1Char('\\') && i + 1 < replacement.size()) {
-            result += replacement[++i];
-        } else if (c == QLatin1Char('$') && i + 1 < replacement.size()
-                   && replacement[i + 1].isDigit()) {
-            int group = replacement[++i].digitValue();
-            if (group > groups)
-                return false;
-            while (i + 1 < replacement.size() && replacement[i + 1].isDigit()
-                   && group * 10 + replacement[i + 1].digitValue() <= groups)
-                group = group * 10 + replacement[++i].digitValue();
-            result += match.capturedView(group);
-        } else if (c == QLatin1Char('$') && i + 1 < replacement.size()
-                   && replacement[i + 1] == QLatin1Char('{')) {
-            const qsizetype end = replacement.indexOf(QLatin1Char('}'), i);
-            if (end < 0)
-                return false;
-            result += match.captured(replacement.mid(i + 2, end - i - 2));
-            i = end;
-        } else {
-            result += c;
-        }
+    return {ErrorCode::Invalid, u"The result of the regular expression is too large"_s};
+}
+
+// Consumes the group number or `{name}` that follows a '$'.
+Result<int> takeGroupReference(QStringView &rest, const QRegularExpression &expression)
+{
+    if (const qsizetype end = rest.startsWith(u'{') ? rest.indexOf(u'}') : -1; end > 1) {
+        const QString name = rest.sliced(1, end - 1).toString();
+        rest = rest.sliced(end + 1);
+        if (const qsizetype group = expression.namedCaptureGroups().indexOf(name); group > 0)
+            return int(group);
+        return Error{ErrorCode::Invalid, u"No group with name {%1}"_s.arg(name)};
     }
-    return true;
+    const auto atDigit = [&rest] { return !rest.isEmpty() && rest[0] >= u'0' && rest[0] <= u'9'; };
+    if (!atDigit())
+        return Error{ErrorCode::Invalid, u"Illegal group reference; write \\$ for a dollar sign"_s};
+    int group = 0;
+    do {
+        group = group * 10 + rest[0].digitValue();
+        rest = rest.sliced(1);
+    } while (atDigit() && group * 10 + rest[0].digitValue() <= expression.captureCount());
+    if (group > expression.captureCount())
+        return Error{ErrorCode::NotFound, u"No group %1"_s.arg(group)};
+    return group;
 }
 
 } // namespace
 
-Result<QRegularExpression> javaPattern(const QString &pattern)
+// The suffix ends any quoted section or comment that is open at the end of the pattern.
+JavaRegex::JavaRegex(const QString &translated)
+    : m_expression(javaLineEnds + translated),
+      m_anchoredAtEnd(javaLineEnds + "(?:"_L1 + translated + "\\E(?x)\n)\\z"_L1)
+{}
+
+Result<JavaRegex> JavaRegex::compile(const QString &pattern)
 {
-    QRegularExpression expression(javaLines + translated(pattern));
-    if (!expression.isValid()) {
-        const qsizetype offset = std::max(qsizetype(0),
-                                          expression.patternErrorOffset() - javaLines.size());
-        return Error{
-            ErrorCode::Invalid,
-            u"%1 near index %2\n%3"_s.arg(expression.errorString()).arg(offset).arg(pattern)};
-    }
-    return expression;
+    JavaRegex regex(PatternTranslator(pattern).translate());
+    const QRegularExpression &expression = regex.m_expression;
+    if (expression.isValid())
+        return regex;
+    const qsizetype offset = expression.patternErrorOffset() - javaLineEnds.size();
+    return Error{ErrorCode::Invalid,
+                 u"%1 near index %2"_s.arg(expression.errorString())
+                     .arg(std::clamp<qsizetype>(offset, 0, pattern.size()))};
 }
 
-Result<QString> javaReplace(const QString &text, const QString &pattern, const QString &replacement,
-                            ReplaceScope scope)
+Result<QRegularExpressionMatch> JavaRegex::match(const QString &text, Anchor anchor,
+                                                 qsizetype from) const
 {
-    const Result<QRegularExpression> expression = javaPattern(pattern);
-    if (!expression)
-        return expression.error();
+    return checkedMatch(anchor == Anchor::Both ? m_anchoredAtEnd : m_expression, text, from,
+                        anchor == Anchor::None ? QRegularExpression::NoMatchOption
+                                               : QRegularExpression::AnchorAtOffsetMatchOption);
+}
+
+// QRegularExpressionMatchIterator is unsuitable: it becomes invalid after an empty match at the end
+// of the text, just as it does on a failure. Validating the text again would take quadratic time.
+Result<QRegularExpressionMatch> JavaRegex::next(const QString &text,
+                                                const QRegularExpressionMatch &previous) const
+{
+    const qsizetype from = previous.capturedEnd() + (previous.capturedLength() == 0 ? 1 : 0);
+    return checkedMatch(m_expression, text, from,
+                        QRegularExpression::DontCheckSubjectStringMatchOption);
+}
+
+Result<bool> JavaRegex::matches(const QString &text) const
+{
+    const Result<QRegularExpressionMatch> result = match(text, Anchor::Both);
+    if (!result)
+        return result.error();
+    return result->hasMatch();
+}
+
+Result<QString> JavaRegex::expand(const QString &replacement, const QRegularExpressionMatch &match)
+{
     QString result;
-    qsizetype done = 0;
-    auto matches = expression.value().globalMatch(text);
-    while (matches.hasNext()) {
-        const QRegularExpressionMatch match = matches.next();
-        result += QStringView(text).mid(done, match.capturedStart() - done);
-        if (!appendReplacement(result, replacement, match, expression.value().captureCount()))
-            return Error{
-                ErrorCode::Invalid,
-                u"The replacement names a group that is not in the pattern: %1"_s.arg(replacement)};
-        done = match.capturedEnd();
-        if (scope == ReplaceScope::First)
-            break;
+    for (QStringView rest = replacement; !rest.isEmpty();) {
+        const QChar c = rest[0];
+        rest = rest.sliced(1);
+        if (c == u'$') {
+            const Result<int> group = takeGroupReference(rest, match.regularExpression());
+            if (!group)
+                return group.error();
+            result += match.capturedView(*group);
+            if (result.size() > maxReplacedLength)
+                return resultSizeError();
+        } else if (c != u'\\') {
+            result += c;
+        } else if (rest.isEmpty()) {
+            return Error{ErrorCode::Invalid, u"The replacement ends with a single backslash"_s};
+        } else {
+            result += rest[0];
+            rest = rest.sliced(1);
+        }
     }
-    result += QStringView(text).mid(done);
     return result;
 }
 
-Result<bool> javaMatches(const QString &text, const QString &pattern)
+Result<QString> JavaRegex::replace(const QString &text, const QString &replacement,
+                                   Replace scope) const
 {
-    const Result<QRegularExpression> expression = javaPattern(pattern);
-    if (!expression)
-        return expression.error();
-    const QRegularExpression whole(javaLines
-                                   + QRegularExpression::anchoredPattern(translated(pattern)));
-    return whole.match(text).hasMatch();
+    QString result;
+    qsizetype copied = 0;
+    for (auto found = match(text);; found = next(text, *found)) {
+        if (!found)
+            return found.error();
+        if (!found->hasMatch())
+            break;
+        const Result<QString> expanded = expand(replacement, *found);
+        if (!expanded)
+            return expanded.error();
+        result += QStringView(text).mid(copied, found->capturedStart() - copied);
+        result += *expanded;
+        copied = found->capturedEnd();
+        if (result.size() > maxReplacedLength)
+            return resultSizeError();
+        if (scope == Replace::First)
+            break;
+    }
+    return result.append(QStringView(text).mid(copied));
 }
 
-Result<QStringList> javaSplit(const QString &text, const QString &pattern, int limit)
+Result<QStringList> JavaRegex::split(const QString &text, int limit) const
 {
-    const Result<QRegularExpression> expression = javaPattern(pattern);
-    if (!expression)
-        return expression.error();
     QStringList parts;
-    qsizetype done = 0;
-    auto matches = expression.value().globalMatch(text);
-    while (matches.hasNext() && (limit <= 0 || parts.size() < limit - 1)) {
-        const QRegularExpressionMatch match = matches.next();
-        if (match.capturedLength() == 0
-            && (match.capturedStart() == 0 || match.capturedStart() == text.size()))
+    qsizetype start = 0;
+    for (auto found = match(text); limit <= 0 || parts.size() < limit - 1;
+         found = next(text, *found)) {
+        if (!found)
+            return found.error();
+        if (!found->hasMatch())
+            break;
+        if (found->capturedEnd() == 0)
             continue;
-        if (match.capturedEnd() == 0)
-            continue;
-        parts << text.mid(done, match.capturedStart() - done);
-        done = match.capturedEnd();
+        parts += text.mid(start, found->capturedStart() - start);
+        start = found->capturedEnd();
+        if (parts.size() > maxSplitParts)
+            return resultSizeError();
     }
-    parts << text.mid(done);
-    while (limit == 0 && parts.size() > 1 && parts.last().isEmpty())
+    parts += text.mid(start);
+    while (limit == 0 && !text.isEmpty() && !parts.isEmpty() && parts.constLast().isEmpty())
         parts.removeLast();
     return parts;
 }

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Java's regular expressions on text, as String.replaceAll and its like use them. spec/channels.md,
-// "validate"; spec/scripting.md, "Java values". Any thread. Errors: Invalid, with the pattern's
-// own.
-
 #include "engine/base/result.h"
 
 #include <QRegularExpression>
@@ -12,18 +8,50 @@
 
 namespace millrace {
 
-// A pattern of Java's as PCRE has it. Lines end at CR too, as for Java: `.` does not run on into
-// the next HL7 segment.
-Result<QRegularExpression> javaPattern(const QString &pattern);
+/// A java.util.regex pattern, translated to PCRE2. Use it for every pattern that comes from a
+/// channel, script, template or alert. As in Java, CR ends a line, so `.` stays within an HL7
+/// segment. Flags are written inline, as in `(?i)`.
+///
+/// Matching fails with ErrorCode::Timeout if it exceeds PCRE2's backtracking limits, so that this
+/// is never mistaken for "no match". Immutable and thread-safe.
+class JavaRegex
+{
+public:
+    /// Selects Java's Matcher.find(), lookingAt() or matches().
+    enum class Anchor { None, Start, Both };
+    /// Selects replaceFirst() or replaceAll().
+    enum class Replace { First, All };
 
-enum class ReplaceScope { First, All };
+    /// Fails with ErrorCode::Invalid, describing the syntax error in `pattern`.
+    static Result<JavaRegex> compile(const QString &pattern);
 
-// `$1` and `\$` in the replacement mean what they mean in Java.
-Result<QString> javaReplace(const QString &text, const QString &pattern, const QString &replacement,
-                            ReplaceScope scope);
-// Whether the pattern matches all of the text.
-Result<bool> javaMatches(const QString &text, const QString &pattern);
-// Trailing empty parts are dropped where `limit` is 0, as in Java.
-Result<QStringList> javaSplit(const QString &text, const QString &pattern, int limit);
+    /// Returns the translated pattern, for inspecting its groups.
+    const QRegularExpression &expression() const { return m_expression; }
+
+    /// Searches `text` from the UTF-16 offset `from`.
+    Result<QRegularExpressionMatch> match(const QString &text, Anchor anchor = Anchor::None,
+                                          qsizetype from = 0) const;
+    /// Finds the match after `previous`, which must be a successful match in `text`.
+    Result<QRegularExpressionMatch> next(const QString &text,
+                                         const QRegularExpressionMatch &previous) const;
+    /// Returns whether the pattern matches all of `text`.
+    Result<bool> matches(const QString &text) const;
+    /// Replaces matches as String.replaceAll() does. Fails as expand() does, and with
+    /// ErrorCode::Invalid if the result exceeds 2^28 characters.
+    Result<QString> replace(const QString &text, const QString &replacement, Replace scope) const;
+    /// Splits as String.split() does: a positive `limit` bounds the number of parts, and zero
+    /// drops trailing empty parts. Fails with ErrorCode::Invalid beyond 2^22 parts.
+    Result<QStringList> split(const QString &text, int limit) const;
+
+    /// Expands `$1`, `${name}` and backslash escapes in `replacement`. Fails with
+    /// ErrorCode::NotFound for an unknown group number and ErrorCode::Invalid for other mistakes.
+    static Result<QString> expand(const QString &replacement, const QRegularExpressionMatch &match);
+
+private:
+    explicit JavaRegex(const QString &translated);
+
+    QRegularExpression m_expression;
+    QRegularExpression m_anchoredAtEnd;
+};
 
 } // namespace millrace

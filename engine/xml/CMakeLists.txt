@@ -2,8 +2,12 @@
 millrace_add_module(millrace_xml
     DEPENDS
         millrace_base
+        millrace_text
     SOURCES
         xml_escaping.cpp
+        xml_json.cpp
+        xml_json_util.cpp
+        xml_pretty_print.cpp
         xml_reader.cpp
         xml_tokenizer.cpp
 )

@@ -138,6 +138,7 @@ void TestAttachmentHandler::extracts_data()
         "a<1> [text/plain=1\xc3\xa9"
         "A\xc3\xa9"
         "A]");
+    row("empty match at the end", "Regex", regex("y*"), "xy", "x<1> [text/plain=y]");
     row("pattern beyond ASCII", "Regex", regex("\xc3\xa9(.)"), "x\xc3\xa9y\xc3\xa9",
         "x\xc3\xa9<1>\xc3\xa9 [text/plain=y]");
     row("not UTF-8", "Regex",

@@ -116,6 +116,14 @@ class tst_Alert : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void usesJavaRegexSyntax()
+    {
+        const Alert alert = alertFrom(
+            QByteArray(alertFile).replace("refused|time.?out", "\\p{Digit}.x"));
+        QVERIFY(alert.trigger.matches(errorOf(u"whole"_s, 1, ErrorEventType::Filter, u"1 x"_s)));
+        QVERIFY(!alert.trigger.matches(errorOf(u"whole"_s, 1, ErrorEventType::Filter, u"1\rx"_s)));
+    }
+
     void readsWhatTheFileSays()
     {
         const Alert alert = alertFrom(alertFile);

@@ -206,6 +206,9 @@ void TestChannelReader::encodings_data()
     QTest::newRow("mark") << "\xef\xbb\xbf" + text.toUtf8() << u"Gr\u00f6\u00dfe"_s;
     QTest::newRow("Latin-1") << "<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>" + text.toLatin1()
                              << u"Gr\u00f6\u00dfe"_s;
+    QTest::newRow("windows-1252") << "<?xml version=\"1.0\" encoding=\"windows-1252\"?>"
+            + text.toLatin1().replace('\xf6', '\x80')
+                                  << u"Gr\u20ac\u00dfe"_s;
     QTest::newRow("UTF-16") << QByteArray(
         QStringEncoder(QStringConverter::Utf16BE, QStringConverter::Flag::WriteBom).encode(text))
                             << u"Gr\u00f6\u00dfe"_s;

@@ -257,6 +257,8 @@ private Q_SLOTS:
         row("list", {"fileFilter=a.hl7 , *.xml"}, {"a.hl7", "f.xml"});
         row("no expression", {"fileFilter=d+e.*"}, {"d+e.hl7"});
         row("nothing", {"fileFilter=*.csv"}, {});
+        row("Java expression", {"fileFilter=[\\p{Lower}&&[a-c]]\\.(hl7|txt)", "regex=true"},
+            {"a.hl7", "c.txt"});
         row("expression", {"fileFilter=[a-c]\\.(hl7|txt)", "regex=true"}, {"a.hl7", "c.txt"});
         row("expression for whole names", {"fileFilter=hl7", "regex=true"}, {});
         row("template", {"fileFilter=${kind}"}, {"f.xml"});

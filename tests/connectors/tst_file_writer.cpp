@@ -110,6 +110,10 @@ private Q_SLOTS:
                                << QByteArray("M\xc3\xbcller");
         QTest::newRow("latin 1") << QByteArrayList{"charsetEncoding=ISO-8859-1"}
                                  << QByteArray("M\xc3\xbcller") << QByteArray("M\xfcller");
+        QTest::newRow("unmappable") << QByteArrayList{"charsetEncoding=windows-1252"}
+                                    << QByteArray("\u20ac\u65e5") << QByteArray("\x80?");
+        QTest::newRow("UTF-16") << QByteArrayList{"charsetEncoding=UTF-16"} << QByteArray("a")
+                                << QByteArray::fromHex("feff0061");
         QTest::newRow("base64") << QByteArrayList{"binary=true"} << QByteArray("AAEC\r\n/w==\r\n")
                                 << QByteArray("\0\1\2\xff", 4);
     }

@@ -91,6 +91,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^libpq"), "engine/db/"},
     {QRegularExpression("^zstd"), "engine/store/"},
     {QRegularExpression("^quickjs"), "engine/script/"},
+    {QRegularExpression("^unicode/"), "engine/text/"},
     {QRegularExpression("^spdlog/"), "engine/base/"},
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},
     {QRegularExpression("^poppler"), "ui/messages/viewer/pdf_file.cpp"},

@@ -199,6 +199,18 @@ private Q_SLOTS:
              "aGk=hifalse"},
             {"DigestUtils", "return org.apache.commons.codec.digest.DigestUtils.md5Hex('hello');",
              "5d41402abc4b2a76b9719d911017c592"},
+            {"a reader keeps its state between chunks",
+             "var text = 'a' + '\\u65e5'.repeat(600000);"
+             "var bytes = new java.lang.String(text).getBytes('Shift_JIS');"
+             "var stream = new java.io.ByteArrayInputStream(bytes);"
+             "var reader = new java.io.InputStreamReader(stream, 'Shift_JIS');"
+             "return new java.io.BufferedReader(reader).readLine() == text;",
+             "true"},
+            {"a writer writes one byte order mark",
+             "var stream = new java.io.ByteArrayOutputStream();"
+             "var writer = new java.io.OutputStreamWriter(stream, 'UTF-16');"
+             "writer.write('a'); writer.write('b'); writer.close(); return stream.size();",
+             "6"},
             {"character sets",
              "var b = new java.lang.String('\u20ac\u65e5').getBytes('windows-1252'); return (b[0] "
              "& 255) + ',' + b[1] + new java.lang.String(b, 'Cp1252') + "

@@ -40,6 +40,12 @@ private Q_SLOTS:
         row("decode", "return XmlUtil.decode('&lt;&#233;&#x41;&nope;');",
             "<\xC3\xA9"
             "A&nope;");
+        row("encode line breaks", "return XmlUtil.encode('\\r\\n');", "&#13;&#10;");
+        row("toJson of E4X", "return XmlUtil.toJson(<a><b> x </b></a>);",
+            "{\"a\":{\"b\":\" x \"}}");
+        row("toXml of an attribute that is an array",
+            "try { return JsonUtil.toXml('{\"a\":{\"@b\":[1]}}'); } catch (e) { return 'threw'; }",
+            "threw");
         row("toJson",
             "return XmlUtil.toJson('<a "
             "x=\"1\"><b>2</b><b>t</b><c/><d>true</d><f>01</f><g>1.50</g></a>');",

@@ -171,6 +171,8 @@ void TestVelocityTemplate::methods_data()
     row("${str.replaceAll('(t)(e)', '$2\\$1-')} ${str.replaceFirst('t', 'T')} "
         "${str.matches('t.*')}",
         "e$1-xt Text true");
+    row("#set($m = 'PID|1\rOBX|2')$m.replaceAll('PID.*', '-')", "-\rOBX|2");
+    row("$str.matches('\\p{Alpha}+') $csv.split('\\p{Punct}')", "true [a, b, , c]");
     row("${csv.split(',')} ${csv.split(',').size()} ${csv.split(',', 2)}",
         "[a, b, , c] 4 [a, b,,c,,]");
     row("${str.lastIndexOf('t')} ${str.contains('ex')} ${str.compareTo('texu')} ${str.hashCode()} "
@@ -321,9 +323,14 @@ void TestVelocityTemplate::tools_data()
     row("${XmlUtil.prettyPrint(\"<a><b x='1'>t</b><c/><d></d></a>\")}",
         "<a>\n    <b x=\"1\">t</b>\n    <c/>\n    <d/>\n</a>\n");
     row("${XmlUtil.prettyPrint('<a><b></a>')} ${XmlUtil.prettyPrint('<a><!-- c --></a>')}",
-        "<a><b></a> <a><!-- c --></a>");
+        "<a><b></a> <a>\n    <!-- c -->\n</a>\n");
     row("$XmlUtil.toJson('<a x=\"1\"><b>2</b><b>t</b><c/><d>true</d><f>01</f><g>1.50</g></a>')",
-        "{\"a\":{\"@x\":1,\"b\":[2,\"t\"],\"c\":null,\"d\":true,\"f\":\"01\",\"g\":1.50}}");
+        "{\"a\":{\"@x\":\"1\",\"b\":[2,\"t\"],\"c\":null,\"d\":true,\"f\":\"01\",\"g\":1.50}}");
+    row("$XmlUtil.toJson('<n:r xmlns:n=\"urn:n\"/>')",
+        "{\"r\":{\"@xmlnsprefix\":\"n\",\"@xmlns:n\":\"urn:n\"}}");
+    row("$XmlUtil.toJson('<n:r xmlns:n=\"urn:n\"/>', false)", "{\"n:r\":{\"@xmlns:n\":\"urn:n\"}}");
+    row("$XmlUtil.toJson('<a><b>1</b><c> </c><b>3</b></a>')", "{\"a\":{\"b\":[1,3],\"c\":\" \"}}");
+    row("$JsonUtil.toXml('{\"a\":1}')", "<?xml version=\"1.0\" ?><a>1</a>");
     row("${XmlUtil.encode($nope)} ${JsonUtil.escape()}",
         "${XmlUtil.encode($nope)} ${JsonUtil.escape()}");
     row("${date.format('yyyy-MM-dd', $date0)} ${date.format('HH:mm', 60000)} "

@@ -176,12 +176,12 @@ public:
             const QString text = config.properties.value(pattern + suffix);
             if (text.isEmpty())
                 continue;
-            const Result<QRegularExpression> expression = javaPattern(text);
-            if (!expression)
+            const Result<JavaRegex> regex = JavaRegex::compile(text);
+            if (!regex)
                 return Error{ErrorCode::Invalid,
-                             u"%1: %2"_s.arg(pattern + suffix, expression.error().message)};
-            handler->m_rules.push_back({pattern + suffix, *expression,
-                                        typeTemplate(config.properties.value(type + suffix))});
+                             u"%1: %2"_s.arg(pattern + suffix, regex.error().message)};
+            handler->m_rules.push_back(
+                {pattern + suffix, *regex, typeTemplate(config.properties.value(type + suffix))});
         }
         if (handler->m_rules.empty())
             return Error{ErrorCode::Invalid, u"it has no regular expression"_s};
@@ -218,7 +218,7 @@ private:
     struct Rule
     {
         QString name;
-        QRegularExpression pattern;
+        JavaRegex pattern;
         TemplateText type;
     };
 
@@ -227,12 +227,12 @@ private:
                        std::vector<Attachment> &attachments) const
     {
         const QString &text = content.text();
-        const int group = rule.pattern.captureCount();
+        const int group = rule.pattern.expression().captureCount();
         QString rest;
         qsizetype done = 0;
-        auto matches = rule.pattern.globalMatch(text);
-        while (matches.hasNext()) {
-            const QRegularExpressionMatch match = matches.next();
+        Result<QRegularExpressionMatch> result = rule.pattern.match(text);
+        for (; result && result->hasMatch(); result = rule.pattern.next(text, *result)) {
+            const QRegularExpressionMatch &match = *result;
             const QStringView found = match.capturedView(group);
             if (found.trimmed().isEmpty() || match.capturedStart(group) < done)
                 continue;
@@ -243,7 +243,7 @@ private:
             done = match.capturedEnd(group);
         }
         // Otherwise the unscanned attachments would be stored as part of the message.
-        if (!matches.isValid())
+        if (!result)
             return Error{
                 ErrorCode::Invalid,
                 u"Attachment handler Regex: matching %1 takes too long on this message"_s.arg(

@@ -91,23 +91,24 @@ Result<NameFilter> NameFilter::wildcards(const QString &text)
     QStringList patterns;
     for (const QString &part : text.split(QLatin1Char(',')))
         patterns.append(patternOf(part.trimmed()));
-    return expression(patterns.join(QLatin1Char('|')));
+    return expression(u"(?s)"_s + patterns.join(QLatin1Char('|')));
 }
 
 Result<NameFilter> NameFilter::expression(const QString &text)
 {
-    QRegularExpression pattern(QRegularExpression::anchoredPattern(text),
-                               QRegularExpression::DotMatchesEverythingOption);
-    if (!pattern.isValid())
-        return Error{
-            ErrorCode::Invalid,
-            u"fileFilter is not a regular expression: %1 (%2)"_s.arg(text, pattern.errorString())};
-    return NameFilter(std::move(pattern));
+    const Result<JavaRegex> pattern = JavaRegex::compile(text);
+    if (!pattern)
+        return Error{ErrorCode::Invalid,
+                     u"fileFilter is not a regular expression: %1 (%2)"_s.arg(
+                         text, pattern.error().message)};
+    return NameFilter(*pattern);
 }
 
 bool NameFilter::matches(const QByteArray &name) const
 {
-    return m_pattern.match(QString::fromUtf8(name)).hasMatch();
+    // If matching fails, the file is left alone.
+    const Result<bool> result = m_pattern.matches(QString::fromUtf8(name));
+    return result && *result;
 }
 
 bool ReadyCheck::passes(const FileState &state, Timestamp now) const

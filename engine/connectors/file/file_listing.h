@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/connectors/file/local_file.h"
-
-#include <QRegularExpression>
+#include "engine/text/java_regex.h"
 
 #include <limits>
 #include <stop_token>
@@ -34,8 +33,8 @@ public:
     bool matches(const QByteArray &name) const;
 
 private:
-    explicit NameFilter(QRegularExpression pattern) : m_pattern(std::move(pattern)) {}
-    QRegularExpression m_pattern;
+    explicit NameFilter(JavaRegex pattern) : m_pattern(std::move(pattern)) {}
+    JavaRegex m_pattern;
 };
 
 /// The size (in bytes) and age that a file must have to be read.

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/script/script_array.h"
+#include "engine/text/deflate.h"
 
 #include <QUrl>
 #include <QUuid>
@@ -136,7 +137,7 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
     }
     const QByteArray encoding = headerValue(request.headers, "Content-Encoding").toLower();
     if (encoding == "gzip" || encoding == "x-gzip")
-        request.body = gzipped(*request.body);
+        request.body = deflateBytes(*request.body, DeflateFormat::Gzip);
     std::erase_if(request.headers,
                   [](const auto &header) { return isNamed(header, "Content-Type"); });
     request.headers.emplace_back("Content-Type", contentType);

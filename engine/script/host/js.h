@@ -69,6 +69,16 @@ inline JSValue newString(JSContext *context, const QString &text)
     return newUtf8(context, text.toUtf8());
 }
 
+/// Creates an array and takes ownership of `items`.
+inline JSValue newArray(JSContext *context, std::initializer_list<JSValue> items)
+{
+    const JSValue array = JS_NewArray(context);
+    uint32_t index = 0;
+    for (const JSValue item : items)
+        JS_DefinePropertyValueUint32(context, array, index++, item, JS_PROP_C_W_E);
+    return array;
+}
+
 /// Stores `String(value)` in `text`. Returns false with a pending exception if the conversion
 /// throws.
 inline bool toUtf8(JSContext *context, JSValueConst value, QByteArray &text)

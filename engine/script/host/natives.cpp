@@ -12,18 +12,12 @@
 #include "engine/script/host/values.h"
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
-#include "engine/script/java/zones.h"
-#include "engine/script/script_array.h"
 #include "engine/script/script_program.h"
-#include "engine/text/java_date_format.h"
-#include "engine/text/java_regex.h"
 
-#include <QStringConverter>
 #include <QUuid>
 
 #include <algorithm>
 #include <chrono>
-#include <map>
 #include <thread>
 
 namespace millrace {
@@ -96,168 +90,9 @@ JSValue uuid(JSContext *context, JSValueConst, int, JSValueConst *)
     return js::newString(context, QUuid::createUuid().toString(QUuid::WithoutBraces));
 }
 
-// formatDate(pattern, time, zone); local without a zone.
-JSValue formatDate(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    QString pattern;
-    QByteArray zone;
-    double time = 0;
-    if (argc < 2 || !js::toQString(context, argv[0], pattern)
-        || JS_ToFloat64(context, &time, argv[1]) < 0
-        || (argc > 2 && !JS_IsUndefined(argv[2]) && !js::toUtf8(context, argv[2], zone)))
-        return JS_EXCEPTION;
-    const Result<QString> text = zone.isEmpty()
-        ? formatJavaDate(pattern, Timestamp(time))
-        : formatJavaDate(pattern, Timestamp(time), zoneNamed(zone));
-    if (!text)
-        return throwJava(context, "java.lang.IllegalArgumentException", text.error().message);
-    return js::newString(context, text.value());
-}
-
-// Qt's name for a character set that it has itself; Java has more names for them. Empty: it has
-// not.
-QByteArray builtInCharset(const QByteArray &upper)
-{
-    static const std::map<QByteArray, QByteArray> javaNames{
-        // those that Qt's ICU takes for something else, or does not know
-        {"UNICODE", "UTF-16"},
-        {"UNICODEBIG", "UTF-16"},
-        {"ISO-10646-UCS-2", "UTF-16BE"},
-        {"X-UTF-16BE", "UTF-16BE"},
-        {"UNICODEBIGUNMARKED", "UTF-16BE"},
-        {"X-UTF-16LE", "UTF-16LE"},
-        {"UNICODELITTLEUNMARKED", "UTF-16LE"},
-        {"ISO-10646-UCS-4", "UTF-32"},
-        {"X-UTF-32BE", "UTF-32BE"},
-        {"X-UTF-32LE", "UTF-32LE"}};
-    if (const auto found = javaNames.find(upper); found != javaNames.end())
-        return found->second;
-    const auto known = QStringConverter::encodingForName(upper.constData()); // "utf_16le" too
-    return known && *known != QStringConverter::System
-        ? QByteArray(QStringConverter::nameForEncoding(*known))
-        : QByteArray();
-}
-
-// The character set that an optional argument names, by Qt's name for it, else by one that its ICU
-// knows; empty, which is UTF-8, without one.
-std::optional<QByteArray> charsetArgument(JSContext *context, int argc, JSValueConst *argv,
-                                          int index)
-{
-    if (argc <= index || JS_IsUndefined(argv[index]) || JS_IsNull(argv[index]))
-        return QByteArray();
-    QString name;
-    if (!js::toQString(context, argv[index], name))
-        return std::nullopt;
-    const QByteArray upper = name.toLatin1().toUpper();
-    if (const QByteArray known = builtInCharset(upper); !known.isEmpty())
-        return known == "UTF-8" ? QByteArray() : known;
-    if (upper == "US-ASCII" || upper == "ASCII")
-        return QByteArray("US-ASCII");
-    if (QStringDecoder(upper.constData()).isValid())
-        return upper;
-    throwJava(context, "java.io.UnsupportedEncodingException", name);
-    return std::nullopt;
-}
-
-// The last character of a set that is the beginning of Unicode, a byte each. 0: it is none.
-char32_t lastOf(const QByteArray &charset)
-{
-    return charset == "US-ASCII" ? 0x7f : charset == "ISO-8859-1" ? 0xff : 0;
-}
-
-// As Java does it: the large byte comes first where the character set does not say, and UTF-16
-// alone writes a mark.
-QByteArray encoded(const QString &text, const QByteArray &charset)
-{
-    if (const char32_t last = lastOf(charset)) {
-        QByteArray bytes;
-        for (const uint c : text.toUcs4())
-            bytes += c <= last ? char(c) : '?';
-        return bytes;
-    }
-    if (charset == "UTF-16")
-        return QStringEncoder(QStringConverter::Utf16BE, QStringConverter::Flag::WriteBom)
-            .encode(text);
-    if (charset == "UTF-32")
-        return QStringEncoder(QStringConverter::Utf32BE).encode(text);
-    QByteArray bytes = QStringEncoder(charset.constData()).encode(text);
-    if (charset.startsWith("UTF-"))
-        return bytes;
-    // What a character set lacks is a '?'; for ICU it is this byte, in those whose units are bytes.
-    constexpr char substitute = '\x1a';
-    const QByteArray asEncoded = QStringEncoder(charset.constData()).encode(QStringView(u"\x1a"));
-    if (asEncoded == QByteArrayView(&substitute, 1) && !text.contains(QLatin1Char(substitute)))
-        bytes.replace(substitute, '?');
-    return bytes;
-}
-
-QString decoded(const QByteArray &bytes, const QByteArray &charset)
-{
-    if (charset == "US-ASCII") {
-        QString text = QString::fromLatin1(bytes);
-        for (QChar &c : text)
-            c = c.unicode() > lastOf(charset) ? QChar(QChar::ReplacementCharacter) : c;
-        return text;
-    }
-    if (charset == "UTF-16" && !bytes.startsWith("\xff\xfe"))
-        return QStringDecoder(QStringConverter::Utf16BE).decode(bytes);
-    if (charset == "UTF-32" && !bytes.startsWith(QByteArrayView("\xff\xfe\0\0", 4)))
-        return QStringDecoder(QStringConverter::Utf32BE).decode(bytes);
-    return QStringDecoder(charset.constData()).decode(bytes);
-}
-
-// bytes(text, charset)
-JSValue bytes(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    QByteArray text;
-    const auto charset = charsetArgument(context, argc, argv, 1);
-    if (argc < 1 || !charset || !js::toUtf8(context, argv[0], text))
-        return JS_EXCEPTION;
-    if (!charset->isEmpty())
-        text = encoded(QString::fromUtf8(text), *charset);
-    return bytesToScript(Host::of(context), text);
-}
-
 JSValue isBytes(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     return JS_NewBool(context, argc > 0 && bytesFromScript(context, argv[0]).has_value());
-}
-
-std::optional<qint64> wholeNumber(const Value &value)
-{
-    if (const auto *v = value.get<qint32>())
-        return *v;
-    if (const auto *v = value.get<qint64>())
-        return *v;
-    if (const auto *v = value.get<double>())
-        return qint64(*v);
-    return std::nullopt;
-}
-
-// textOfBytes(bytes, charset): of a byte[] or an array of numbers.
-JSValue textOfBytes(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    const auto charset = charsetArgument(context, argc, argv, 1);
-    if (argc < 1 || !charset)
-        return JS_EXCEPTION;
-    std::optional<QByteArray> text = bytesFromScript(context, argv[0]);
-    if (!text) {
-        const std::optional<Value> value = valueFromScript(Host::of(context), argv[0]);
-        if (!value)
-            return JS_EXCEPTION;
-        text.emplace();
-        const ValueList *list = value->list();
-        if (const auto *object = value->get<std::shared_ptr<const ScriptObject>>();
-            object && !list) {
-            if (const auto *array = dynamic_cast<const ScriptArray *>(object->get()))
-                list = array->items().list();
-        }
-        for (const Value &item : list ? *list : ValueList())
-            *text += char(qint8(wholeNumber(item).value_or(0)));
-    }
-    if (charset->isEmpty())
-        return js::newUtf8(context, *text);
-    return js::newString(context, decoded(*text, *charset));
 }
 
 // part(name): the function of a file that is loaded on demand.
@@ -294,53 +129,6 @@ JSValue sleep(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
             std::min(end, std::chrono::steady_clock::now() + std::chrono::milliseconds(20)));
     }
     return JS_UNDEFINED;
-}
-
-// regexReplace(text, pattern, replacement, all)
-JSValue regexReplace(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    QString text, pattern, replacement;
-    if (argc < 4 || !js::toQString(context, argv[0], text)
-        || !js::toQString(context, argv[1], pattern)
-        || !js::toQString(context, argv[2], replacement))
-        return JS_EXCEPTION;
-    const Result<QString> result = javaReplace(text, pattern, replacement,
-                                               JS_ToBool(context, argv[3]) ? ReplaceScope::All
-                                                                           : ReplaceScope::First);
-    if (!result)
-        return throwJava(context, "java.util.regex.PatternSyntaxException", result.error().message);
-    return js::newString(context, result.value());
-}
-
-JSValue regexMatches(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    QString text, pattern;
-    if (argc < 2 || !js::toQString(context, argv[0], text)
-        || !js::toQString(context, argv[1], pattern))
-        return JS_EXCEPTION;
-    const Result<bool> result = javaMatches(text, pattern);
-    if (!result)
-        return throwJava(context, "java.util.regex.PatternSyntaxException", result.error().message);
-    return JS_NewBool(context, result.value());
-}
-
-JSValue regexSplit(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    QString text, pattern;
-    int32_t limit = 0;
-    if (argc < 2 || !js::toQString(context, argv[0], text)
-        || !js::toQString(context, argv[1], pattern)
-        || (argc > 2 && JS_ToInt32(context, &limit, argv[2]) < 0))
-        return JS_EXCEPTION;
-    const Result<QStringList> result = javaSplit(text, pattern, limit);
-    if (!result)
-        return throwJava(context, "java.util.regex.PatternSyntaxException", result.error().message);
-    const JSValue array = JS_NewArray(context);
-    uint32_t index = 0;
-    for (const QString &part : result.value())
-        JS_DefinePropertyValueUint32(context, array, index++, js::newString(context, part),
-                                     JS_PROP_C_W_E);
-    return array;
 }
 
 JSValue isSharedMapObject(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
@@ -406,7 +194,7 @@ JSValue destinationSet(JSContext *context, JSValueConst, int, JSValueConst *)
     uint32_t index = 0;
     if (const ValueList *list = value.list()) {
         for (const Value &item : *list) {
-            if (const auto number = wholeNumber(item))
+            if (const auto number = integerOfValue(item))
                 JS_DefinePropertyValueUint32(context, array, index++, JS_NewInt64(context, *number),
                                              JS_PROP_C_W_E);
         }
@@ -481,16 +269,10 @@ const std::vector<NativeFunction> functions = {
     {"log", log, 2},
     {"loggerName", loggerName, 0},
     {"uuid", uuid, 0},
-    {"formatDate", formatDate, 3},
-    {"bytes", bytes, 2},
     {"isBytes", isBytes, 1},
-    {"textOfBytes", textOfBytes, 2},
     {"part", part, 1},
     {"environment", environment, 1},
     {"sleep", sleep, 1},
-    {"regexReplace", regexReplace, 4},
-    {"regexMatches", regexMatches, 2},
-    {"regexSplit", regexSplit, 3},
     {"destinationId", destinationId, 1},
     {"destinationSet", destinationSet, 0},
     {"setDestinationSet", setDestinationSet, 1},

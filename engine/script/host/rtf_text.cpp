@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/rtf_text.h"
 
+#include "engine/base/literals.h"
+#include "engine/text/charset.h"
+
 #include <algorithm>
 #include <array>
 #include <vector>
@@ -41,16 +44,12 @@ private:
 
     char here() const { return m_position < m_rtf.size() ? m_rtf[m_position] : '\0'; }
 
-    // Windows' western code page; what it adds to Latin-1.
+    // RTF defaults to Windows-1252.
     static QChar latin(char c)
     {
-        static constexpr std::array<char16_t, 32> high{
-            u'\u20AC', u'\uFFFD', u'\u201A', u'\u0192', u'\u201E', u'\u2026', u'\u2020', u'\u2021',
-            u'\u02C6', u'\u2030', u'\u0160', u'\u2039', u'\u0152', u'\uFFFD', u'\u017D', u'\uFFFD',
-            u'\uFFFD', u'\u2018', u'\u2019', u'\u201C', u'\u201D', u'\u2022', u'\u2013', u'\u2014',
-            u'\u02DC', u'\u2122', u'\u0161', u'\u203A', u'\u0153', u'\uFFFD', u'\u017E', u'\u0178'};
-        const auto code = uchar(c);
-        return code >= 0x80 && code < 0xA0 ? QChar(high[code - 0x80]) : QChar(char16_t(code));
+        static const Charset charset = Charset::find(u"windows-1252"_s).value();
+        return uchar(c) < 0x80 ? QLatin1Char(c)
+                               : QString::fromUtf8(charset.toUtf8(QByteArray(1, c))).at(0);
     }
 
     void put(QChar c)

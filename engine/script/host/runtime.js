@@ -75,7 +75,6 @@ const kit = {
     builtIns
 };
 parts.javaValues(kit);
-parts.javaDates(kit);
 parts.scriptApi(kit);
 const {
     define,
@@ -147,7 +146,7 @@ const attachments = onDemand(parts.attachments);
 const dicom = onDemand((all) => parts.dicom({...all, attachments: attachments()}));
 const java = onDemand((all) => native.part('javaClasses')({...all, attachments: attachments()}));
 kit.java = java;
-kit.javaStream = (items, isNumeric) => java().part('javaUtilMore').stream(items, isNumeric);
+kit.javaStream = (items, isNumeric) => java().part('javaStream').stream(items, isNumeric);
 // importPackage() and importClass() define globals that last until the end of the run.
 const {globalThis} = base;
 const imports =

@@ -4,7 +4,7 @@
 (function(kit) {
 'use strict';
 
-const {native, base, define, isXml, text, javaException, JavaBytes, JavaDate, parseDate} = kit;
+const {native, base, define, isXml, text, javaException, JavaBytes, JavaDate} = kit;
 const {javaString, isJava, kindOfJava} = native;
 const {Array, Boolean, Date, Number, Object, String, Symbol} = kit.builtIns;
 const {XML} = base;
@@ -232,9 +232,10 @@ const api = {
         getCurrentDate: (pattern) => javaString(native.formatDate(String(pattern), Date.now())),
         formatDate: (pattern, date) =>
             javaString(native.formatDate(String(pattern), Number(date.getTime()))),
-        getDate: (pattern, text) => new JavaDate(parseDate(String(pattern), String(text))),
-        convertDate: (from, to, text) =>
-            javaString(native.formatDate(String(to), parseDate(String(from), String(text)))),
+        getDate: (pattern, text) =>
+            new JavaDate(native.parseDate(String(pattern), String(text))[0]),
+        convertDate: (from, to, text) => javaString(
+            native.formatDate(String(to), native.parseDate(String(from), String(text))[0])),
     }),
     newStringOrUndefined: (value) =>
         (value === null || value === undefined ? value : new String(value)),

@@ -167,7 +167,8 @@ const HTTPUtil = Object.freeze({
         const bytes = isStream ? javaClass('org.apache.commons.io.IOUtils').toByteArray(body)
                                : native.bytes(String(body), charset);
         return javaString(
-            native.prettyXml(contentXml(native.textOfBytes(bytes, 'ISO-8859-1'), contentType)));
+            native.xmlJsonUtil('XmlUtil.prettyPrint',
+                               contentXml(native.textOfBytes(bytes, 'ISO-8859-1'), contentType)));
     },
 });
 

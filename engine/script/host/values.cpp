@@ -468,6 +468,17 @@ std::optional<Value> valueFromScript(Host &host, JSValueConst value)
     return FromScript(host).convert(value, 0);
 }
 
+std::optional<qint64> integerOfValue(const Value &value)
+{
+    if (const auto *v = value.get<qint32>())
+        return *v;
+    if (const auto *v = value.get<qint64>())
+        return *v;
+    if (const auto *v = value.get<double>())
+        return qint64(*v);
+    return std::nullopt;
+}
+
 bool isLiveInMap(Host &host, JSValueConst value)
 {
     JavaKind kind;

@@ -27,6 +27,9 @@ JSValue bytesToScript(Host &host, const QByteArray &bytes);
 /// Returns the contents of a `byte[]`, or nullopt, without throwing, for any other value.
 std::optional<QByteArray> bytesFromScript(JSContext *context, JSValueConst value);
 
+/// Returns a number truncated to an integer, or nullopt for any other value.
+std::optional<qint64> integerOfValue(const Value &value);
+
 /// Returns whether the script can still modify `value` after putting it into a map.
 bool isLiveInMap(Host &host, JSValueConst value);
 

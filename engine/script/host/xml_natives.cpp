@@ -3,6 +3,8 @@
 #include "engine/script/host/java_errors.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/xslt.h"
+#include "engine/script/java/native_arguments.h"
+#include "engine/xml/xml_json_util.h"
 
 namespace millrace {
 
@@ -25,22 +27,32 @@ JSValue xslt(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         : throwJava(context, "javax.xml.transform.TransformerException", result.error().message);
 }
 
-// prettyXml(text): null where it is no XML.
-JSValue prettyXml(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+// xmlJsonUtil("Class.method", text, flags...)
+JSValue xmlJsonUtil(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
-    XsltRequest request;
-    if (argc < 1 || !js::toUtf8(context, argv[0], request.source))
+    const NativeArguments arguments(context, argc, argv);
+    const auto name = arguments.utf8(0);
+    const auto text = name ? arguments.utf8(1) : std::nullopt;
+    if (!text)
         return JS_EXCEPTION;
-    request.outputProperties = {{"indent", "yes"}, {"omit-xml-declaration", "yes"}};
-    const Result<QByteArray> result = transformXml(request);
-    return result ? js::newUtf8(context, *result) : JS_NULL;
+    QList<bool> flags;
+    for (int i = 2; i < argc; ++i)
+        flags += JS_ToBool(context, argv[i]) > 0;
+    const XmlJsonUtilMethod method = findXmlJsonUtilMethod(*name, flags.size());
+    if (!method)
+        return JS_ThrowTypeError(context, "%s does not take %d arguments", name->constData(),
+                                 argc - 1);
+    const Result<QByteArray> result = method(*text, flags);
+    if (!result)
+        return throwJava(context, "javax.xml.stream.XMLStreamException", result.error().message);
+    return js::newUtf8(context, *result);
 }
 
 } // namespace
 
 void addXmlFunctions(JSContext *context, JSValueConst native)
 {
-    addNatives(context, native, {{"xslt", xslt, 2}, {"prettyXml", prettyXml, 1}});
+    addNatives(context, native, {{"xslt", xslt, 2}, {"xmlJsonUtil", xmlJsonUtil, 2}});
 }
 
 } // namespace millrace

@@ -28,10 +28,9 @@ const files = new Map(
             javaLang: ['java.lang', 'java.lang.reflect'],
             javaMath: ['java.math'],
             javaUtil: ['java.util'],
-            javaUtilMore: [
-                'java.util.concurrent', 'java.util.concurrent.atomic', 'java.util.function',
-                'java.util.regex', 'java.util.stream'
-            ],
+            javaConcurrent: ['java.util.concurrent', 'java.util.concurrent.atomic'],
+            javaRegex: ['java.util.regex'],
+            javaStream: ['java.util.function', 'java.util.stream'],
             javaText: ['java.text'],
             javaTime: ['java.time', 'java.time.format', 'java.time.temporal', 'java.time.zone'],
             javaJoda: ['org.joda.time', 'org.joda.time.format'],

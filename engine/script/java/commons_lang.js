@@ -525,7 +525,7 @@ define(DateUtils, {
                  ? Array.from(patterns[0])
                  : patterns) {
             try {
-                const [time, end] = kit.parseDate(String(pattern), String(value), {withEnd: true});
+                const [time, end] = native.parseDate(String(pattern), String(value));
                 if (end === String(value).length)
                     return date(time);
             } catch (error) {

@@ -60,25 +60,6 @@ const charsetName = (charset) => {
     const name = native.charsetName(String(charset));
     return name === null ? fail('java.io.UnsupportedEncodingException', String(charset)) : name;
 };
-// How many bytes at the start of `bytes` end with a whole character.
-const wholeLength = (bytes, charset) => {
-    if (/^UTF-16/.test(charset))
-        return bytes.length & ~1;
-    if (charset !== 'UTF-8')
-        return bytes.length;
-    for (let back = 1; back <= Math.min(3, bytes.length); ++back) {
-        const byte = bytes[bytes.length - back] & 0xff;
-        if (byte >= 0xc0)
-            return back < (byte >= 0xf0       ? 4
-                               : byte >= 0xe0 ? 3
-                                              : 2)
-                ? bytes.length - back
-                : bytes.length;
-        if (byte < 0x80)
-            break;
-    }
-    return bytes.length;
-};
 const joinedBytes = (pieces) => {
     const all = new JavaBytes(pieces.reduce((length, piece) => length + piece.length, 0));
     let at = 0;
@@ -552,15 +533,11 @@ class InputStreamReader extends Reader {
         super();
         this.#stream = stream;
         this.#charset = charsetName(charset);
-        let left = new JavaBytes(0);
+        const decoder = native.newDecoder(this.#charset);
         this.takeText = (limit) => {
-            const piece = InputStream.next(stream, limit);
-            if (piece === null && left.length === 0)
-                return null;
-            const bytes = piece === null ? left : joinedBytes([left, piece]);
-            const end = piece === null ? bytes.length : wholeLength(bytes, this.#charset);
-            left = bytes.slice(end);
-            return native.textOfBytes(bytes.slice(0, end), this.#charset);
+            const bytes = InputStream.next(stream, limit);
+            const text = native.decodeChunk(decoder, bytes);
+            return bytes === null && text === '' ? null : text;
         };
     }
     getEncoding() { return this.#charset; }
@@ -625,8 +602,13 @@ class OutputStreamWriter extends Writer {
     constructor(stream, charset) {
         super();
         this.#stream = stream;
-        const name = charsetName(charset);
-        this.putText = (text) => { stream.write(native.bytes(text, name)); };
+        let name = charsetName(charset);
+        this.putText = (text) => {
+            stream.write(native.bytes(text, name));
+            // Only the start of the stream has a byte order mark.
+            if (name === 'UTF-16' && text !== '')
+                name = 'UTF-16BE';
+        };
     }
     flush() { this.#stream.flush(); }
     close() { this.#stream.close(); }

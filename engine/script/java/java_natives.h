@@ -17,6 +17,8 @@ namespace millrace {
 void addJavaFunctions(JSContext *context, JSValueConst native);
 
 void addSystemNatives(JSContext *context, JSValueConst native);
+void addCharsetNatives(JSContext *context, JSValueConst native);
+void addDateNatives(JSContext *context, JSValueConst native);
 void addZoneNatives(JSContext *context, JSValueConst native);
 void addRegexNatives(JSContext *context, JSValueConst native);
 void addFileNatives(JSContext *context, JSValueConst native);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What java.util.regex.Matcher needs beyond replace, split and matches (host/natives.cpp).
-#include "engine/base/literals.h"
+// Exposes JavaRegex to java.lang.String and java.util.regex.
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
 #include "engine/text/java_regex.h"
@@ -9,91 +8,144 @@ namespace millrace {
 
 namespace {
 
-std::optional<QRegularExpression> patternArgument(JSContext *context,
-                                                  const NativeArguments &arguments, int index)
+// Returns nullopt with a pending exception if the pattern is invalid.
+std::optional<JavaRegex> regexArgument(JSContext *context, const NativeArguments &arguments,
+                                       int index)
 {
     const auto pattern = arguments.text(index);
     if (!pattern)
         return std::nullopt;
-    const Result<QRegularExpression> expression = javaPattern(*pattern);
-    if (!expression) {
-        throwJava(context, "java.util.regex.PatternSyntaxException", expression.error().message);
-        return std::nullopt;
-    }
-    return *expression;
+    const Result<JavaRegex> regex = JavaRegex::compile(*pattern);
+    if (regex)
+        return *regex;
+    throwJava(context, "java.util.regex.PatternSyntaxException",
+              regex.error().message + u'\n' + *pattern);
+    return std::nullopt;
 }
 
-// regexFind(text, pattern, from, "find", "start" or "whole"): [start, end] of each group, or null.
-JSValue regexFind(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+JSValue throwRegexError(JSContext *context, const Error &error)
+{
+    return throwJava(context,
+                     error.code == ErrorCode::NotFound ? "java.lang.IndexOutOfBoundsException"
+                                                       : "java.lang.IllegalArgumentException",
+                     error.message);
+}
+
+// regexMatches(text, pattern)
+JSValue regexMatches(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
     const auto text = arguments.text(0);
-    const auto expression = text ? patternArgument(context, arguments, 1) : std::nullopt;
-    const auto from = expression ? arguments.number(2) : std::nullopt;
-    const auto how = from ? arguments.utf8(3) : std::nullopt;
-    if (!how)
+    const auto regex = text ? regexArgument(context, arguments, 1) : std::nullopt;
+    if (!regex)
         return JS_EXCEPTION;
-    QRegularExpression wanted = *expression;
-    if (*how == "whole") { // another of the pattern's alternatives may reach the end
-        const Result<QRegularExpression> whole = javaPattern(u"(?:"_s + *arguments.text(1)
-                                                             + u")\\z"_s);
-        if (whole)
-            wanted = *whole;
-    }
-    const auto match = wanted.match(*text, qsizetype(*from), QRegularExpression::NormalMatch,
-                                    *how == "find" ? QRegularExpression::NoMatchOption
-                                                   : QRegularExpression::AnchorAtOffsetMatchOption);
-    if (!match.hasMatch())
+    const Result<bool> result = regex->matches(*text);
+    return result ? JS_NewBool(context, *result) : throwRegexError(context, result.error());
+}
+
+// regexReplace(text, pattern, replacement, all)
+JSValue regexReplace(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const NativeArguments arguments(context, argc, argv);
+    const auto text = arguments.text(0);
+    const auto regex = text ? regexArgument(context, arguments, 1) : std::nullopt;
+    const auto replacement = regex ? arguments.text(2) : std::nullopt;
+    if (!replacement)
+        return JS_EXCEPTION;
+    const auto scope = JS_ToBool(context, arguments.value(3)) ? JavaRegex::Replace::All
+                                                              : JavaRegex::Replace::First;
+    const Result<QString> result = regex->replace(*text, *replacement, scope);
+    return result ? js::newString(context, *result) : throwRegexError(context, result.error());
+}
+
+// regexSplit(text, pattern, limit)
+JSValue regexSplit(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const NativeArguments arguments(context, argc, argv);
+    const auto text = arguments.text(0);
+    const auto regex = text ? regexArgument(context, arguments, 1) : std::nullopt;
+    int32_t limit = 0;
+    if (!regex || JS_ToInt32(context, &limit, arguments.value(2)) < 0)
+        return JS_EXCEPTION;
+    const Result<QStringList> parts = regex->split(*text, limit);
+    if (!parts)
+        return throwRegexError(context, parts.error());
+    const JSValue array = JS_NewArray(context);
+    uint32_t index = 0;
+    for (const QString &part : *parts)
+        JS_DefinePropertyValueUint32(context, array, index++, js::newString(context, part),
+                                     JS_PROP_C_W_E);
+    return array;
+}
+
+// Matches the arguments (text, pattern, from, "find" | "start" | "whole"). Returns nullopt with a
+// pending exception on failure.
+std::optional<QRegularExpressionMatch> matchArguments(JSContext *context,
+                                                      const NativeArguments &arguments)
+{
+    const auto text = arguments.text(0);
+    const auto regex = text ? regexArgument(context, arguments, 1) : std::nullopt;
+    const auto from = regex ? arguments.number(2) : std::nullopt;
+    const auto mode = from ? arguments.utf8(3) : std::nullopt;
+    if (!mode)
+        return std::nullopt;
+    using Anchor = JavaRegex::Anchor;
+    const Anchor anchor = *mode == "find" ? Anchor::None
+        : *mode == "start"                ? Anchor::Start
+                                          : Anchor::Both;
+    const Result<QRegularExpressionMatch> match = regex->match(*text, anchor, qsizetype(*from));
+    if (match)
+        return *match;
+    throwRegexError(context, match.error());
+    return std::nullopt;
+}
+
+// regexFind(text, pattern, from, mode): the [start, end] of each group, or null.
+JSValue regexFind(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const auto match = matchArguments(context, NativeArguments(context, argc, argv));
+    if (!match)
+        return JS_EXCEPTION;
+    if (!match->hasMatch())
         return JS_NULL;
     const JSValue groups = JS_NewArray(context);
-    for (int i = 0; i <= wanted.captureCount(); ++i) {
-        const JSValue group = JS_NewArray(context);
-        JS_DefinePropertyValueUint32(context, group, 0,
-                                     JS_NewInt64(context, match.capturedStart(i)), JS_PROP_C_W_E);
-        JS_DefinePropertyValueUint32(context, group, 1, JS_NewInt64(context, match.capturedEnd(i)),
-                                     JS_PROP_C_W_E);
+    for (int i = 0; i <= match->regularExpression().captureCount(); ++i) {
+        const JSValue group = js::newArray(context,
+                                           {JS_NewInt64(context, match->capturedStart(i)),
+                                            JS_NewInt64(context, match->capturedEnd(i))});
         JS_DefinePropertyValueUint32(context, groups, uint32_t(i), group, JS_PROP_C_W_E);
     }
     return groups;
 }
 
-// regexGroups(pattern): how many groups it has.
-JSValue regexGroups(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    const auto expression = patternArgument(context, NativeArguments(context, argc, argv), 0);
-    return expression ? JS_NewInt32(context, expression->captureCount()) : JS_EXCEPTION;
-}
-
-// regexGroup(pattern, name): its number, or -1.
-JSValue regexGroup(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    const NativeArguments arguments(context, argc, argv);
-    const auto expression = patternArgument(context, arguments, 0);
-    const auto name = expression ? arguments.text(1) : std::nullopt;
-    return name ? JS_NewInt32(context, int(expression->namedCaptureGroups().indexOf(*name, 1)))
-                : JS_EXCEPTION;
-}
-
-// regexExpand(text, pattern, from, replacement): what the first match from there is replaced by.
+// regexExpand(text, pattern, from, mode, replacement): the replacement for that match.
 JSValue regexExpand(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
-    const auto text = arguments.text(0);
-    const auto pattern = text ? arguments.text(1) : std::nullopt;
-    const auto from = pattern ? arguments.number(2) : std::nullopt;
-    const auto replacement = from ? arguments.text(3) : std::nullopt;
+    const auto match = matchArguments(context, arguments);
+    const auto replacement = match ? arguments.text(4) : std::nullopt;
     if (!replacement)
         return JS_EXCEPTION;
-    const auto expression = patternArgument(context, arguments, 1);
-    const auto match = expression ? expression->match(*text, qsizetype(*from))
-                                  : QRegularExpressionMatch();
-    const Result<QString> whole = javaReplace(text->mid(qsizetype(*from)), *pattern, *replacement,
-                                              ReplaceScope::First);
-    if (!whole)
-        return throwJava(context, "java.lang.IndexOutOfBoundsException", whole.error().message);
-    const qsizetype rest = text->size() - match.capturedEnd();
-    return js::newString(context,
-                         whole->mid(match.capturedStart() - qsizetype(*from)).chopped(rest));
+    const Result<QString> result = JavaRegex::expand(*replacement, *match);
+    return result ? js::newString(context, *result) : throwRegexError(context, result.error());
+}
+
+// regexGroups(pattern): the number of capturing groups.
+JSValue regexGroups(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const auto regex = regexArgument(context, NativeArguments(context, argc, argv), 0);
+    return regex ? JS_NewInt32(context, regex->expression().captureCount()) : JS_EXCEPTION;
+}
+
+// regexGroup(pattern, name): the number of the named group, or -1.
+JSValue regexGroup(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const NativeArguments arguments(context, argc, argv);
+    const auto regex = regexArgument(context, arguments, 0);
+    const auto name = regex ? arguments.text(1) : std::nullopt;
+    if (!name)
+        return JS_EXCEPTION;
+    return JS_NewInt64(context, regex->expression().namedCaptureGroups().indexOf(*name, 1));
 }
 
 } // namespace
@@ -101,10 +153,13 @@ JSValue regexExpand(JSContext *context, JSValueConst, int argc, JSValueConst *ar
 void addRegexNatives(JSContext *context, JSValueConst native)
 {
     addNatives(context, native,
-               {{"regexFind", regexFind, 4},
+               {{"regexMatches", regexMatches, 2},
+                {"regexReplace", regexReplace, 4},
+                {"regexSplit", regexSplit, 3},
+                {"regexFind", regexFind, 4},
+                {"regexExpand", regexExpand, 5},
                 {"regexGroups", regexGroups, 1},
-                {"regexGroup", regexGroup, 2},
-                {"regexExpand", regexExpand, 4}});
+                {"regexGroup", regexGroup, 2}});
 }
 
 } // namespace millrace

@@ -6,11 +6,9 @@
 
 #include <QDir>
 #include <QProcessEnvironment>
-#include <QStringDecoder>
 #include <QSysInfo>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <thread>
 
@@ -65,37 +63,6 @@ JSValue hostName(JSContext *context, JSValueConst, int, JSValueConst *)
     return js::newString(context, QSysInfo::machineHostName());
 }
 
-// charsetName(name): as Java calls it, or null where it is not known.
-JSValue charsetName(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
-{
-    static constexpr std::array<std::pair<const char *, const char *>, 12> names{{
-        {"UTF-8", "UTF-8"},
-        {"UTF8", "UTF-8"},
-        {"UTF-16", "UTF-16"},
-        {"UTF-16BE", "UTF-16BE"},
-        {"UTF-16LE", "UTF-16LE"},
-        {"US-ASCII", "US-ASCII"},
-        {"ASCII", "US-ASCII"},
-        {"ISO-8859-1", "ISO-8859-1"},
-        {"ISO8859_1", "ISO-8859-1"},
-        {"ISO8859-1", "ISO-8859-1"},
-        {"LATIN1", "ISO-8859-1"},
-        {"UNICODE", "UTF-16"},
-    }};
-    const auto wanted = NativeArguments(context, argc, argv).utf8(0);
-    if (!wanted)
-        return JS_EXCEPTION;
-    for (const auto &[name, javaName] : names) {
-        if (wanted->toUpper() == name)
-            return JS_NewString(context, javaName);
-    }
-    const QByteArray upper = wanted->toUpper();
-    if (!QStringDecoder(upper.constData()).isValid())
-        return JS_NULL;
-    const bool isWindows = upper.startsWith("CP125") || upper.startsWith("WINDOWS-125");
-    return js::newUtf8(context, isWindows ? "windows-" + upper.last(4) : upper);
-}
-
 } // namespace
 
 void addSystemNatives(JSContext *context, JSValueConst native)
@@ -108,13 +75,14 @@ void addSystemNatives(JSContext *context, JSValueConst native)
                 {"processorCount", processorCount, 0},
                 {"memoryLimit", memoryLimit, 0},
                 {"memoryLeft", memoryLeft, 0},
-                {"charsetName", charsetName, 1},
                 {"hostName", hostName, 0}});
 }
 
 void addJavaFunctions(JSContext *context, JSValueConst native)
 {
     addSystemNatives(context, native);
+    addCharsetNatives(context, native);
+    addDateNatives(context, native);
     addZoneNatives(context, native);
     addRegexNatives(context, native);
     addFileNatives(context, native);

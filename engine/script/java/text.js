@@ -3,7 +3,7 @@
 (function(kit) {
 'use strict';
 
-const {native, java, JavaDate, javaText, parseDate} = kit;
+const {native, java, JavaDate, javaText} = kit;
 const {javaDouble, javaLong} = native;
 const {Array, Math, Number, Object, RegExp, String} = kit.builtIns;
 const {fail, int} = java;
@@ -46,8 +46,7 @@ class SimpleDateFormat {
         const source = String(text), start = position === undefined ? 0 : position.getIndex();
         try {
             const [time, end] =
-                parseDate(this.#pattern, source.slice(start),
-                          {zone: this.#zone, lenient: this.#lenient, withEnd: true});
+                native.parseDate(this.#pattern, source.slice(start), this.#zone, !this.#lenient);
             if (position !== undefined)
                 position.setIndex(start + end);
             return new JavaDate(time);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// java.time.format.DateTimeFormatter. A format is a list of elements; each prints its part of a
-// date and has a regular expression that reads it back. Given to time.js, which shares `time` with
-// it.
+// java.time.format.DateTimeFormatter, loaded by time.js. It shares the pattern syntax of
+// SimpleDateFormat, but many letters mean something else and it works on partial dates. A format is
+// a list of elements, each with a print function and a regular expression for parsing.
 (function(kit) {
 'use strict';
 
@@ -238,37 +238,23 @@ const open = {
           regex: ')?',
           optional: -1
       };
-const compiled = (pattern) => {
-    const elements = [];
-    const invalid = (message) => fail('java.lang.IllegalArgumentException', message);
-    for (let i = 0; i < pattern.length;) {
-        const c = pattern[i];
-        if (/[A-Za-z]/.test(c)) {
-            let end = i;
-            while (pattern[end] === c)
-                ++end;
-            const made = element(c, end - i);
-            if (made === undefined)
-                invalid('Unknown pattern letter: ' + c);
-            if (made === null || (end - i > 5 && !'uyYSnNA'.includes(c)))
-                invalid('Too many pattern letters: ' + c);
-            elements.push(made);
-            i = end;
-        } else if (c === "'") {
-            const quoted = /^'((?:[^']|'')*)'/.exec(pattern.slice(i));
-            if (!quoted)
-                invalid('Pattern ends with an incomplete string literal: ' + pattern);
-            elements.push(literal(quoted[1] === '' ? "'" : quoted[1].replace(/''/g, "'")));
-            i += quoted[0].length;
-        } else if ('{}#'.includes(c)) {
-            invalid("Pattern includes reserved character: '" + c + "'");
-        } else {
-            elements.push(c === '[' ? open : c === ']' ? close : literal(c));
-            ++i;
-        }
+const invalid = (message) => fail('java.lang.IllegalArgumentException', message);
+const compiled = (pattern) => native.datePatternTokens(pattern).map(([kind, text]) => {
+    if (kind === 'quoted')
+        return literal(text);
+    if (kind === 'symbol') {
+        if ('{}#'.includes(text))
+            invalid(`Pattern includes reserved character: '${text}'`);
+        return text === '[' ? open : text === ']' ? close : literal(text);
     }
-    return elements;
-};
+    const letter = text[0];
+    const result = element(letter, text.length);
+    if (result === undefined)
+        invalid('Unknown pattern letter: ' + letter);
+    if (result === null || (text.length > 5 && !'uyYSnNA'.includes(letter)))
+        invalid('Too many pattern letters: ' + letter);
+    return result;
+});
 
 // Elements of the ISO formats that patterns cannot express.
 const isoDate = {

@@ -613,5 +613,8 @@ java.define({
                                                             'java.util.Arrays': Arrays,
                                                             'java.util.Collections': Collections,
 });
-java.part('javaUtilValues'); // the rest of the package
+
+// The rest of the package.
+for (const name of ['javaCalendar', 'javaObjects', 'javaRandom', 'javaStrings'])
+    java.part(name);
 })

@@ -2,26 +2,12 @@
 // Time zones, by their names in the zone database.
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
-#include "engine/script/java/zones.h"
+#include "engine/text/java_time_zone.h"
 
 #include <QDateTime>
-#include <QLocale>
 #include <QTimeZone>
 
 namespace millrace {
-
-// Offsets such as "GMT+02:00" are not in the zone database.
-QTimeZone zoneNamed(const QByteArray &name)
-{
-    if (name == "UTC" || name == "GMT" || name == "Z" || name == "UT")
-        return QTimeZone::utc();
-    if (name.startsWith("GMT+") || name.startsWith("GMT-"))
-        return QTimeZone("UTC" + name.mid(3));
-    if (name == QTimeZone::systemTimeZoneId())
-        return QTimeZone::systemTimeZone();
-    // Check first, because QTimeZone would also accept a POSIX rule.
-    return QTimeZone::isTimeZoneIdAvailable(name) ? QTimeZone(name) : QTimeZone();
-}
 
 namespace {
 
@@ -37,7 +23,7 @@ std::optional<ZoneTime> zoneTime(const NativeArguments &arguments)
     const auto millis = name ? arguments.number(1) : std::nullopt;
     if (!millis)
         return std::nullopt;
-    return ZoneTime{zoneNamed(*name), QDateTime::fromMSecsSinceEpoch(qint64(*millis), Qt::UTC)};
+    return ZoneTime{javaTimeZone(*name), QDateTime::fromMSecsSinceEpoch(qint64(*millis), Qt::UTC)};
 }
 
 JSValue localZone(JSContext *context, JSValueConst, int, JSValueConst *)
@@ -48,7 +34,7 @@ JSValue localZone(JSContext *context, JSValueConst, int, JSValueConst *)
 JSValue zoneExists(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto name = NativeArguments(context, argc, argv).utf8(0);
-    return name ? JS_NewBool(context, zoneNamed(*name).isValid()) : JS_EXCEPTION;
+    return name ? JS_NewBool(context, javaTimeZone(*name).isValid()) : JS_EXCEPTION;
 }
 
 JSValue zoneIds(JSContext *context, JSValueConst, int, JSValueConst *)
@@ -74,22 +60,13 @@ JSValue zoneStandardOffset(JSContext *context, JSValueConst, int argc, JSValueCo
     return at ? JS_NewInt32(context, at->zone.standardTimeOffset(at->time)) : JS_EXCEPTION;
 }
 
-// zoneInstant(zone, local time as if it were UTC): the instant. As in Java, a time in a gap moves
-// forward by the gap's length, and an ambiguous time uses the earlier instant.
+// zoneInstant(zone, local time): see instantOfLocalTime().
 JSValue zoneInstant(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto wall = zoneTime(NativeArguments(context, argc, argv));
     if (!wall)
         return JS_EXCEPTION;
-    const qint64 millis = wall->time.toMSecsSinceEpoch();
-    // The offsets a day before and after are the two that can be meant.
-    const auto offset = [&](qint64 at) {
-        return qint64(wall->zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(at, Qt::UTC))) * 1000;
-    };
-    const qint64 before = offset(millis - 86'400'000), after = offset(millis + 86'400'000);
-    const bool earlierFits = offset(millis - before) == before;
-    const bool laterFits = offset(millis - after) == after;
-    return JS_NewInt64(context, millis - (earlierFits || !laterFits ? before : after));
+    return JS_NewInt64(context, instantOfLocalTime(wall->time.toMSecsSinceEpoch(), wall->zone));
 }
 
 // zoneName(zone, time, letters): "EST", or its long form from four letters on.
@@ -100,12 +77,7 @@ JSValue zoneName(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto letters = at ? arguments.number(2) : std::nullopt;
     if (!letters)
         return JS_EXCEPTION;
-    if (at->zone == QTimeZone::utc())
-        return JS_NewString(context, *letters >= 4 ? "Coordinated Universal Time" : "UTC");
-    return js::newString(context,
-                         *letters >= 4
-                             ? at->zone.displayName(at->time, QTimeZone::LongName, QLocale::c())
-                             : at->zone.abbreviation(at->time));
+    return js::newString(context, javaZoneName(at->time.toTimeZone(at->zone), int(*letters)));
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 #include "ui/messages/filter/message_filter.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/search_pattern.h"
 #include "ui/messages/filter/filter_time.h"
 #include "ui/messages/filter/filter_words.h"
 
@@ -270,7 +271,7 @@ private:
 
     QString patternProblem() const
     {
-        const QRegularExpression pattern(value());
+        const QRegularExpression pattern = compileSearchPattern(value());
         return pattern.isValid()
             ? QString()
             : MessageFilterTr::tr(

@@ -2,6 +2,7 @@
 #include "ui/messages/viewer/content_search.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/search_pattern.h"
 
 #include <algorithm>
 
@@ -83,10 +84,8 @@ ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions,
         if (condition.wanted == Wanted::Absent || condition.text.isEmpty())
             continue;
         Term term{condition, {}};
-        if (condition.kind == ContentCondition::Kind::Pattern) // HL7's lines end in CR
-            term.pattern = QRegularExpression(u"(*ANYCRLF)"_s + condition.text,
-                                              QRegularExpression::CaseInsensitiveOption
-                                                  | QRegularExpression::MultilineOption);
+        if (condition.kind == ContentCondition::Kind::Pattern)
+            term.pattern = compileSearchPattern(condition.text);
         m_terms.push_back(std::move(term));
     }
 }

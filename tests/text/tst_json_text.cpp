@@ -2,7 +2,7 @@
 // What is written by hand must be what Qt's parser reads.
 
 #include "engine/base/literals.h"
-#include "engine/model/json_text.h"
+#include "engine/text/json_text.h"
 #include "tests/support/test_main.h"
 
 #include <QJsonArray>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/model/json_text.h"
+#include "engine/text/json_text.h"
 
 #include <QLocale>
 

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// java.util.concurrent and its atomic classes. See classes.js.
+(function(kit) {
+'use strict';
+
+const {native, java, boxed, javaText, same} = kit;
+const {Boolean, Math, Number, String} = kit.builtIns;
+const {long} = java;
+
+const nanos = {
+    NANOSECONDS: 1,
+    MICROSECONDS: 1e3,
+    MILLISECONDS: 1e6,
+    SECONDS: 1e9,
+    MINUTES: 6e10,
+    HOURS: 3.6e12,
+    DAYS: 8.64e13
+};
+class UnitMembers {
+    #size;
+    constructor(size) { this.#size = size; }
+    #to(count, unit) { return Math.trunc(long(count) * (this.#size / nanos[unit])); }
+    toNanos(count) { return this.#to(count, 'NANOSECONDS'); }
+    toMicros(count) { return this.#to(count, 'MICROSECONDS'); }
+    toMillis(count) { return this.#to(count, 'MILLISECONDS'); }
+    toSeconds(count) { return this.#to(count, 'SECONDS'); }
+    toMinutes(count) { return this.#to(count, 'MINUTES'); }
+    toHours(count) { return this.#to(count, 'HOURS'); }
+    toDays(count) { return this.#to(count, 'DAYS'); }
+    convert(count, unit) { return Math.trunc(unit.toNanos(count) / this.#size); }
+    sleep(count) { native.sleep(this.toMillis(count)); }
+}
+java.enumeration('java.util.concurrent.TimeUnit', nanos, UnitMembers);
+
+class AtomicNumber {
+    static implements = ['java.lang.Number'];
+    #value;
+    constructor(value) { this.#value = value === undefined ? 0 : Math.trunc(Number(value)); }
+    get() { return this.#value; }
+    set(value) { this.#value = Math.trunc(Number(value)); }
+    #change(by, giveNew) {
+        const old = this.#value;
+        this.#value += Number(by);
+        return giveNew ? this.#value : old;
+    }
+    incrementAndGet() { return this.#change(1, true); }
+    decrementAndGet() { return this.#change(-1, true); }
+    addAndGet(by) { return this.#change(by, true); }
+    getAndIncrement() { return this.#change(1, false); }
+    getAndDecrement() { return this.#change(-1, false); }
+    getAndAdd(by) { return this.#change(by, false); }
+    getAndSet(value) {
+        const old = this.#value;
+        this.set(value);
+        return old;
+    }
+    compareAndSet(expected, value) {
+        const matches = this.#value === Number(expected);
+        if (matches)
+            this.set(value);
+        return matches;
+    }
+    intValue() { return this.#value; }
+    longValue() { return this.#value; }
+    toString() { return String(this.#value); }
+}
+class AtomicReference {
+    #value;
+    constructor(value) { this.#value = value === undefined ? null : boxed(value); }
+    get() { return this.#value; }
+    set(value) { this.#value = boxed(value); }
+    getAndSet(value) {
+        const old = this.#value;
+        this.set(value);
+        return old;
+    }
+    compareAndSet(expected, value) {
+        const matches = same(this.#value, boxed(expected));
+        if (matches)
+            this.set(value);
+        return matches;
+    }
+    toString() { return javaText(this.#value); }
+}
+
+java.throwables({
+    'java.util.concurrent.TimeoutException': 'java.lang.Exception',
+    'java.util.concurrent.ExecutionException': 'java.lang.Exception',
+});
+java.interfaces({'java.util.concurrent.Callable': {method: 'call'}});
+const HashMap = java.type('java.util.HashMap'), LinkedList = java.type('java.util.LinkedList');
+const listLike = (name) => class extends java.type
+('java.util.ArrayList') {
+    static construct = (other) => {
+        const made = new (java.type(name))();
+        if (other !== undefined)
+            made.addAll(other);
+        return made;
+    };
+};
+java.define({
+    'java.util.concurrent.ConcurrentHashMap':
+        class extends HashMap{},
+                      'java.util.concurrent.CopyOnWriteArrayList':
+                          listLike('java.util.concurrent.CopyOnWriteArrayList'),
+                      'java.util.concurrent.ConcurrentLinkedQueue':
+                          class extends LinkedList { static construct = () => new LinkedList(); },
+                                        'java.util.concurrent.LinkedBlockingQueue': class extends
+            LinkedList { static construct = () => new LinkedList(); },
+            'java.util.concurrent.atomic.AtomicInteger': AtomicNumber,
+            'java.util.concurrent.atomic.AtomicLong':
+                class extends AtomicNumber{},
+                              'java.util.concurrent.atomic.AtomicReference': AtomicReference,
+                              'java.util.concurrent.atomic.AtomicBoolean': class extends
+    AtomicReference{
+        get() { return Boolean(super.get().valueOf()); } constructor(
+            value) { super(value === undefined ? false : value); }
+    },
+});
+})

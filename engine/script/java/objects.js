@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// java.util.Objects and Optional. See classes.js.
+(function(kit) {
+'use strict';
+
+const {java, listOf, boxed, javaText, same, hashOf, call} = kit;
+const {Array} = kit.builtIns;
+const {fail} = java;
+
+class Objects {
+    static construct = null;
+    static equals(a, b) { return same(boxed(a), boxed(b)); }
+    static hash(...values) {
+        return listOf(values.length === 1 && typeof values[0] === 'object' && values[0] !== null
+                              && typeof values[0].length === 'number'
+                          ? Array.from(values[0])
+                          : values)
+            .hashCode();
+    }
+    static hashCode(value) { return hashOf(value); }
+    static toString(value, fallback) {
+        return (value === null || value === undefined) && fallback !== undefined
+            ? java.text(fallback)
+            : javaText(value);
+    }
+    static isNull(value) { return value === null || value === undefined; }
+    static nonNull(value) { return value !== null && value !== undefined; }
+    static requireNonNull(value, message) {
+        return value === null || value === undefined
+            ? fail('java.lang.NullPointerException', message === undefined ? null : message)
+            : value;
+    }
+    static requireNonNullElse(value, other) {
+        return value === null || value === undefined ? boxed(other) : value;
+    }
+}
+class Optional {
+    static construct = null;
+    #value;
+    constructor(value) { this.#value = value; }
+    static make(value) { return new Optional(value === undefined ? null : boxed(value)); }
+    static of(value) { return Optional.make(Objects.requireNonNull(value)); }
+    static ofNullable(value) { return Optional.make(value); }
+    static empty() { return Optional.make(null); }
+    isPresent() { return this.#value !== null; }
+    isEmpty() { return this.#value === null; }
+    get() {
+        return this.#value === null ? fail('java.util.NoSuchElementException', 'No value present')
+                                    : this.#value;
+    }
+    getAsInt() { return this.get(); }
+    getAsDouble() { return this.get(); }
+    orElse(other) { return this.#value === null ? boxed(other) : this.#value; }
+    orElseGet(make) { return this.#value === null ? boxed(call(make, 'get')()) : this.#value; }
+    orElseThrow(make) {
+        if (this.#value === null && make !== undefined)
+            throw call(make, 'get')();
+        return this.get();
+    }
+    ifPresent(action) {
+        if (this.#value !== null)
+            call(action, 'accept')(this.#value);
+    }
+    map(f) { return this.#value === null ? this : Optional.make(call(f, 'apply')(this.#value)); }
+    filter(test) {
+        return this.#value !== null && call(test, 'test')(this.#value) ? this : Optional.make(null);
+    }
+    equals(other) { return other instanceof Optional && same(other.#value, this.#value); }
+    toString() {
+        return this.#value === null ? 'Optional.empty' : 'Optional[' + javaText(this.#value) + ']';
+    }
+}
+
+java.define({
+    'java.util.Objects': Objects,
+    'java.util.Optional': Optional,
+});
+})

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// java.util.stream and java.util.function. See classes.js.
+(function(kit) {
+'use strict';
+
+const {java, JavaArray, boxed, javaText, same, compare, call, iteratorOf} = kit;
+const {javaLong} = kit.native;
+const {Array, Math, Number, Object, String, Symbol} = kit.builtIns;
+const {int} = java;
+
+// Streams are backed by an array and evaluated eagerly.
+class Stream {
+    static implements = ['java.util.stream.IntStream', 'java.util.stream.BaseStream'];
+    static construct = null;
+    #items;
+    #isNumeric;
+    constructor(items, numeric) {
+        this.#items = Array.from(items);
+        this.#isNumeric = numeric === true;
+    }
+    #with(items, numeric = this.#isNumeric) {
+        return new Stream(numeric ? items : items.map(boxed), numeric);
+    }
+    #optional(item) {
+        return java.use('java.util.Optional').ofNullable(item === undefined ? null : item);
+    }
+    static of(...items) { return new Stream(items.map(boxed)); }
+    static empty() { return new Stream([]); }
+    static concat(a, b) { return new Stream([...a, ...b]); }
+    static range(from, to) {
+        return new Stream(
+            Array.from({length: Math.max(0, int(to) - int(from))}, (unused, i) => int(from) + i),
+            true);
+    }
+    static rangeClosed(from, to) { return Stream.range(from, int(to) + 1); }
+    [Symbol.iterator]() { return this.#items[Symbol.iterator](); }
+    map(f) { return this.#with(this.#items.map((item) => call(f, 'apply', 'applyAsInt')(item))); }
+    mapToObj(f) { return this.#with(this.#items.map((item) => call(f, 'apply')(item)), false); }
+    mapToInt(f) {
+        return this.#with(
+            this.#items.map((item) => Math.trunc(Number(call(f, 'applyAsInt', 'apply')(item)))),
+            true);
+    }
+    mapToLong(f) { return this.mapToInt(f); }
+    mapToDouble(f) {
+        return this.#with(
+            this.#items.map((item) => Number(call(f, 'applyAsDouble', 'apply')(item))), true);
+    }
+    boxed() { return this.#with(this.#items, false); }
+    flatMap(f) {
+        return this.#with(this.#items.flatMap((item) => Array.from(call(f, 'apply')(item))));
+    }
+    filter(f) { return this.#with(this.#items.filter((item) => call(f, 'test')(item))); }
+    distinct() {
+        return this.#with(this.#items.filter(
+            (item, i, all) => all.findIndex((other) => same(other, item)) === i));
+    }
+    sorted(order) {
+        return this.#with(
+            this.#items.slice().sort(order === undefined ? compare : call(order, 'compare')));
+    }
+    limit(count) { return this.#with(this.#items.slice(0, int(count))); }
+    skip(count) { return this.#with(this.#items.slice(int(count))); }
+    peek(f) {
+        this.#items.forEach((item) => { call(f, 'accept')(item); });
+        return this;
+    }
+    forEach(f) {
+        this.#items.forEach((item) => { call(f, 'accept')(item); });
+    }
+    forEachOrdered(f) { this.forEach(f); }
+    anyMatch(f) { return this.#items.some((item) => call(f, 'test')(item)); }
+    allMatch(f) { return this.#items.every((item) => call(f, 'test')(item)); }
+    noneMatch(f) { return !this.anyMatch(f); }
+    findFirst() { return this.#optional(this.#items[0]); }
+    findAny() { return this.findFirst(); }
+    count() { return this.#items.length; }
+    sum() { return this.#items.reduce((sum, item) => sum + Number(item), 0); }
+    average() {
+        return this.#optional(this.#items.length ? this.sum() / this.#items.length : null);
+    }
+    max(order) {
+        return this.#optional(this.#items.slice()
+                                  .sort(order === undefined ? compare : call(order, 'compare'))
+                                  .at(-1));
+    }
+    min(order) {
+        return this.#optional(
+            this.#items.slice().sort(order === undefined ? compare : call(order, 'compare'))[0]);
+    }
+    reduce(first, second) {
+        if (second === undefined)
+            return this.#optional(this.#items.length
+                                      ? this.#items.reduce((a, b) => call(first, 'apply')(a, b))
+                                      : null);
+        return boxed(this.#items.reduce((a, b) => call(second, 'apply')(a, b), first));
+    }
+    collect(collector) { return collector(this.#items); }
+    toList() { return java.list(this.#items); }
+    toArray() { return new JavaArray(this.#items); }
+    iterator() { return iteratorOf(this.#items); }
+    close() {}
+}
+const make = (name) => java.use('java.util.' + name);
+class Collectors {
+    static construct = null;
+    static toList() { return (items) => java.list(items); }
+    static toSet() { return (items) => make('HashSet')(items); }
+    static joining(separator = '', before = '', after = '') {
+        return (items) => java.text(before + items.map(javaText).join(String(separator)) + after);
+    }
+    static counting() { return (items) => javaLong(items.length); }
+    static toMap(key, value) {
+        return (items) => {
+            const map = make('HashMap')();
+            items.forEach(
+                (item) => { map.put(call(key, 'apply')(item), call(value, 'apply')(item)); });
+            return map;
+        };
+    }
+    static mapping(f, next) {
+        return (items) => next(items.map((item) => boxed(call(f, 'apply')(item))));
+    }
+    static groupingBy(key, next = Collectors.toList()) {
+        return (items) => {
+            const groups = make('HashMap')();
+            items.forEach((item) => {
+                groups.computeIfAbsent(call(key, 'apply')(item), () => java.list([])).add(item);
+            });
+            const map = make('HashMap')();
+            for (const group of groups.entrySet())
+                map.put(group.getKey(), next(Array.from(group.getValue())));
+            return map;
+        };
+    }
+}
+
+const functions = {
+    Function: 'apply',
+    BiFunction: 'apply',
+    Supplier: 'get',
+    Consumer: 'accept',
+    BiConsumer: 'accept',
+    Predicate: 'test',
+    BiPredicate: 'test',
+    UnaryOperator: 'apply',
+    BinaryOperator: 'apply'
+};
+java.interfaces(Object.fromEntries(
+    Object.entries(functions).map(([name, method]) => ['java.util.function.' + name, {method}])));
+java.define({
+    'java.util.stream.Stream': Stream,
+    'java.util.stream.IntStream': class {
+        static construct = null;
+        static range(a, b) { return Stream.range(a, b); }
+        static rangeClosed(a, b) { return Stream.rangeClosed(a, b); }
+        static of(...items) { return new Stream(items, true); }
+    },
+    'java.util.stream.Collectors': Collectors,
+});
+return {stream: (items, numeric) => new Stream(items, numeric)};
+})

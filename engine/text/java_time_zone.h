@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Java's rules for time zones, on top of QTimeZone. Thread-safe.
+
+#include "engine/base/ids.h"
+
+#include <QTimeZone>
+
+namespace millrace {
+
+/// Returns the zone for a Java zone ID: an IANA name, "UTC", "GMT", "Z" or an offset such as
+/// "GMT+02:00". Returns an invalid zone for an unknown ID.
+QTimeZone javaTimeZone(const QByteArray &id);
+
+/// Returns the instant at which the clocks of `zone` show `localMillis`, a local time encoded as
+/// if it were UTC. As in java.time, a skipped time moves forward by the length of the gap, and a
+/// repeated time means its first occurrence.
+Timestamp instantOfLocalTime(qint64 localMillis, const QTimeZone &zone);
+
+/// Returns the English name of the zone of `time` for a pattern of `letters` times 'z': an
+/// abbreviation such as "EST", or the full name for four or more.
+QString javaZoneName(const QDateTime &time, int letters);
+
+} // namespace millrace

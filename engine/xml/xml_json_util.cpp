@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/xml/xml_json_util.h"
+
+#include "engine/base/literals.h"
+#include "engine/text/json_tree.h"
+#include "engine/xml/xml_escaping.h"
+#include "engine/xml/xml_json.h"
+#include "engine/xml/xml_pretty_print.h"
+
+#include <QRegularExpression>
+
+namespace millrace {
+
+namespace {
+
+Result<QByteArray> xmlUtilEncode(const QByteArray &text, const QList<bool> &)
+{
+    static constexpr XmlEscaper escaper("&<>\"'", XmlEscaper::Range::NonPrintableAscii);
+    return escaper.escaped(text);
+}
+
+// OIE expects a single entity and returns an empty string for plain text. Unknown entities stay.
+Result<QByteArray> xmlUtilDecode(const QByteArray &text, const QList<bool> &)
+{
+    if (!text.contains('&'))
+        return QByteArray();
+    // Adjacent numeric references are decoded together, because they may be a surrogate pair.
+    static const QRegularExpression references(uR"((?:&#\w+;)++|&\w+;)"_s);
+    QByteArray result;
+    qsizetype copied = 0;
+    for (const QRegularExpressionMatch &match : references.globalMatch(QString::fromLatin1(text))) {
+        std::string decoded;
+        if (appendDecodedXml(decoded, match.captured().toLatin1(), XmlContent::Text))
+            continue;
+        result += text.sliced(copied, match.capturedStart() - copied);
+        result += QByteArrayView(decoded);
+        copied = match.capturedEnd();
+    }
+    return result.append(text.sliced(copied));
+}
+
+Result<QByteArray> xmlUtilPrettyPrint(const QByteArray &xml, const QList<bool> &)
+{
+    return prettyPrintXml(xml);
+}
+
+Result<QByteArray> xmlUtilToJson(const QByteArray &xml, const QList<bool> &flags)
+{
+    if (flags.size() <= 1)
+        return xmlToJson(xml, {.normalizeNamespaces = flags.value(0, true)});
+    return xmlToJson(xml,
+                     {.autoArray = flags[0],
+                      .autoPrimitive = flags[1],
+                      .prettyPrint = flags[2],
+                      .normalizeNamespaces = flags[3],
+                      .alwaysArray = flags.value(4),
+                      .alwaysExpandObjects = flags.value(5)});
+}
+
+// Unlike appendJsonString(), this escapes slashes and everything outside printable ASCII.
+Result<QByteArray> jsonUtilEscape(const QByteArray &text, const QList<bool> &)
+{
+    QByteArray result;
+    for (const QChar c : QString::fromUtf8(text)) {
+        if (const qsizetype index = QStringView(u"\"\\/\b\f\n\r\t").indexOf(c); index >= 0)
+            result.append('\\').append("\"\\/bfnrt"[index]);
+        else if (c >= u' ' && c <= u'~')
+            result += c.toLatin1();
+        else
+            result += "\\u" + QByteArray::number(c.unicode(), 16).toUpper().rightJustified(4, '0');
+    }
+    return result;
+}
+
+// As in OIE, malformed input is returned unchanged.
+Result<QByteArray> jsonUtilPrettyPrint(const QByteArray &json, const QList<bool> &)
+{
+    const Result<JsonNode> tree = parseJson(json);
+    const Result<QByteArray> result = tree ? writeJson(*tree, JsonLayout::Spaces) : tree.error();
+    return result ? *result : json;
+}
+
+Result<QByteArray> jsonUtilToXml(const QByteArray &json, const QList<bool> &flags)
+{
+    return jsonToXml(json, {.multiplePI = flags.value(0), .prettyPrint = flags.value(1)});
+}
+
+} // namespace
+
+XmlJsonUtilMethod findXmlJsonUtilMethod(QByteArrayView name, qsizetype flagCount)
+{
+    struct Overloads
+    {
+        const char *name;
+        qsizetype minFlags;
+        qsizetype maxFlags;
+        XmlJsonUtilMethod method;
+    };
+    static constexpr Overloads table[] = {
+        {"XmlUtil.decode", 0, 0, xmlUtilDecode},
+        {"XmlUtil.encode", 0, 0, xmlUtilEncode},
+        {"XmlUtil.prettyPrint", 0, 0, xmlUtilPrettyPrint},
+        {"XmlUtil.toJson", 0, 1, xmlUtilToJson},
+        {"XmlUtil.toJson", 4, 6, xmlUtilToJson},
+        {"JsonUtil.escape", 0, 0, jsonUtilEscape},
+        {"JsonUtil.prettyPrint", 0, 0, jsonUtilPrettyPrint},
+        {"JsonUtil.toXml", 0, 2, jsonUtilToXml},
+    };
+    for (const Overloads &entry : table) {
+        if (name == entry.name && flagCount >= entry.minFlags && flagCount <= entry.maxFlags)
+            return entry.method;
+    }
+    return nullptr;
+}
+
+} // namespace millrace

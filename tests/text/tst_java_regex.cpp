@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
+#include "engine/text/java_regex.h"
+#include "tests/support/test_main.h"
+
+namespace tst_java_regex {
+
+using namespace millrace;
+
+// The expected values in the tables were recorded from OpenJDK 17.
+class TestJavaRegex : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void replacesLikeJava()
+    {
+        const auto row = [](const char *text, const char *pattern, const char *replacement,
+                            const char *expected) {
+            const auto regex = JavaRegex::compile(QString::fromUtf8(pattern));
+            const auto result = regex
+                ? regex->replace(QString::fromUtf8(text), QString::fromUtf8(replacement),
+                                 JavaRegex::Replace::All)
+                : regex.error();
+            QCOMPARE(result ? result->toUtf8() : "error", expected);
+        };
+        row("PID|1\rOBX|2", "PID.*", "-", "-\rOBX|2");
+        row("a\rb", "(?m)^", "-", "-a\r-b");
+        row("a1\u00e9", "\\p{Alpha}", "-", "-1\u00e9");
+        row("a1_b", "[\\P{Alpha}b]", "-", "a---");
+        row("a\001\r", "[\\p{Cntrl}&&[^\\r\\n]]", "", "a\r");
+        row("abcx]", "[a[bc]]+", "-", "-x]");
+        row("abcx", "[^a[b]]", "-", "ab--");
+        row("a]^&", "[]^&]", "-", "a---");
+        row("\\p{Alpha}[a", "\\Q\\p{Alpha}[\\E", "-", "-a");
+        row("a\u00e9", "[\\u0080-\\u00ff]", "-", "a-");
+        row("ab", "(?<x>a)(b)", "$2${x}$10\\$", "baa0$");
+        row("ab", "x*", "-", "-a-b-");
+        row("a", "a", "$", "error");
+        row("a", "a", "\\", "error");
+        row("a", "a", "$1", "error");
+        row("a", "a", "${x}", "error");
+        row("a", "[a", "-", "error");
+        row("a", "a)(b", "-", "error");
+    }
+
+    void splitsLikeJava()
+    {
+        const auto row = [](const char *text, const char *pattern, const char *limit,
+                            const char *expected) {
+            const auto regex = JavaRegex::compile(QString::fromUtf8(pattern));
+            const QStringList parts =
+                regex->split(QString::fromUtf8(text), QByteArray(limit).toInt()).value();
+            QCOMPARE(u"%1:%2"_s.arg(parts.size()).arg(parts.join(u'|')).toUtf8(), expected);
+        };
+        row(",a,,b,,", ",", "0", "4:|a||b");
+        row("a,b,,", ",", "-1", "4:a|b||");
+        row("a,b,c", ",", "2", "2:a|b,c");
+        row(",,", ",", "0", "0:");
+        row("", ",", "0", "1:");
+        row("ab", "", "0", "2:a|b");
+        row("ab", "", "-1", "3:a|b|");
+    }
+
+    void matchesTheWholeText()
+    {
+        for (const QString &pattern : {u"a|ab"_s, u"\\Qab"_s, u"(?x) a b # comment"_s}) {
+            const JavaRegex regex = JavaRegex::compile(pattern).value();
+            QVERIFY(regex.matches(u"ab"_s).value());
+            QVERIFY(!regex.matches(u"ab\n"_s).value());
+            QVERIFY(!regex.matches(u"cab"_s).value());
+        }
+    }
+
+    void reportsTheBacktrackingLimit()
+    {
+        const JavaRegex regex = JavaRegex::compile(u"b|(a+)+$"_s).value();
+        const QString text = QString(60, u'a') + u'b';
+        QVERIFY(!regex.matches(text));
+        QVERIFY(!regex.replace(u'b' + text, {}, JavaRegex::Replace::All));
+        QVERIFY(!regex.split(u'b' + text, 0));
+    }
+};
+
+MILLRACE_TEST(TestJavaRegex)
+
+} // namespace tst_java_regex
+
+#include "tst_java_regex.moc"
