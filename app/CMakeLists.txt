@@ -9,6 +9,8 @@ millrace_add_module(millrace_app AUTOMOC
         millrace_services
         millrace_ui_shell
         Qt6::Network
+    PRIVATE_DEPENDS
+        CLI11::CLI11
     SOURCES
         application.cpp
         command_line.cpp

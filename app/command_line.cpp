@@ -6,211 +6,318 @@
 #include <QDir>
 #include <QStandardPaths>
 
+// CLI11 is slow to compile, so no other file includes it.
+#include <CLI/CLI.hpp>
+
+#include <limits>
+
 namespace millrace {
 
 namespace {
 
-enum class Takes { Nothing, Value };
-
-struct OptionRow
+// The positional arguments of a command. They are taken from CLI11's leftovers, because its own
+// positionals would split a file name such as "[a,b]" into a list.
+struct Operands
 {
-    const char *name;
-    Takes takes;
+    const char *usage = "";
+    int min = 0;
+    int max = 0;
 };
 
-struct CommandRow
-{
-    const char *name;
-    std::vector<OptionRow> options;
-    int leastFiles;
-    int mostFiles; // -1: any number
-    const char *usage;
-};
+constexpr Operands fileList{" FILE...", 1, std::numeric_limits<int>::max()};
 
-// Of the commands that work on many messages (app/message_selection.h).
-std::vector<OptionRow> selecting(std::vector<OptionRow> options)
+// Adds options to one command.
+struct OptionBuilder
 {
-    for (const char *name : {"--channel", "--id", "--since", "--status", "--connector", "--from",
-                             "--before", "--text"})
-        options.push_back({name, Takes::Value});
-    options.push_back({"--all", Takes::Nothing});
-    return options;
-}
-
-const std::vector<CommandRow> &commandTable()
-{
-    static const std::vector<CommandRow> rows{
-        {"serve",
-         {{"--deploy", Takes::Value},
-          {"--keep-going", Takes::Nothing},
-          {"--max-frame-bytes", Takes::Value},
-          {"--database", Takes::Value}},
-         0,
-         0,
-         "serve [--deploy FILE]… [--keep-going] [--max-frame-bytes N] [--database URL]\n      run "
-         "the engine as a service; import each FILE first; print \"ready\" when all channels are "
-         "up\n      --database postgresql://user@host/name: keep a new workspace there (password: "
-         "PGPASSWORD or ~/.pgpass)"},
-        {"send",
-         {{"--channel", Takes::Value},
-          {"--destination", Takes::Value},
-          {"--source-map", Takes::Value}},
-         1,
-         1,
-         "send --channel NAME [--destination N]… [--source-map KEY=VALUE]… FILE|-\n      hand the "
-         "bytes to the channel's source as if received; print the outcome as JSON"},
-        {"messages",
-         {{"--channel", Takes::Value}, {"--id", Takes::Value}, {"--since", Takes::Value}},
-         0,
-         0,
-         "messages --channel NAME [--id N] [--since N]\n      print the stored messages, one JSON "
-         "object a line, ascending id"},
-        {"attachment",
-         {{"--channel", Takes::Value}, {"--id", Takes::Value}, {"--attachment", Takes::Value}},
-         0,
-         0,
-         "attachment --channel NAME --id N --attachment ID\n      write the attachment's bytes to "
-         "stdout; `messages` lists the ids"},
-        {"reprocess", selecting({{"--destination", Takes::Value}, {"--overwrite", Takes::Nothing}}),
-         0, 0,
-         "reprocess --channel NAME WHICH [--destination N]… [--overwrite]\n      run stored "
-         "messages anew, as new messages or in place of the old ones"},
-        {"delete-messages",
-         selecting({{"--destination", Takes::Value},
-                    {"--restart", Takes::Nothing},
-                    {"--clear-statistics", Takes::Nothing}}),
-         0, 0,
-         "delete-messages --channel NAME WHICH [--destination N]… [--restart] "
-         "[--clear-statistics]\n      delete messages, or what they have of some destinations; "
-         "--all needs a stopped channel, or --restart"},
-        {"export-messages", selecting({{"--content", Takes::Value}, {"--name", Takes::Value}}), 1,
-         1,
-         "export-messages --channel NAME WHICH [--content C [--name PATTERN]] PATH\n      write "
-         "whole messages to a file, one a line; or one content (raw, encoded, sent …) of the "
-         "source or --connector to files in a folder"},
-        {"import-messages",
-         {{"--channel", Takes::Value}},
-         1,
-         -1,
-         "import-messages --channel NAME FILE…\n      take exported messages into the channel; "
-         "unfinished ones become ERROR"},
-        {"clear-statistics",
-         {{"--channel", Takes::Value},
-          {"--connector", Takes::Value},
-          {"--status", Takes::Value},
-          {"--lifetime", Takes::Nothing}},
-         0,
-         0,
-         "clear-statistics --channel NAME [--connector N]… [--status S]… [--lifetime]\n      zero "
-         "the current counters, of all connectors and statuses or of some; with --lifetime those "
-         "too"},
-        {"prune",
-         {{"--halt", Takes::Nothing}},
-         0,
-         0,
-         "prune [--halt]\n      prune the channels now and print the figures; or end the run that "
-         "is under way"},
-        {"pruner-settings",
-         {{"--enable", Takes::Nothing},
-          {"--disable", Takes::Nothing},
-          {"--schedule", Takes::Value},
-          {"--block-size", Takes::Value},
-          {"--archive", Takes::Value},
-          {"--no-archive", Takes::Nothing},
-          {"--event-days", Takes::Value},
-          {"--keep-events", Takes::Nothing}},
-         0,
-         0,
-         "pruner-settings [--enable|--disable] [--schedule CRON] [--block-size N] [--archive "
-         "FOLDER|--no-archive] [--event-days N|--keep-events]\n      change what is named and "
-         "print the settings"},
-        {"status",
-         {{"--threads", Takes::Nothing}},
-         0,
-         0,
-         "status [--threads]\n      print the channels' states and lifetime counters as JSON, or "
-         "the engine's threads"},
-        {"import",
-         {{"--replace", Takes::Nothing}},
-         1,
-         -1,
-         "import [--replace] FILE…\n      save the channels, alerts, global scripts and code "
-         "templates of the files; --replace: also channels that are there already"},
-        {"export",
-         {{"--channel", Takes::Value}},
-         0,
-         0,
-         "export --channel NAME\n      print the channel's file"},
-        {"deploy", {{"--channel", Takes::Value}}, 0, 0, "deploy --channel NAME"},
-        {"undeploy", {{"--channel", Takes::Value}}, 0, 0, "undeploy --channel NAME"},
-        {"start",
-         {{"--channel", Takes::Value}, {"--destination", Takes::Value}},
-         0,
-         0,
-         "start --channel NAME [--destination N]"},
-        {"stop",
-         {{"--channel", Takes::Value}, {"--destination", Takes::Value}},
-         0,
-         0,
-         "stop --channel NAME [--destination N]\n      the channel, or a destination that has a "
-         "queue; messages wait in it"},
-        {"pause", {{"--channel", Takes::Value}}, 0, 0, "pause --channel NAME"},
-        {"halt", {{"--channel", Takes::Value}}, 0, 0, "halt --channel NAME"},
-        {"redeploy",
-         {},
-         0,
-         0,
-         "redeploy\n      undeploy all channels, then deploy those that are enabled"},
-        {"events",
-         {{"--level", Takes::Value}, {"--since", Takes::Value}},
-         0,
-         0,
-         "events [--level LEVEL] [--since TIME]\n      print what was asked of the engine and what "
-         "happened to it, one JSON object a line; LEVEL and worse"},
-        {"alerts",
-         {{"--enable", Takes::Value}, {"--disable", Takes::Value}, {"--remove", Takes::Value}},
-         0,
-         0,
-         "alerts [--enable NAME]… [--disable NAME]… [--remove NAME]…\n      change alerts, or "
-         "print them, one JSON object a line"},
-        {"settings",
-         {{"--set", Takes::Value}},
-         0,
-         0,
-         "settings [--set NAME=VALUE]…\n      change the workspace's settings, or print them as "
-         "JSON"},
-        {"version", {}, 0, 0, "version\n      print name, version, Qt and SQLite"},
-        {"help", {}, 0, 0, "help"},
-    };
-    return rows;
-}
-
-const CommandRow *findCommand(const QString &name)
-{
-    for (const CommandRow &row : commandTable()) {
-        if (name == QLatin1String(row.name))
-            return &row;
+    // Every option can be repeated, and takes exactly one value each time.
+    OptionBuilder option(const char *name, const char *valueName, const char *help) const
+    {
+        app->add_option(name)->description(help)->type_name(valueName)->take_all();
+        return *this;
     }
-    return nullptr;
+
+    // Rejects a value, so that "--all=false" cannot be mistaken for "--all".
+    OptionBuilder flag(const char *name, const char *help) const
+    {
+        app->add_flag(name)->description(help)->disable_flag_override();
+        return *this;
+    }
+
+    OptionBuilder dataDir() const { return option("--data-dir", "DIR", "The workspace folder"); }
+    OptionBuilder channel() const { return option("--channel", "NAME", "The channel (required)"); }
+
+    OptionBuilder destinations() const
+    {
+        return option("--destination", "N", "Only this destination (repeatable)");
+    }
+
+    OptionBuilder selection() const
+    {
+        app->footer("Select messages by --id, by filters, or by --all.\n"
+                    "TIME is ISO 8601, such as 2026-11-30 or 2026-11-30T08:00:00Z.");
+        return channel()
+            .option("--id", "N", "The message with this ID (repeatable)")
+            .option("--since", "N", "Messages with this ID or a higher one")
+            .option("--status", "STATUS", "Messages with this status (repeatable)")
+            .option("--connector", "N", "Apply filters to this connector (repeatable)")
+            .option("--from", "TIME", "Messages received at or after this time")
+            .option("--before", "TIME", "Messages received before this time")
+            .option("--text", "TEXT", "Messages that contain this text")
+            .flag("--all", "All messages");
+    }
+
+    CLI::App *app;
+};
+
+class UsageFormatter final : public CLI::Formatter
+{
+public:
+    explicit UsageFormatter(std::string usage) : m_usage(std::move(usage)) {}
+
+    std::string make_usage(const CLI::App *, std::string) const override
+    {
+        return "Usage: millrace " + m_usage + "\n";
+    }
+
+private:
+    std::string m_usage;
+};
+
+Error usageError(const QString &text)
+{
+    return {ErrorCode::Invalid, text};
 }
 
-Error usage(const QString &text)
+// Returns the arguments in the reverse order that CLI11 expects.
+std::vector<std::string> toCliArguments(const QStringList &arguments)
 {
-    return Error{ErrorCode::Invalid, text};
-}
-
-const OptionRow *findOption(const CommandRow *command, const QString &name)
-{
-    static constexpr OptionRow dataDir{"--data-dir", Takes::Value};
-    if (name == QLatin1String(dataDir.name))
-        return &dataDir;
-    if (command) {
-        for (const OptionRow &row : command->options) {
-            if (name == QLatin1String(row.name))
-                return &row;
+    std::vector<std::string> result;
+    for (const QString &argument : arguments) {
+        // Given "--name=", CLI11 would take the next argument instead of the empty value.
+        if (argument.startsWith(u"--") && argument.indexOf(u'=') == argument.size() - 1) {
+            result.push_back(argument.chopped(1).toStdString());
+            result.emplace_back();
+        } else {
+            result.push_back(argument.toStdString());
         }
     }
-    return nullptr;
+    return {result.rbegin(), result.rend()};
+}
+
+// Copies the options and positional arguments of the program or of its command into `line`.
+Result<void> collectArguments(const CLI::App &app, CommandLine &line)
+{
+    for (const CLI::Option *option : app.get_options()) {
+        const QString name = QString::fromStdString(option->get_name());
+        for (const std::string &value : option->results())
+            line.options[name] << QString::fromStdString(value);
+    }
+    const bool isCommand = app.get_parent() != nullptr;
+    for (const std::string &leftover : app.remaining()) {
+        const QString argument = QString::fromStdString(leftover);
+        if (argument.startsWith(u"--")) {
+            const QString text = u"unknown option "_s + argument.section(u'=', 0, 0);
+            return usageError(isCommand ? u"%1 of %2"_s.arg(text, line.command) : text);
+        }
+        if (!isCommand)
+            return usageError(u"unknown command \"%1\""_s.arg(argument));
+        line.files << argument;
+    }
+    return {};
+}
+
+class CommandParser
+{
+public:
+    CommandParser();
+
+    Result<CommandLine> parse(const QStringList &arguments);
+    QString help(const QString &command) const;
+
+private:
+    struct Definition
+    {
+        const CLI::App *app = nullptr;
+        Operands operands;
+    };
+
+    OptionBuilder add(const char *name, const char *help, Operands operands = {});
+    void addChannelCommands();
+    void addMessageCommands();
+    void addWorkspaceCommands();
+    QString selectedCommand() const;
+    Result<void> checkRequirements(const CommandLine &line) const;
+
+    CLI::App m_app{"Runs Open Integration Engine channels. Without a command, opens the UI.",
+                   "millrace"};
+    std::map<QString, Definition> m_commands;
+};
+
+CommandParser::CommandParser()
+{
+    m_app.allow_extras()->require_subcommand(0, 1)->group("Commands");
+    m_app.formatter(std::make_shared<UsageFormatter>("[COMMAND] [OPTIONS]"));
+    OptionBuilder{&m_app}.dataDir().flag("--version", "Print the version and exit");
+
+    add("serve", "Run the engine without the UI")
+        .option("--deploy", "FILE", "Import this file first (repeatable)")
+        .flag("--keep-going", "Keep running if an import or deployment fails")
+        .option("--max-frame-bytes", "N", "The size limit of a received frame")
+        .option("--database", "URL", "Keep a new workspace in postgresql://user@host/name");
+    addChannelCommands();
+    addMessageCommands();
+    addWorkspaceCommands();
+    add("version", "Print the versions of Millrace, Qt and SQLite");
+    add("help", "List the commands, or describe one", {" [COMMAND]", 0, 1});
+
+    // Set last, because commands inherit the footer when they are added.
+    m_app.footer("Run \"millrace help COMMAND\" for the options of a command.\n\n"
+                 "Exit codes: 0 success, 1 failure, 2 incorrect usage, 3 deployment failed,\n"
+                 "4 workspace in use, 5 no engine is running");
+}
+
+OptionBuilder CommandParser::add(const char *name, const char *help, Operands operands)
+{
+    CLI::App *app = m_app.add_subcommand(name, help);
+    app->formatter(
+        std::make_shared<UsageFormatter>(std::string(name) + " [OPTIONS]" + operands.usage));
+    m_commands[QString::fromLatin1(name)] = {app, operands};
+    return OptionBuilder{app}.dataDir();
+}
+
+void CommandParser::addChannelCommands()
+{
+    add("status", "Print channel states and lifetime statistics")
+        .flag("--threads", "Print the engine's threads instead");
+    add("import", "Import channels, alerts, scripts or code templates", fileList)
+        .flag("--replace", "Replace channels that have the same ID");
+    add("export", "Print a channel as XML").channel();
+    add("deploy", "Deploy a channel").channel();
+    add("undeploy", "Undeploy a channel").channel();
+    add("redeploy", "Undeploy all channels and deploy the enabled ones");
+    add("start", "Start a channel or destination")
+        .channel()
+        .option("--destination", "N", "Start only this destination");
+    add("stop", "Stop a channel or destination")
+        .channel()
+        .option("--destination", "N", "Stop only this destination; it must have a queue");
+    add("pause", "Stop a channel's source connector").channel();
+    add("halt", "Stop a channel, interrupting its messages").channel();
+    add("clear-statistics", "Reset a channel's current statistics")
+        .channel()
+        .option("--connector", "N", "Only this connector (repeatable)")
+        .option("--status", "STATUS", "Only this status (repeatable)")
+        .flag("--lifetime", "Reset the lifetime statistics too");
+}
+
+void CommandParser::addMessageCommands()
+{
+    add("send", "Send a file or standard input to a channel", {" FILE|-", 1, 1})
+        .channel()
+        .destinations()
+        .option("--source-map", "KEY=VALUE", "Add a source map entry (repeatable)");
+    add("messages", "Print stored messages, one JSON object per line")
+        .channel()
+        .option("--id", "N", "Only the message with this ID")
+        .option("--since", "N", "Start at this ID");
+    add("attachment", "Write an attachment to standard output")
+        .channel()
+        .option("--id", "N", "The message ID (required)")
+        .option("--attachment", "ID", "The ID that \"messages\" prints (required)");
+    add("reprocess", "Reprocess stored messages")
+        .selection()
+        .destinations()
+        .flag("--overwrite", "Replace the messages instead of adding new ones");
+    add("delete-messages", "Delete stored messages")
+        .selection()
+        .destinations()
+        .flag("--restart", "With --all: stop and restart a running channel")
+        .flag("--clear-statistics", "With --all: reset the statistics too");
+    add("export-messages", "Export messages to a file, or content to a folder", {" PATH", 1, 1})
+        .selection()
+        .option("--content", "TYPE", "Export only this content, such as raw or encoded")
+        .option("--name", "PATTERN", "With --content: the file name pattern");
+    add("import-messages", "Import exported messages", fileList).channel();
+}
+
+void CommandParser::addWorkspaceCommands()
+{
+    add("prune", "Run the Data Pruner now").flag("--halt", "Stop the current run instead");
+    add("pruner-settings", "Change and print the Data Pruner's settings")
+        .flag("--enable", "Enable scheduled pruning")
+        .flag("--disable", "Disable scheduled pruning")
+        .option("--schedule", "CRON", "The schedule, as a Quartz cron expression")
+        .option("--block-size", "N", "The number of messages to prune at a time")
+        .option("--archive", "FOLDER", "Archive messages here before pruning them")
+        .flag("--no-archive", "Do not archive messages")
+        .option("--event-days", "N", "Prune events older than this many days")
+        .flag("--keep-events", "Do not prune events");
+    add("events", "Print the event log, one JSON object per line")
+        .option("--level", "LEVEL", "The minimum level: INFORMATION, WARNING or ERROR")
+        .option("--since", "TIME", "The earliest time, such as 2026-11-30T08:00:00Z");
+    add("alerts", "Print or change alerts")
+        .option("--enable", "NAME", "Enable this alert (repeatable)")
+        .option("--disable", "NAME", "Disable this alert (repeatable)")
+        .option("--remove", "NAME", "Remove this alert (repeatable)");
+    add("settings", "Print or change the workspace settings")
+        .option("--set", "NAME=VALUE", "Change a setting (repeatable)");
+}
+
+QString CommandParser::selectedCommand() const
+{
+    const std::vector<CLI::App *> selected = m_app.get_subcommands();
+    return selected.empty() ? QString() : QString::fromStdString(selected.front()->get_name());
+}
+
+Result<CommandLine> CommandParser::parse(const QStringList &arguments)
+{
+    CommandLine line;
+    try {
+        m_app.parse(toCliArguments(arguments));
+    } catch (const CLI::CallForHelp &) {
+        line.command = u"help"_s;
+        if (const QString topic = selectedCommand(); !topic.isEmpty())
+            line.files << topic;
+        return line;
+    } catch (const CLI::ParseError &error) {
+        return usageError(QString::fromUtf8(error.what()));
+    }
+
+    line.command = selectedCommand();
+    Result<void> state = collectArguments(m_app, line);
+    if (state && !line.command.isEmpty()) {
+        state = collectArguments(*m_commands.at(line.command).app, line);
+        if (state)
+            state = checkRequirements(line);
+    }
+    if (!state)
+        return state.error();
+    if (line.has(u"--version"_s))
+        line.command = u"version"_s;
+    return line;
+}
+
+Result<void> CommandParser::checkRequirements(const CommandLine &line) const
+{
+    const auto &[app, operands] = m_commands.at(line.command);
+    if (line.files.size() < operands.min)
+        return usageError(u"%1 needs a file"_s.arg(line.command));
+    if (line.files.size() > operands.max) {
+        return usageError(
+            u"%1: \"%2\" is one argument too many"_s.arg(line.command, line.files[operands.max]));
+    }
+    if (app->get_option_no_throw("--channel") && line.value(u"--channel"_s).isEmpty())
+        return usageError(u"%1 needs --channel NAME"_s.arg(line.command));
+    if (line.command == u"help" && !line.files.isEmpty() && !m_commands.contains(line.files[0]))
+        return usageError(u"unknown command \"%1\""_s.arg(line.files[0]));
+    return {};
+}
+
+QString CommandParser::help(const QString &command) const
+{
+    const auto found = m_commands.find(command);
+    const CLI::App &app = found == m_commands.end() ? m_app : *found->second.app;
+    return QString::fromStdString(app.help()).trimmed();
 }
 
 } // namespace
@@ -229,70 +336,21 @@ QStringList CommandLine::values(const QString &option) const
 
 Result<CommandLine> parseCommandLine(const QStringList &arguments)
 {
-    CommandLine line;
-    const CommandRow *command = nullptr;
-    for (qsizetype i = 0; i < arguments.size(); ++i) {
-        QString argument = arguments[i];
-        if (argument == QLatin1String("--help") || argument == QLatin1String("-h"))
-            argument = u"help"_s;
-        if (argument == QLatin1String("--version"))
-            argument = u"version"_s;
-        if (argument.startsWith(QLatin1String("--"))) {
-            const qsizetype equals = argument.indexOf(QLatin1Char('='));
-            const QString name = argument.left(equals);
-            const OptionRow *option = findOption(command, name);
-            if (!option)
-                return usage(u"unknown option %1%2"_s.arg(
-                    name, command ? u" of %1"_s.arg(line.command) : QString()));
-            if (option->takes == Takes::Nothing) {
-                line.options[name] << QString();
-            } else if (equals >= 0) {
-                line.options[name] << argument.mid(equals + 1);
-            } else if (++i < arguments.size()) {
-                line.options[name] << arguments[i];
-            } else {
-                return usage(u"%1 needs a value"_s.arg(name));
-            }
-        } else if (!command) {
-            command = findCommand(argument);
-            if (!command)
-                return usage(u"unknown command \"%1\""_s.arg(argument));
-            line.command = argument;
-        } else {
-            line.files << argument;
-        }
-    }
-    if (command) {
-        if (line.files.size() < command->leastFiles)
-            return usage(u"%1 needs a file"_s.arg(line.command));
-        if (command->mostFiles >= 0 && line.files.size() > command->mostFiles)
-            return usage(u"%1: \"%2\" is one argument too many"_s.arg(
-                line.command, line.files[command->mostFiles]));
-        const bool needsChannel = findOption(command, u"--channel"_s);
-        if (needsChannel && line.value(u"--channel"_s).isEmpty())
-            return usage(u"%1 needs --channel NAME"_s.arg(line.command));
-    }
-    const QString folder = line.value(u"--data-dir"_s);
-    if (folder.isEmpty() && line.has(u"--data-dir"_s))
-        return usage(u"--data-dir is empty"_s);
-    line.dataDir = QDir::cleanPath(QDir::current().absoluteFilePath(
-        folder.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)
-                         : folder));
+    Result<CommandLine> line = CommandParser().parse(arguments);
+    if (!line)
+        return line;
+    const QString folder = line->has(u"--data-dir"_s)
+        ? line->value(u"--data-dir"_s)
+        : QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
+    if (folder.isEmpty())
+        return usageError(u"--data-dir is empty"_s);
+    line->dataDir = QDir::cleanPath(QDir::current().absoluteFilePath(folder));
     return line;
 }
 
-QString usageText()
+QString helpText(const QString &command)
 {
-    QString text = u"millrace [--data-dir DIR]              opens the window\n"
-                   "millrace COMMAND [--data-dir DIR] …    needs no display\n\n"_s;
-    for (const CommandRow &row : commandTable())
-        text += u"  "_s + QString::fromUtf8(row.usage) + QLatin1Char('\n');
-    return text
-        + u"\n  WHICH is --id N…, or some of --since N, --status S…, --connector N, "
-          "--from TIME, --before TIME, --text TEXT, or --all;\n"
-          "  a TIME is 2026-11-30 or 2026-11-30T08:00:00Z\n"
-          "\nExit codes: 0 done, 1 failed, 2 wrong usage, 3 a channel would not "
-          "deploy, 4 data folder in use, 5 no engine runs\n"_s;
+    return CommandParser().help(command);
 }
 
 } // namespace millrace

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The command line as a value (design.md section 7, a contract: tests and users' scripts depend on
-// it).
-
 #include "engine/base/result.h"
 
 #include <QStringList>
@@ -12,24 +9,30 @@
 
 namespace millrace {
 
+/// The exit codes of the program. Users' scripts depend on them; see docs/command_line.md.
 enum class ExitCode { Done = 0, Failed = 1, Usage = 2, NotDeployed = 3, InUse = 4, NoEngine = 5 };
 
+/// A parsed command line. Option values are still text; each command validates its own.
 struct CommandLine
 {
-    QString command; // empty: the window
-    QString dataDir; // absolute
-    QStringList files; // what stands without an option
-    std::map<QString, QStringList> options; // "--channel" → its values, in order
+    QString command; ///< Empty to start the UI.
+    QString dataDir; ///< The absolute path of the workspace.
+    QStringList files; ///< The positional arguments.
+    std::map<QString, QStringList> options; ///< Keyed by name, such as "--channel".
 
-    bool has(const QString &option) const { return options.count(option) > 0; }
+    bool has(const QString &option) const { return options.contains(option); }
+    /// Returns the last value of `option`, or an empty string if it was not given.
     QString value(const QString &option) const;
+    /// Returns all values of `option`, in order.
     QStringList values(const QString &option) const;
 };
 
-// `arguments` without the program's name. Error: Invalid, a sentence for stderr (exit code 2).
+/// Parses the arguments that follow the program name. `COMMAND --help` is returned as
+/// `help COMMAND`, and `--version` as `version`. Fails with Invalid, and a message for the user, if
+/// a command or option is unknown or an argument is missing or extra.
 Result<CommandLine> parseCommandLine(const QStringList &arguments);
 
-// What `millrace help` prints.
-QString usageText();
+/// Returns the help for `command`, or the list of commands if `command` is empty or unknown.
+QString helpText(const QString &command);
 
 } // namespace millrace

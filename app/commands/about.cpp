@@ -15,9 +15,9 @@ ExitCode version(const CommandLine &)
     return ExitCode::Done;
 }
 
-ExitCode help(const CommandLine &)
+ExitCode help(const CommandLine &line)
 {
-    printOut(usageText().toUtf8());
+    printOut(helpText(line.files.value(0)).toUtf8());
     return ExitCode::Done;
 }
 

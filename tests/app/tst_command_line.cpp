@@ -19,6 +19,8 @@ private Q_SLOTS:
     void understands();
     void refuses_data();
     void refuses();
+    void keepsValuesVerbatim();
+    void hasHelpPerCommand();
     void selectsMessages();
     void refusesUnclearSelections_data();
     void refusesUnclearSelections();
@@ -56,6 +58,37 @@ void TestCommandLine::understands()
     QCOMPARE(parsed->files, files);
 }
 
+void TestCommandLine::keepsValuesVerbatim()
+{
+    const auto line = parseCommandLine(
+        u"reprocess --channel -h --text= --overwrite --id 2 --id=1 --status [a,b]"_s.split(u' '));
+    QVERIFY(line);
+    QCOMPARE(line->value(u"--channel"_s), u"-h"_s);
+    QCOMPARE(line->values(u"--text"_s), QStringList{QString()});
+    QVERIFY(line->has(u"--overwrite"_s));
+    QVERIFY(!line->has(u"--all"_s));
+    QCOMPARE(line->values(u"--id"_s), (QStringList{u"2"_s, u"1"_s}));
+    QCOMPARE(line->value(u"--status"_s), u"[a,b]"_s);
+
+    const QStringList files{u"[a,b]"_s, u"status"_s, u"import"_s, u"-x.xml"_s, u"ä b"_s};
+    const auto imported = parseCommandLine(QStringList{u"import"_s} + files);
+    QVERIFY(imported);
+    QCOMPARE(imported->files, files);
+}
+
+void TestCommandLine::hasHelpPerCommand()
+{
+    for (const QString &arguments : {u"help send"_s, u"send --help"_s, u"send -h"_s}) {
+        const auto line = parseCommandLine(arguments.split(u' '));
+        QVERIFY(line);
+        QCOMPARE(line->command, u"help"_s);
+        QCOMPARE(line->files, QStringList{u"send"_s});
+    }
+    QVERIFY(helpText(u"send"_s).contains(u"--source-map"));
+    QVERIFY(!helpText(u"send"_s).contains(u"--overwrite"));
+    QVERIFY(helpText({}).contains(u"pruner-settings"));
+}
+
 void TestCommandLine::refuses_data()
 {
     QTest::addColumn<QString>("line");
@@ -65,6 +98,9 @@ void TestCommandLine::refuses_data()
     QTest::newRow("option of another command") << "status --channel A" << "--channel";
     QTest::newRow("no value") << "status --data-dir" << "--data-dir";
     QTest::newRow("empty data dir") << "status --data-dir=" << "--data-dir";
+    QTest::newRow("flag with a value") << "delete-messages --channel A --all=false" << "all";
+    QTest::newRow("two commands") << "status redeploy" << "redeploy";
+    QTest::newRow("unknown help topic") << "help dance" << "dance";
     QTest::newRow("no channel") << "start" << "--channel";
     QTest::newRow("no file") << "send --channel A" << "file";
     QTest::newRow("two files") << "send --channel A x y" << "y";

@@ -92,6 +92,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^zstd"), "engine/store/"},
     {QRegularExpression("^quickjs"), "engine/script/"},
     {QRegularExpression("^unicode/"), "engine/text/"},
+    {QRegularExpression("^CLI/"), "app/command_line.cpp"},
     {QRegularExpression("^spdlog/"), "engine/base/"},
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},
     {QRegularExpression("^poppler"), "ui/messages/viewer/pdf_file.cpp"},
