@@ -35,12 +35,14 @@ struct Error
 /// Check ok() first: reading the value of a failed result, or the error of a successful one, is a
 /// programming error and asserts. A message that fails in a channel is not an Error; that outcome
 /// is recorded in its status. A plain value without internal synchronization.
-template<typename T>
+///
+/// `E` can be a subclass of Error that carries more detail.
+template<typename T, typename E = Error>
 class [[nodiscard]] Result
 {
 public:
     Result(T value) : m_state(std::in_place_index<0>, std::move(value)) {}
-    Result(Error error) : m_state(std::in_place_index<1>, std::move(error)) {}
+    Result(E error) : m_state(std::in_place_index<1>, std::move(error)) {}
 
     bool ok() const { return m_state.index() == 0; }
     explicit operator bool() const { return ok(); }
@@ -65,14 +67,14 @@ public:
     T *operator->() { return &value(); }
     const T *operator->() const { return &value(); }
 
-    const Error &error() const
+    const E &error() const
     {
         assert(!ok());
         return std::get<1>(m_state);
     }
 
 private:
-    std::variant<T, Error> m_state;
+    std::variant<T, E> m_state;
 };
 
 /// The result of an operation that has no value. A default-constructed one means success.

@@ -155,8 +155,8 @@ private:
         if (handler)
             m_parts.attachmentHandler = std::move(*handler);
         else
-            m_report.sentence(ProblemKind::Attachments, {{}, ProblemPart::Attachments},
-                              handler.error());
+            m_report.compileError(ProblemKind::Attachments, {{}, ProblemPart::Attachments},
+                                  handler.error());
     }
 
     std::unique_ptr<DataType> dataType(const ConnectorConfig &connector,
@@ -182,7 +182,7 @@ private:
         const auto outbound = dataType(connector, transformer.outbound,
                                        place.name + u", outbound data type"_s);
         const bool hasTypes = inbound && outbound;
-        Result<std::unique_ptr<FilterTransformer>> made = Error{};
+        Result<std::unique_ptr<FilterTransformer>, CompileError> made = CompileError(Error());
         if (hasTypes) {
             made = FilterTransformer::create(place, filter, transformer, *m_parts.scripts,
                                              m_services.dataTypes);
@@ -196,7 +196,7 @@ private:
             {connector.metaDataId, part}, place.name,
             checkElements(transformer.steps, ElementList::Steps));
         if (hasTypes && !hasFaultyRule && !hasFaultyStep)
-            m_report.sentence(ProblemKind::Script, {connector.metaDataId, part}, made.error());
+            m_report.compileError(ProblemKind::Script, {connector.metaDataId, part}, made.error());
         return {};
     }
 
@@ -339,8 +339,9 @@ private:
         if (made)
             return std::move(*made);
         if (m_services.dataTypes.create(type.name, type.properties))
-            m_report.sentence(ProblemKind::Script,
-                              {config.metaDataId, ProblemPart::ResponseTransformer}, made.error());
+            m_report.compileError(ProblemKind::Script,
+                                  {config.metaDataId, ProblemPart::ResponseTransformer},
+                                  made.error());
         return {};
     }
 

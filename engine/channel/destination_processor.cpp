@@ -84,8 +84,8 @@ DestinationProcessor::Processed DestinationProcessor::retry()
     if (m_stored == MessageStatus::Pending)
         return finishPending();
     // Clear the errors of earlier attempts.
-    m_message.processingError.clear();
-    m_message.responseError.clear();
+    m_message.setError(ErrorKind::Processing, {});
+    m_message.setError(ErrorKind::Response, {});
     m_message.responseTransformed.reset();
     m_message.processedResponse.reset();
 
@@ -153,7 +153,8 @@ OutgoingMessage DestinationProcessor::outgoing(const PropertyTree &properties)
                         {},
                         u"Error evaluating %1"_s.arg(transport),
                         outcome.failure->text(transport),
-                        ResponseCheck::None};
+                        ResponseCheck::None,
+                        outcome.failure->location};
     };
     return outgoing;
 }
@@ -238,7 +239,7 @@ DestinationProcessor::Processed DestinationProcessor::endWithoutSend(
 DestinationProcessor::Processed DestinationProcessor::endUnsendable(const QString &reason)
 {
     m_message.status = MessageStatus::Error;
-    m_message.processingError = reason;
+    m_message.setError(ErrorKind::Processing, reason);
     logFailure(m_parts, m_message, reason);
     WriteBatch batch = newBatch();
     batch.storeErrors(m_message);
@@ -274,8 +275,9 @@ DestinationProcessor::Processed DestinationProcessor::finishPending()
 {
     if (!m_message.response) { // sent while the channel's storage mode kept no responses
         m_message.status = MessageStatus::Error;
-        m_message.responseError =
-            u"The message was sent, but its response was not stored and cannot be processed."_s;
+        m_message.setError(
+            ErrorKind::Response,
+            u"The message was sent, but its response was not stored and cannot be processed."_s);
         logFailure(m_parts, m_message, m_message.responseError);
         WriteBatch batch = newBatch();
         batch.storeErrors(m_message);
@@ -314,9 +316,11 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
                            m_message.processedResponse->toStored(),
                            m_message.processedResponseDataType);
     if (verdict == FilterTransformer::Verdict::Failed) {
-        m_message.processingError = sendError; // Maps and columns keep their previous values.
+        // Maps and columns keep their previous values.
+        m_message.setError(ErrorKind::Processing, sendError, response.errorLocation);
     } else {
-        m_message.processingError = response.error;
+        m_message.setError(ErrorKind::Processing, response.error,
+                           response.error == sendError ? response.errorLocation : SourceLocation());
         m_message.responseMap.insert(responseKey(m_message.metaDataId), response);
         fillMetaDataColumns(m_message, m_parts.config.metaDataColumns, sharedMaps(m_parts));
         batch.storeMetaData(m_message);
@@ -359,7 +363,7 @@ FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &res
     }
     if (const QString reason = normalizeStatus(response, m_settings.queueEnabled);
         !reason.isEmpty())
-        m_message.responseError = reason;
+        m_message.setError(ErrorKind::Response, reason);
     m_message.processedResponse = response;
     m_message.processedResponseDataType = m_destination.responseTransformer().outbound().name();
     return FilterTransformer::Verdict::Accepted;

@@ -25,7 +25,7 @@ QString serializerError(const DataType &type, const Error &error)
 
 } // namespace
 
-Result<std::unique_ptr<FilterTransformer>> FilterTransformer::create(
+Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::create(
     const Origin &place, const FilterConfig &filter, const TransformerConfig &transformer,
     ScriptPool &scripts, const DataTypeRegistry &dataTypes)
 {
@@ -33,12 +33,10 @@ Result<std::unique_ptr<FilterTransformer>> FilterTransformer::create(
     self->m_scripts = &scripts;
     auto inbound = dataTypes.create(transformer.inbound.name, transformer.inbound.properties);
     if (!inbound)
-        return Error{inbound.error().code,
-                     u"%1, inbound data type: %2"_s.arg(place.name, inbound.error().message)};
+        return CompileError(inbound.error(), place.name + u", inbound data type"_s);
     auto outbound = dataTypes.create(transformer.outbound.name, transformer.outbound.properties);
     if (!outbound)
-        return Error{outbound.error().code,
-                     u"%1, outbound data type: %2"_s.arg(place.name, outbound.error().message)};
+        return CompileError(outbound.error(), place.name + u", outbound data type"_s);
     self->m_inbound = std::move(*inbound);
     self->m_outbound = std::move(*outbound);
 
@@ -66,9 +64,7 @@ Result<std::unique_ptr<FilterTransformer>> FilterTransformer::create(
     if (hasTemplate) {
         auto serialized = self->m_outbound->serialize(transformer.outboundTemplate);
         if (!serialized)
-            return Error{
-                ErrorCode::Invalid,
-                u"%1, outbound template: %2"_s.arg(place.name, serialized.error().message)};
+            return CompileError(serialized.error(), place.name + u", outbound template"_s);
         self->m_outboundTemplate = std::move(*serialized);
     }
     return self;
@@ -109,7 +105,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
 
     auto serialized = m_inbound->serialize(content);
     if (!serialized) {
-        message.processingError = serializerError(*m_inbound, serialized.error());
+        message.setError(ErrorKind::Processing, serializerError(*m_inbound, serialized.error()));
         context.reportError(ErrorEventType::Serializer, message.processingError);
         return Verdict::Failed;
     }
@@ -122,7 +118,9 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
                                                    inputFor(std::move(*serialized)));
     if (outcome.failure) {
         const bool inFilter = outcome.failure->inFilter;
-        message.processingError = outcome.failure->text(inFilter ? u"Filter"_s : u"Transformer"_s);
+        message.setError(ErrorKind::Processing,
+                         outcome.failure->text(inFilter ? u"Filter"_s : u"Transformer"_s),
+                         outcome.failure->location);
         if (outcome.failure->kind != ScriptFailure::Kind::Stopped)
             context.reportError(inFilter ? ErrorEventType::Filter : ErrorEventType::Transformer,
                                 message.processingError);
@@ -135,7 +133,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message,
         return Verdict::Rejected;
     auto encoded = m_outbound->deserialize(outcome.value->message);
     if (!encoded) {
-        message.processingError = serializerError(*m_outbound, encoded.error());
+        message.setError(ErrorKind::Processing, serializerError(*m_outbound, encoded.error()));
         context.reportError(ErrorEventType::Serializer, message.processingError);
         return Verdict::Failed;
     }
@@ -154,8 +152,8 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
                                                             Response &response,
                                                             ScriptContext &context) const
 {
-    const auto fail = [&](const QString &text) {
-        message.responseError = text;
+    const auto fail = [&](const QString &text, const SourceLocation &location = {}) {
+        message.setError(ErrorKind::Response, text, location);
         response.status = MessageStatus::Error;
         response.error = text;
         return Verdict::Failed;
@@ -176,7 +174,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         const QString text = outcome.failure->text(u"Response Transformer"_s);
         if (outcome.failure->kind != ScriptFailure::Kind::Stopped)
             context.reportError(ErrorEventType::ResponseTransformer, text);
-        return fail(text);
+        return fail(text, outcome.failure->location);
     }
 
     message.responseTransformed = Content{outcome.value->message,
@@ -187,8 +185,9 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     response.message = std::move(*encoded);
     if (!statusText.isEmpty()) {
         response.status = MessageStatus::Error;
-        message.responseError = u"Invalid response status: %1. Status updated to ERROR."_s.arg(
-            statusText);
+        message.setError(
+            ErrorKind::Response,
+            u"Invalid response status: %1. Status updated to ERROR."_s.arg(statusText));
     }
     return Verdict::Accepted;
 }

@@ -25,11 +25,9 @@ public:
     };
     /// Compiles the rules and steps into `scripts`, which must outlive the result. Fails with
     /// Invalid for a syntax error (giving its location) or an unusable data type.
-    static Result<std::unique_ptr<FilterTransformer>> create(const Origin &place,
-                                                             const FilterConfig &filter,
-                                                             const TransformerConfig &transformer,
-                                                             ScriptPool &scripts,
-                                                             const DataTypeRegistry &dataTypes);
+    static Result<std::unique_ptr<FilterTransformer>, CompileError> create(
+        const Origin &place, const FilterConfig &filter, const TransformerConfig &transformer,
+        ScriptPool &scripts, const DataTypeRegistry &dataTypes);
 
     /// Rejected means filtered out. Failed means that a script or a serializer failed.
     enum class Verdict { Accepted, Rejected, Failed };

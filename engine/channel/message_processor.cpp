@@ -233,15 +233,15 @@ bool MessageProcessor::runPreprocessor()
     if (halted())
         return false;
     m_source = before; // As in OIE, a failed preprocessor's map changes are discarded.
-    failSource(outcome.failure->text(u"Preprocessor"_s));
+    failSource(outcome.failure->text(u"Preprocessor"_s), outcome.failure->location);
     return false;
 }
 
 // Ends the message with an error before its transformer runs.
-void MessageProcessor::failSource(const QString &error)
+void MessageProcessor::failSource(const QString &error, const SourceLocation &location)
 {
     m_source.status = MessageStatus::Error;
-    m_source.processingError = error;
+    m_source.setError(ErrorKind::Processing, error, location);
     logFailure(m_parts, m_source, error);
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::PreprocessorFailed);
     batch.storeErrors(m_source, ErrorKind::Processing);
@@ -395,7 +395,8 @@ void MessageProcessor::finish()
         if (halted())
             return;
         if (outcome.failure) {
-            m_source.postprocessorError = outcome.failure->text(u"Postprocessor"_s);
+            m_source.setError(ErrorKind::Postprocessor, outcome.failure->text(u"Postprocessor"_s),
+                              outcome.failure->location);
             logFailure(m_parts, m_source, m_source.postprocessorError);
         } else if (*outcome.value) {
             merged.responseMap.insert(MapKey::postprocessor, **outcome.value);
@@ -442,7 +443,7 @@ void MessageProcessor::reply()
         m_response = std::move(*selected);
         return;
     }
-    m_source.responseError = selected.error().message;
+    m_source.setError(ErrorKind::Response, selected.error().message);
     if (!m_finished)
         return;
     WriteBatch batch(m_parts.config.id, m_parts.storage, Transaction::Delivery);
@@ -459,7 +460,7 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
         batch.updateSend(m_source);
     }
     if (!delivery.error.isEmpty()) {
-        m_source.responseError = delivery.error;
+        m_source.setError(ErrorKind::Response, delivery.error);
         batch.storeErrors(m_source, ErrorKind::Response);
     }
     if (m_response && !m_contentRemoved)

@@ -63,7 +63,7 @@ private:
     void storeReceived(const WhenStored &whenStored = {});
     Result<void> processToTheEnd();
     bool runPreprocessor();
-    void failSource(const QString &error);
+    void failSource(const QString &error, const SourceLocation &location = {});
     void processSource();
     void takeStored(const Message &stored);
     void resumeChains(const std::vector<MetaDataId> &enabled);

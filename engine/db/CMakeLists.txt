@@ -6,9 +6,11 @@ millrace_add_module(millrace_db
         PkgConfig::sqlite3
         PkgConfig::libpq
     SOURCES
+        group_writer.cpp
         jdbc_url.cpp
         postgres_connection.cpp
         sql_connection.cpp
         sql_dialect.cpp
         sqlite_connection.cpp
+        writer_pool.cpp
 )

@@ -180,9 +180,9 @@ public:
     void bindNull(int parameter) override { m_values.set(parameter, nullptr, 0, false); }
 
     Result<int> run() override { return m_connection.runPrepared(m_name, m_values); }
-    Result<void> post(std::optional<ExpectedRow> expected) override
+    Result<void> post(const MissingRowError &ifMissing) override
     {
-        return m_connection.postPrepared(m_name, m_values, expected);
+        return m_connection.postPrepared(m_name, m_values, ifMissing);
     }
 
 private:
@@ -365,7 +365,7 @@ Result<void> PostgresConnection::postText(const char *sql)
 }
 
 Result<void> PostgresConnection::postPrepared(const QByteArray &statement, const Values &values,
-                                              std::optional<ExpectedRow> expected)
+                                              const MissingRowError &ifMissing)
 {
     if (const Result<void> entered = enterPipeline(); !entered)
         return entered;
@@ -373,7 +373,7 @@ Result<void> PostgresConnection::postPrepared(const QByteArray &statement, const
                             values.sizes.data(), values.formats.data(), 0)
         != 1)
         return failure(nullptr);
-    m_posted.push_back(expected);
+    m_posted.push_back(ifMissing);
     return {};
 }
 
@@ -383,7 +383,7 @@ Result<void> PostgresConnection::flush()
         return {};
     Result<void> outcome = PQpipelineSync(m_handle) == 1 ? Result<void>()
                                                          : Result<void>(failure(nullptr));
-    for (const std::optional<ExpectedRow> &expected : m_posted) {
+    for (const MissingRowError &ifMissing : m_posted) {
         if (isLost())
             break;
         const ResultPointer result(PQgetResult(m_handle));
@@ -391,8 +391,8 @@ Result<void> PostgresConnection::flush()
         const bool isDone = status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK;
         if (!isDone && outcome && status != PGRES_PIPELINE_ABORTED)
             outcome = failure(result.get());
-        if (isDone && outcome && expected && std::strcmp(PQcmdTuples(result.get()), "0") == 0)
-            outcome = expected->missing();
+        if (isDone && outcome && ifMissing && std::strcmp(PQcmdTuples(result.get()), "0") == 0)
+            outcome = ifMissing();
         const ResultPointer end(
             PQgetResult(m_handle)); // null: each statement's results end with one
     }

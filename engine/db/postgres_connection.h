@@ -51,14 +51,14 @@ private:
     Result<void> enterPipeline();
     Result<void> postText(const char *sql);
     Result<void> postPrepared(const QByteArray &statement, const Values &values,
-                              std::optional<ExpectedRow> expected);
+                              const MissingRowError &ifMissing);
     Result<int> runPrepared(const QByteArray &statement, const Values &values);
     Result<int> checked(pg_result *result); ///< Takes ownership of `result`.
 
     pg_conn *m_handle = nullptr; ///< Owned by m_database.
     bool m_isLost = false;
     Durability m_durability = Durability::Durable;
-    std::deque<std::optional<ExpectedRow>> m_posted; ///< Statements awaiting their results.
+    std::deque<MissingRowError> m_posted; ///< Statements awaiting their results.
     std::vector<QByteArray> m_discarded; ///< Prepared statements to deallocate.
     int m_lastStatement = 0;
 };

@@ -10,12 +10,6 @@
 
 namespace millrace {
 
-Error ExpectedRow::missing() const
-{
-    return {ErrorCode::NotFound,
-            u"message %1, connector %2: the row is gone"_s.arg(messageId).arg(connector)};
-}
-
 Result<std::unique_ptr<SqlConnection>> SqlConnection::open(const QString &database,
                                                            DatabaseAccess access)
 {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/ids.h"
 #include "engine/base/result.h"
+#include "engine/db/database_access.h"
 #include "engine/db/sql_dialect.h"
-#include "engine/db/store_access.h"
 
 #include <QByteArray>
 #include <QSqlDatabase>
@@ -12,19 +11,14 @@
 #include <QSqlQuery>
 #include <QVariantList>
 
+#include <functional>
 #include <memory>
 #include <optional>
 
 namespace millrace {
 
-// Which row a statement has to meet.
-struct ExpectedRow
-{
-    MessageId messageId = 0;
-    MetaDataId connector = 0;
-
-    Error missing() const;
-};
+/// Creates the error for a statement that must change a row but did not.
+using MissingRowError = std::function<Error()>;
 
 /// A prepared statement. It must not outlive its connection.
 ///
@@ -51,9 +45,9 @@ public:
     /// Corrupt.
     virtual Result<int> run() = 0;
     /// Executes the statement after those posted earlier, possibly without waiting for the result,
-    /// so an error may only be reported by SqlConnection::flush(). With `expected`, fails with
-    /// NotFound unless a row is changed.
-    virtual Result<void> post(std::optional<ExpectedRow> expected = {}) = 0;
+    /// so an error may only be reported by SqlConnection::flush(). If no row changes and
+    /// `ifMissing` is set, its error is reported.
+    virtual Result<void> post(const MissingRowError &ifMissing = {}) = 0;
 };
 
 /// A connection to a SQLite or PostgreSQL database.

@@ -11,7 +11,7 @@ const SqlDialect &SqlDialect::sqlite()
         .bytesType = "BLOB",
         .keyType = "INTEGER",
         .clustered = "WITHOUT ROWID",
-        .newTables = {},
+        .disableCompression = {},
         .greatest = "max",
         .lockForUpdate = {},
         .tableCount = u"SELECT count(*) FROM sqlite_master WHERE type = 'table'"_s,
@@ -34,8 +34,7 @@ const SqlDialect &SqlDialect::postgres()
         .bytesType = "BYTEA",
         .keyType = "BIGINT",
         .clustered = {},
-        .newTables = "ALTER TABLE d_mc@ ALTER COLUMN content SET STORAGE EXTERNAL; ALTER TABLE "
-                     "d_ma@ ALTER COLUMN content SET STORAGE EXTERNAL;",
+        .disableCompression = u"ALTER TABLE %1 ALTER COLUMN %2 SET STORAGE EXTERNAL;"_s,
         .greatest = "greatest",
         .lockForUpdate = " FOR UPDATE",
         .tableCount = u"SELECT count(*) FROM pg_tables WHERE schemaname = current_schema()"_s,

@@ -13,7 +13,8 @@ struct SqlDialect
     QByteArray bytesType; ///< The column type for binary data.
     QByteArray keyType; ///< The column type of an integer primary key.
     QByteArray clustered; ///< CREATE TABLE suffix that stores rows in key order.
-    QByteArray newTables;
+    /// A statement that turns off compression of column %2 in table %1. Empty if there is none.
+    QString disableCompression;
     QByteArray greatest; ///< The function that returns the larger of two values.
     QByteArray lockForUpdate; ///< SELECT suffix that locks the rows; may be empty.
     QString tableCount; ///< A query that counts all tables.

@@ -94,12 +94,12 @@ public:
         sqlite3_reset(m_statement);
         return sqlite3_changes(handle);
     }
-    Result<void> post(std::optional<ExpectedRow> expected) override
+    Result<void> post(const MissingRowError &ifMissing) override
     {
         const Result<int> changed = run();
         if (!changed)
             return changed.error();
-        return *changed == 0 && expected ? Result<void>(expected->missing()) : Result<void>();
+        return *changed == 0 && ifMissing ? Result<void>(ifMissing()) : Result<void>();
     }
 
 private:

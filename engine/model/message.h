@@ -103,6 +103,22 @@ struct ConnectorMessage
     QString processingError;
     QString postprocessorError;
     QString responseError;
+    /// The script positions that caused the errors, if known. Stored, but not exported.
+    QMap<ErrorKind, SourceLocation> errorLocations;
+
+    /// Replaces one error and its location. An empty `text` clears the error.
+    void setError(ErrorKind kind, const QString &text, const SourceLocation &location = {})
+    {
+        switch (kind) {
+        case ErrorKind::Processing: processingError = text; break;
+        case ErrorKind::Postprocessor: postprocessorError = text; break;
+        case ErrorKind::Response: responseError = text; break;
+        }
+        if (location.line > 0)
+            errorLocations.insert(kind, location);
+        else
+            errorLocations.remove(kind);
+    }
 
     bool isSource() const { return metaDataId == sourceMetaDataId; }
     /// Returns the ErrorKind bits of the errors that are set.

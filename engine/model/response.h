@@ -3,6 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/message_status.h"
+#include "engine/model/source_location.h"
 
 #include <QByteArray>
 #include <QString>
@@ -21,6 +22,7 @@ struct Response
     QString statusMessage; ///< A one-line description for the user.
     QString error; ///< The details of a failure, or empty.
     ResponseCheck check = ResponseCheck::None; ///< Not stored.
+    SourceLocation errorLocation = {}; ///< The script position that caused `error`. Not stored.
 
     /// Returns the JSON object that the database stores. A message that is not valid UTF-8 is
     /// encoded as Base64.

@@ -2,6 +2,7 @@
 #include "engine/script/element_check.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/source_location.h"
 #include "engine/script/script_check.h"
 #include "engine/script/step_generator.h"
 
@@ -77,12 +78,9 @@ bool hasOwnScript(const ScriptElement &element)
 
 QString elementName(ElementList list, size_t index, const ScriptElement &element)
 {
-    QString name =
-        u"%1 %2"_s.arg(list == ElementList::Steps ? QLatin1String("step") : QLatin1String("rule"))
-            .arg(index + 1);
-    if (!element.name.isEmpty())
-        name += QLatin1String(" '") + element.name + QLatin1Char('\'');
-    return name;
+    using enum SourceLocation::Kind;
+    return SourceLocation{{}, list == ElementList::Steps ? Step : Rule, int(index), element.name}
+        .label();
 }
 
 } // namespace millrace

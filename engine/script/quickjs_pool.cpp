@@ -2,6 +2,7 @@
 #include "engine/script/quickjs_pool.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/script_text.h"
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/reader_object.h"
 #include "engine/script/host/response_object.h"
@@ -51,7 +52,7 @@ void QuickJsPool::releaseRealm(std::unique_ptr<ScriptRealm> realm)
     m_idle.push_back(std::move(realm));
 }
 
-const QuickJsPool::Script *QuickJsPool::find(ScriptId id) const
+const CompiledScript *QuickJsPool::find(ScriptId id) const
 {
     const std::lock_guard lock(m_mutex);
     return id.valid() && size_t(id.number) < m_scripts.size() ? &m_scripts[size_t(id.number)]
@@ -189,6 +190,35 @@ std::optional<std::optional<QByteArray>> optionalText(ScriptRealm &realm, JSValu
 
 } // namespace
 
+template<typename... Source>
+Result<ScriptId, CompileError> QuickJsPool::compile(const QString &name, const Source &...source)
+{
+    const Lease realm(*this);
+    if (!realm)
+        return CompileError({ErrorCode::Invalid, ScriptRealm::noMemoryText()}, name);
+    auto script = ScriptCompiler(*realm, m_templates).compile(source...);
+    if (!script)
+        return script.error();
+    const std::lock_guard lock(m_mutex);
+    m_scripts.push_back(std::move(*script));
+    return ScriptId{int(m_scripts.size()) - 1};
+}
+
+Result<ScriptId, CompileError> QuickJsPool::compileFilterTransformer(
+    const FilterTransformerSource &source)
+{
+    const bool hasCode = std::ranges::any_of(source.rules, &ScriptElement::enabled)
+        || std::ranges::any_of(source.steps, &ScriptElement::enabled);
+    return hasCode ? compile(source.name, source) : ScriptId();
+}
+
+Result<ScriptId, CompileError> QuickJsPool::compileScript(const QString &name,
+                                                          const QString &script,
+                                                          CodeContext context)
+{
+    return isEmptyScript(script) ? ScriptId() : compile(name, name, script, context);
+}
+
 template<typename T, typename Body>
 ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptStage stage,
                                   const char *loggerName, Body body)
@@ -202,7 +232,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
             std::nullopt,
             ScriptFailure{ScriptFailure::Kind::OutOfMemory, ScriptRealm::noMemoryText(), {}, {}}};
 
-    const Script *script = find(id);
+    const CompiledScript *script = find(id);
     HostRun run;
     run.context = &context;
     run.stage = stage;
@@ -218,14 +248,14 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
                              JS_UNDEFINED, 0, nullptr));
 
     ScriptOutcome<T> outcome;
-    const JSValueConst functions = script ? realm->functions(script->number, script->bytecode)
+    const JSValueConst functions = script ? realm->functions(id.number, script->bytecode)
                                           : JS_UNDEFINED;
     if (!JS_IsException(functions))
         outcome.value = body(*realm, script, functions);
     if (!outcome.value) {
         outcome.failure = realm->takeFailure(script ? script->program : noProgram);
-        if (outcome.failure->place.isEmpty() && script)
-            outcome.failure->place = script->place;
+        if (script)
+            outcome.failure->scriptName = script->name;
         outcome.failure->inFilter = qstrcmp(run.loggerName, "filter") == 0;
     }
     realm->endRun();
@@ -241,7 +271,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
 }
 
 std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
-    ScriptRealm &realm, const Script *script, JSValueConst functions,
+    ScriptRealm &realm, const CompiledScript *script, JSValueConst functions,
     const FilterTransformerInput &input)
 {
     JSContext *context = realm.context();
@@ -336,7 +366,7 @@ ScriptOutcome<FilterTransformerOutput> QuickJsPool::runFilterTransformer(
                                              : ScriptStage::FilterTransformer;
     return run<FilterTransformerOutput>(
         id, context, stage, "transformer",
-        [&](ScriptRealm &realm, const Script *script, JSValueConst functions) {
+        [&](ScriptRealm &realm, const CompiledScript *script, JSValueConst functions) {
             if (input.response)
                 setResponseVariables(realm, *input.response);
             std::optional<FilterTransformerOutput> output = filterAndTransform(realm, script,
@@ -353,35 +383,36 @@ ScriptOutcome<std::optional<QByteArray>> QuickJsPool::runPreprocessor(ScriptId i
                                                                       const QByteArray &message)
 {
     using Output = std::optional<QByteArray>;
-    return run<Output>(
-        id, context, ScriptStage::Preprocessor, "preprocessor",
-        [&](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
-            realm.host().setGlobal("message", js::newUtf8(realm.context(), message));
-            return optionalText(realm, functions);
-        });
+    return run<Output>(id, context, ScriptStage::Preprocessor, "preprocessor",
+                       [&](ScriptRealm &realm, const CompiledScript *,
+                           JSValueConst functions) -> std::optional<Output> {
+                           realm.host().setGlobal("message", js::newUtf8(realm.context(), message));
+                           return optionalText(realm, functions);
+                       });
 }
 
 ScriptOutcome<std::optional<Response>> QuickJsPool::runPostprocessor(ScriptId id,
                                                                      ScriptContext &context)
 {
     using Output = std::optional<Response>;
-    return run<Output>(
-        id, context, ScriptStage::Postprocessor, "postprocessor",
-        [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
-            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
-            if (result.isException())
-                return std::nullopt;
-            if (isAbsent(result))
-                return Output();
-            if (const Response *response = responseOf(result))
-                return Output(*response);
-            const std::optional<Value> value = valueFromScript(realm.host(), result);
-            if (!value)
-                return std::nullopt;
-            Response response;
-            response.message = value->toText().toUtf8();
-            return Output(response);
-        });
+    return run<Output>(id, context, ScriptStage::Postprocessor, "postprocessor",
+                       [](ScriptRealm &realm, const CompiledScript *,
+                          JSValueConst functions) -> std::optional<Output> {
+                           const js::Owned result(realm.context(),
+                                                  callFunction(realm, functions, 0));
+                           if (result.isException())
+                               return std::nullopt;
+                           if (isAbsent(result))
+                               return Output();
+                           if (const Response *response = responseOf(result))
+                               return Output(*response);
+                           const std::optional<Value> value = valueFromScript(realm.host(), result);
+                           if (!value)
+                               return std::nullopt;
+                           Response response;
+                           response.message = value->toText().toUtf8();
+                           return Output(response);
+                       });
 }
 
 ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptContext &context,
@@ -390,7 +421,7 @@ ScriptOutcome<QByteArray> QuickJsPool::runAttachmentHandler(ScriptId id, ScriptC
 {
     return run<QByteArray>(
         id, context, ScriptStage::AttachmentHandler, "attachment",
-        [&](ScriptRealm &realm, const Script *,
+        [&](ScriptRealm &realm, const CompiledScript *,
             JSValueConst functions) -> std::optional<QByteArray> {
             realm.host().setGlobal("message", js::newUtf8(realm.context(), message));
             realm.host().setGlobal("binary",
@@ -404,7 +435,7 @@ ScriptOutcome<JavaScriptWriterResult> QuickJsPool::runWriter(ScriptId id, Script
 {
     return run<JavaScriptWriterResult>(
         id, context, ScriptStage::Writer, "js-connector",
-        [](ScriptRealm &realm, const Script *,
+        [](ScriptRealm &realm, const CompiledScript *,
            JSValueConst functions) -> std::optional<JavaScriptWriterResult> {
             const js::Owned result(realm.context(), callFunction(realm, functions, 0));
             if (result.isException())
@@ -432,7 +463,8 @@ ScriptOutcome<std::vector<RawMessage>> QuickJsPool::runReader(ScriptId id, Scrip
     using Output = std::vector<RawMessage>;
     return run<Output>(
         id, context, ScriptStage::Reader, "js-connector",
-        [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<Output> {
+        [](ScriptRealm &realm, const CompiledScript *,
+           JSValueConst functions) -> std::optional<Output> {
             const js::Owned result(realm.context(), callFunction(realm, functions, 0));
             return result.isException() ? std::nullopt
                                         : rawMessagesFromResult(realm.host(), result);
@@ -446,7 +478,7 @@ ScriptOutcome<std::optional<QByteArray>> QuickJsPool::runBatchScript(ScriptId id
     using Output = std::optional<QByteArray>;
     return run<Output>(
         id, context, ScriptStage::Batch, "batch",
-        [&reader, &context](ScriptRealm &realm, const Script *,
+        [&reader, &context](ScriptRealm &realm, const CompiledScript *,
                             JSValueConst functions) -> std::optional<Output> {
             realm.host().setGlobal("reader", newReaderObject(realm.context(), reader));
             for (auto it = context.variables.begin(); it != context.variables.end(); ++it)
@@ -458,12 +490,12 @@ ScriptOutcome<std::optional<QByteArray>> QuickJsPool::runBatchScript(ScriptId id
 
 ScriptOutcome<bool> QuickJsPool::runLifecycle(ScriptId id, ScriptContext &context)
 {
-    return run<bool>(
-        id, context, ScriptStage::Lifecycle, "deploy",
-        [](ScriptRealm &realm, const Script *, JSValueConst functions) -> std::optional<bool> {
-            const js::Owned result(realm.context(), callFunction(realm, functions, 0));
-            return result.isException() ? std::nullopt : std::optional(true);
-        });
+    return run<bool>(id, context, ScriptStage::Lifecycle, "deploy",
+                     [](ScriptRealm &realm, const CompiledScript *,
+                        JSValueConst functions) -> std::optional<bool> {
+                         const js::Owned result(realm.context(), callFunction(realm, functions, 0));
+                         return result.isException() ? std::nullopt : std::optional(true);
+                     });
 }
 
 } // namespace millrace

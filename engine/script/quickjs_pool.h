@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/script/script_compiler.h"
 #include "engine/script/script_pool.h"
 #include "engine/script/script_program.h"
 #include "engine/script/script_realm.h"
@@ -23,9 +24,10 @@ public:
         : m_channelName(channelName), m_limits(limits), m_templates(std::move(templates))
     {}
 
-    Result<ScriptId> compileFilterTransformer(const FilterTransformerSource &source) override;
-    Result<ScriptId> compileScript(const QString &place, const QString &script,
-                                   CodeContext context) override;
+    Result<ScriptId, CompileError> compileFilterTransformer(
+        const FilterTransformerSource &source) override;
+    Result<ScriptId, CompileError> compileScript(const QString &name, const QString &script,
+                                                 CodeContext context) override;
 
     ScriptOutcome<FilterTransformerOutput> runFilterTransformer(
         ScriptId id, ScriptContext &context, const FilterTransformerInput &input) override;
@@ -46,21 +48,6 @@ public:
     void reset() override { m_stop = false; }
 
 private:
-    struct Script
-    {
-        int number = 0;
-        QString place; // "Destination 2 'Lab'"
-        ScriptProgram program;
-        QByteArray bytecode;
-        std::vector<RuleOperator> ruleOperators; ///< One per enabled rule.
-        bool hasSteps = false;
-        /// If set, the realm is discarded after each run, so that changes cannot leak into the
-        /// next.
-        bool mayChangeBuiltIns = false;
-        bool usesLegacyRegExp = false; ///< Needs RegExp.$1, which also changes built-ins.
-        FunctionSources functions;
-    };
-
     /// Exclusive use of a realm, which returns to the pool on destruction.
     class Lease
     {
@@ -83,15 +70,14 @@ private:
     ScriptOutcome<T> run(ScriptId id, ScriptContext &context, ScriptStage stage,
                          const char *loggerName, Body body);
 
-    std::vector<ScriptFragment> templatesFor(CodeContext context) const;
-    // `pieces` are compiled one by one first, so that an error names its own script.
-    Result<ScriptId> compile(Script script, const std::vector<ScriptFragment> &pieces);
+    template<typename... Source>
+    Result<ScriptId, CompileError> compile(const QString &name, const Source &...source);
     std::unique_ptr<ScriptRealm> acquireRealm();
     void releaseRealm(std::unique_ptr<ScriptRealm> realm);
-    const Script *find(ScriptId id) const;
+    const CompiledScript *find(ScriptId id) const;
 
     std::optional<FilterTransformerOutput> filterAndTransform(ScriptRealm &realm,
-                                                              const Script *script,
+                                                              const CompiledScript *script,
                                                               JSValueConst functions,
                                                               const FilterTransformerInput &input);
 
@@ -101,7 +87,8 @@ private:
     std::atomic<bool> m_stop = false;
     mutable std::mutex m_mutex;
     std::vector<std::unique_ptr<ScriptRealm>> m_idle; // guarded by m_mutex
-    std::deque<Script> m_scripts; // guarded by m_mutex; a script never changes once it is in
+    std::deque<CompiledScript>
+        m_scripts; // guarded by m_mutex; a script never changes once it is in
     RuntimeCode m_runtimeCode;
 };
 

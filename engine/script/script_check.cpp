@@ -39,7 +39,7 @@ QByteArray lineOf(const QByteArray &text, int line)
 }
 
 // Returns the program line and column from QuickJS's "at script:3:11".
-std::pair<int, int> placeIn(const QString &stack)
+std::pair<int, int> positionIn(const QString &stack)
 {
     static const QRegularExpression frame(
         u"\\b%1:(\\d+)(?::(\\d+))?"_s.arg(QLatin1String(programFileName)));
@@ -59,7 +59,7 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
     if (!context)
         return {};
     ScriptProgram program;
-    program.addFunction({{QString(), script, {}}});
+    program.addFunction({{SourceLocation(), script}});
     const QByteArray source = program.source();
     const js::Owned function(context.get(),
                              JS_Eval(context.get(), source.constData(), size_t(source.size()),
@@ -75,12 +75,12 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
     const js::Owned stack(context.get(), JS_GetPropertyStr(context.get(), exception, "stack"));
     QString stackText;
     js::toQString(context.get(), stack, stackText);
-    const auto [line, column] = placeIn(stackText);
-    const SourceLocation place = program.placeOf(line);
-    problem.line = std::max(1, place.line);
+    const auto [line, column] = positionIn(stackText);
+    const SourceLocation location = program.locationOf(line);
+    problem.line = std::max(1, location.line);
     // An error past the end, such as a missing brace, is reported on the last line without a
     // column.
-    const bool isInside = place.line > 0 && program.placeOf(line - 1).line != place.line;
+    const bool isInside = location.line > 0 && program.locationOf(line - 1).line != location.line;
     problem.column = isInside ? column : 0;
     return problem;
 }

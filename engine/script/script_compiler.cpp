@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/script_compiler.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/script_text.h"
-#include "engine/script/e4x/rewriter.h"
-#include "engine/script/element_check.h"
-#include "engine/script/quickjs_pool.h"
 #include "engine/script/script_failure.h"
 #include "engine/script/step_generator.h"
 
@@ -14,11 +11,32 @@ namespace millrace {
 
 namespace {
 
-Error scriptError(const QString &place, const QString &where, const QString &message)
+CompileError compileError(const QString &name, const SourceLocation &location,
+                          const QString &reason)
 {
-    return {ErrorCode::Invalid,
-            u"%1%2: %3"_s.arg(place, where.isEmpty() ? QString() : QLatin1String(", ") + where,
-                              message)};
+    const QString position = location.toString();
+    return {{ErrorCode::Invalid, reason},
+            position.isEmpty() ? name : u"%1, %2"_s.arg(name, position),
+            location};
+}
+
+// Generates the code of the enabled rules or steps.
+Result<std::vector<ScriptFragment>, CompileError> elementFragments(
+    const FilterTransformerSource &source, SourceLocation::Kind kind)
+{
+    const bool isRule = kind == SourceLocation::Kind::Rule;
+    const std::vector<ScriptElement> &elements = isRule ? source.rules : source.steps;
+    std::vector<ScriptFragment> fragments;
+    for (size_t i = 0; i < elements.size(); ++i) {
+        if (!elements[i].enabled)
+            continue;
+        const SourceLocation origin{source.context, kind, int(i), elements[i].name};
+        const Result<QByteArray> code = isRule ? ruleScript(elements[i]) : stepScript(elements[i]);
+        if (!code)
+            return compileError(source.name, origin, code.error().message);
+        fragments.push_back({origin, *code});
+    }
+    return fragments;
 }
 
 // Compiles in `realm`; the bytecode is empty and the exception pending on failure.
@@ -41,160 +59,105 @@ QByteArray compileProgram(ScriptRealm &realm, const ScriptProgram &program)
     return bytecode;
 }
 
-struct FragmentRewriter
-{
-    const QString &place;
-    bool mayChangeBuiltIns = false;
-    bool usesLegacyRegExp = false;
-    FunctionSources functions = {};
-
-    // Rewrites E4X in fragments that run together and so may pass XML values to each other.
-    Result<std::vector<ScriptFragment>> rewrite(std::vector<ScriptFragment> pieces)
-    {
-        XmlValues values = XmlValues::None;
-        for (const ScriptFragment &piece : pieces)
-            values = std::max(values, xmlValuesIn(piece.source));
-        for (ScriptFragment &piece : pieces) {
-            const RewrittenScript rewritten = rewriteScript(piece.source, values);
-            if (rewritten.problem) {
-                piece.parseWarning =
-                    u"%1line %2: %3"_s
-                        .arg(piece.name.isEmpty() ? QString() : piece.name + QLatin1String(", "))
-                        .arg(rewritten.problem->line)
-                        .arg(rewritten.problem->message);
-                if (rewritten.usesE4x)
-                    return Error{ErrorCode::Invalid,
-                                 place + QLatin1String(", ") + piece.parseWarning};
-            }
-            piece.source = rewritten.source;
-            mayChangeBuiltIns |= rewritten.mayChangeBuiltIns;
-            usesLegacyRegExp |= rewritten.usesLegacyRegExp;
-            functions.insert(rewritten.functions);
-        }
-        return pieces;
-    }
-};
-
 } // namespace
 
-Result<ScriptId> QuickJsPool::compile(Script script, const std::vector<ScriptFragment> &pieces)
+Result<CompiledScript, CompileError> ScriptCompiler::compile(const FilterTransformerSource &source)
 {
-    const Lease realm(*this);
-    if (!realm)
-        return scriptError(script.place, {}, ScriptRealm::noMemoryText());
-    const auto failed = [&](const ScriptProgram &program) -> Error {
-        const ScriptFailure failure = realm->takeFailure(program);
-        QString message = failure.message;
-        if (message.startsWith(QLatin1String("SyntaxError: ")))
-            message.remove(0, 13);
-        return scriptError(script.place, failure.place, message);
-    };
-    // Compile each fragment alone first: an extra closing brace would end the enclosing function.
-    for (const ScriptFragment &piece : pieces) {
-        ScriptProgram alone;
-        alone.addFunction({piece});
-        if (!compileProgram(*realm, alone).isEmpty())
-            continue;
-        const Error error = failed(alone);
-        return piece.parseWarning.isEmpty()
-            ? error
-            : Error{ErrorCode::Invalid, script.place + QLatin1String(", ") + piece.parseWarning};
-    }
-    script.bytecode = compileProgram(*realm, script.program);
-    if (script.bytecode.isEmpty())
-        return failed(script.program);
-    const std::lock_guard lock(m_mutex);
-    script.number = int(m_scripts.size());
-    m_scripts.push_back(std::move(script));
-    return ScriptId{m_scripts.back().number};
-}
-
-std::vector<ScriptFragment> QuickJsPool::templatesFor(CodeContext context) const
-{
-    std::vector<ScriptFragment> pieces;
-    for (const CodeTemplate &codeTemplate : m_templates) {
-        if (codeTemplate.contexts.contains(context))
-            pieces.push_back(
-                {u"code template '%1'"_s.arg(codeTemplate.name), codeTemplate.code, {}});
-    }
-    return pieces;
-}
-
-Result<ScriptId> QuickJsPool::compileFilterTransformer(const FilterTransformerSource &source)
-{
-    Script script;
-    script.place = source.place;
-    std::vector<ScriptFragment> pieces;
-    const auto collect =
-        [&](const std::vector<ScriptElement> &elements, ElementList list,
-            Result<QByteArray> (*generate)(const ScriptElement &)) -> Result<size_t> {
-        size_t count = 0;
-        for (size_t i = 0; i < elements.size(); ++i) {
-            if (!elements[i].enabled)
-                continue;
-            const QString name = elementName(list, i, elements[i]);
-            Result<QByteArray> generated = generate(elements[i]);
-            if (!generated)
-                return scriptError(source.place, name, generated.error().message);
-            pieces.push_back({name, std::move(generated).value(), {}});
-            ++count;
-        }
-        return count;
-    };
-    const Result<size_t> rules = collect(source.rules, ElementList::Rules, ruleScript);
+    const auto rules = elementFragments(source, SourceLocation::Kind::Rule);
     if (!rules)
         return rules.error();
-    const Result<size_t> steps = collect(source.steps, ElementList::Steps, stepScript);
+    const auto steps = elementFragments(source, SourceLocation::Kind::Step);
     if (!steps)
         return steps.error();
-    if (pieces.empty())
-        return ScriptId{};
 
-    std::vector<ScriptFragment> sources = templatesFor(source.context);
-    const auto templateCount = qsizetype(sources.size());
-    std::move(pieces.begin(), pieces.end(), std::back_inserter(sources));
-    FragmentRewriter builder{source.place};
-    Result<std::vector<ScriptFragment>> rewritten = builder.rewrite(std::move(sources));
-    if (!rewritten)
-        return rewritten.error();
-    const std::vector<ScriptFragment> &all = rewritten.value();
-    const auto firstRule = all.begin() + templateCount;
-    const auto firstStep = firstRule + qsizetype(rules.value());
-    script.program.addShared({all.begin(), firstRule});
-    for (auto rule = firstRule; rule != firstStep; ++rule)
-        script.program.addFunction({*rule});
-    if (steps.value() > 0)
-        script.program.addFunction({firstStep, all.end()});
-    for (const ScriptElement &rule : source.rules) {
-        if (rule.enabled)
-            script.ruleOperators.push_back(rule.ruleOperator);
+    CompiledScript script;
+    script.name = source.name;
+    script.hasSteps = !steps->empty();
+    std::vector<Fragments> parts{templatesFor(source.context)};
+    for (const ScriptFragment &rule : *rules) {
+        parts.push_back({rule});
+        script.ruleOperators.push_back(source.rules[size_t(rule.origin.index)].ruleOperator);
     }
-    script.hasSteps = steps.value() > 0;
-    script.mayChangeBuiltIns = builder.mayChangeBuiltIns;
-    script.usesLegacyRegExp = builder.usesLegacyRegExp;
-    script.functions = builder.functions;
-    return compile(std::move(script), all);
+    if (script.hasSteps)
+        parts.push_back(*steps);
+    return link(std::move(script), std::move(parts));
 }
 
-Result<ScriptId> QuickJsPool::compileScript(const QString &place, const QString &source,
-                                            CodeContext context)
+Result<CompiledScript, CompileError> ScriptCompiler::compile(const QString &name,
+                                                             const QString &source,
+                                                             CodeContext context)
 {
-    if (isEmptyScript(source))
-        return ScriptId{};
-    Script script;
-    script.place = place;
-    FragmentRewriter builder{place};
-    std::vector<ScriptFragment> sources = templatesFor(context);
-    sources.push_back({QString(), source.toUtf8(), {}});
-    Result<std::vector<ScriptFragment>> rewritten = builder.rewrite(std::move(sources));
-    if (!rewritten)
-        return rewritten.error();
-    script.program.addShared({rewritten->begin(), rewritten->end() - 1});
-    script.program.addFunction({rewritten->back()});
-    script.mayChangeBuiltIns = builder.mayChangeBuiltIns;
-    script.usesLegacyRegExp = builder.usesLegacyRegExp;
-    script.functions = builder.functions;
-    return compile(std::move(script), rewritten.value());
+    CompiledScript script;
+    script.name = name;
+    const ScriptFragment body{{context}, source.toUtf8()};
+    return link(std::move(script), {templatesFor(context), {body}});
+}
+
+ScriptCompiler::Fragments ScriptCompiler::templatesFor(CodeContext context) const
+{
+    Fragments fragments;
+    for (const CodeTemplate &codeTemplate : m_templates) {
+        if (!codeTemplate.contexts.contains(context))
+            continue;
+        const SourceLocation origin{context, SourceLocation::Kind::CodeTemplate, 0,
+                                    codeTemplate.name};
+        fragments.push_back({origin, codeTemplate.code});
+    }
+    return fragments;
+}
+
+Result<CompiledScript, CompileError> ScriptCompiler::link(CompiledScript script,
+                                                          std::vector<Fragments> parts)
+{
+    // The fragments run together, so an XML value from one can reach any other.
+    XmlValues values = XmlValues::None;
+    std::vector<ScriptFragment *> fragments;
+    for (Fragments &part : parts) {
+        for (ScriptFragment &fragment : part) {
+            values = std::max(values, xmlValuesIn(fragment.source));
+            fragments.push_back(&fragment);
+        }
+    }
+
+    for (ScriptFragment *fragment : fragments) {
+        const RewrittenScript rewritten = rewriteScript(fragment->source, values);
+        fragment->source = rewritten.source;
+        // Compile each fragment alone: an extra closing brace would end the enclosing function.
+        ScriptProgram alone;
+        alone.addFunction({*fragment});
+        const auto compiled = toBytecode(script.name, alone);
+        // QuickJS decides whether plain JavaScript is valid, but the rewriter explains it better.
+        if (rewritten.problem && (rewritten.usesE4x || !compiled)) {
+            SourceLocation location = fragment->origin;
+            location.line = rewritten.problem->line;
+            return compileError(script.name, location, rewritten.problem->message);
+        }
+        if (!compiled)
+            return compiled.error();
+        script.mayChangeBuiltIns |= rewritten.mayChangeBuiltIns;
+        script.usesLegacyRegExp |= rewritten.usesLegacyRegExp;
+        script.functions.insert(rewritten.functions);
+    }
+
+    script.program.addShared(parts.front());
+    for (size_t i = 1; i < parts.size(); ++i)
+        script.program.addFunction(parts[i]);
+    const auto bytecode = toBytecode(script.name, script.program);
+    if (!bytecode)
+        return bytecode.error();
+    script.bytecode = *bytecode;
+    return script;
+}
+
+Result<QByteArray, CompileError> ScriptCompiler::toBytecode(const QString &name,
+                                                            const ScriptProgram &program)
+{
+    if (QByteArray bytecode = compileProgram(m_realm, program); !bytecode.isEmpty())
+        return bytecode;
+    ScriptFailure failure = m_realm.takeFailure(program);
+    if (const QString prefix = u"SyntaxError: "_s; failure.message.startsWith(prefix))
+        failure.message.remove(0, prefix.size());
+    return compileError(name, failure.location, failure.message);
 }
 
 } // namespace millrace

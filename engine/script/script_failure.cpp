@@ -20,7 +20,8 @@ QString property(JSContext *context, JSValueConst object, const char *name)
 }
 
 // Maps program lines to script lines: "(script:12:5)" becomes "(step 2 'edit', line 3)".
-QString translatedStack(const QString &stack, const ScriptProgram &program, QString &firstPlace)
+QString translatedStack(const QString &stack, const ScriptProgram &program,
+                        SourceLocation &innermost)
 {
     static const QRegularExpression frame(
         u"\\(?\\b%1:(\\d+)(?::\\d+)?\\)?"_s.arg(QLatin1String(programFileName)));
@@ -29,11 +30,11 @@ QString translatedStack(const QString &stack, const ScriptProgram &program, QStr
     auto matches = frame.globalMatch(stack);
     while (matches.hasNext()) {
         const QRegularExpressionMatch match = matches.next();
-        const QString place = program.place(match.capturedView(1).toInt());
-        if (firstPlace.isEmpty())
-            firstPlace = place;
+        const SourceLocation location = program.locationOf(match.capturedView(1).toInt());
+        if (innermost.line == 0)
+            innermost = location;
         result += QStringView(stack).mid(done, match.capturedStart() - done);
-        result += place.isEmpty() ? u"(engine)"_s : QLatin1Char('(') + place + QLatin1Char(')');
+        result += location.line == 0 ? u"(engine)"_s : u"(%1)"_s.arg(location.toString());
         done = match.capturedEnd();
     }
     result += QStringView(stack).mid(done);
@@ -54,14 +55,14 @@ ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program)
     }
     if (JS_IsError(context, exception)) {
         failure.stack = translatedStack(property(context, exception, "stack"), program,
-                                        failure.place);
+                                        failure.location);
         if (failure.message == QLatin1String("InternalError: out of memory"))
             failure.kind = ScriptFailure::Kind::OutOfMemory;
         else if (property(context, exception, "name") == QLatin1String("SyntaxError"))
             failure.kind = ScriptFailure::Kind::SyntaxError;
     } else if (const HostRun *run = Host::of(context).run();
                run && run->thrown == ThrownValue(exception)) {
-        translatedStack(run->throwStack, program, failure.place);
+        translatedStack(run->throwStack, program, failure.location);
     }
     return failure;
 }
@@ -69,8 +70,8 @@ ScriptFailure takeFailure(JSContext *context, const ScriptProgram &program)
 QString ScriptFailure::text(const QString &type) const
 {
     QString text = type + QLatin1String(" error");
-    if (!place.isEmpty())
-        text += QLatin1String("\nERROR SOURCE:\t") + place;
+    if (const QString source = where(); !source.isEmpty())
+        text += QLatin1String("\nERROR SOURCE:\t") + source;
     text += QLatin1String("\nERROR MESSAGE:\t") + message;
     if (!stack.isEmpty())
         text += QLatin1Char('\n') + stack;

@@ -4,6 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/code_template.h"
+#include "engine/model/source_location.h"
 #include "engine/script/script_access.h"
 #include "engine/script/script_context.h"
 #include "engine/script/text_reader.h"
@@ -24,10 +25,13 @@ struct ScriptFailure
     enum class Kind { Threw, SyntaxError, TimedOut, OutOfMemory, Stopped };
     Kind kind = Kind::Threw;
     QString message; ///< For example, "TypeError: x is undefined".
-    QString place; // "step 2 'edit', line 3"; empty where unknown
+    SourceLocation location; ///< The innermost position in the user's code, if known.
     QString stack;
     bool inFilter = false; ///< A filter rule failed, rather than a transformer step.
+    QString scriptName = {}; ///< The name under which the script was compiled.
 
+    /// Returns the location as text, or the script's name if the location is unknown.
+    QString where() const { return location.line > 0 ? location.toString() : scriptName; }
     /// Formats the error as it is stored with a message: "<type> error", the location, the message
     /// and the stack, on separate lines.
     QString text(const QString &type) const;
@@ -44,7 +48,7 @@ struct ScriptLimits
 /// The rules and steps of one connector, which are compiled together.
 struct FilterTransformerSource
 {
-    QString place; ///< For error messages, such as "Destination 2 'Lab'".
+    QString name; ///< For error messages, such as "Destination 2 'Lab'".
     std::vector<ScriptElement> rules;
     std::vector<ScriptElement> steps;
     CodeContext context = CodeContext::None; ///< Selects the code templates.
@@ -112,11 +116,12 @@ public:
     /// Compiles the enabled rules and steps, or returns an invalid ID if there are none. Fails with
     /// Invalid on a syntax error or unusable element, for example "Source, step 2 'edit', line 3:
     /// unexpected token".
-    virtual Result<ScriptId> compileFilterTransformer(const FilterTransformerSource &source) = 0;
+    virtual Result<ScriptId, CompileError> compileFilterTransformer(
+        const FilterTransformerSource &source) = 0;
     /// Compiles a function body; the first argument names it in errors. Returns an invalid ID if it
     /// has only comments and `return;` or `return message;`. Fails with Invalid on a syntax error.
-    virtual Result<ScriptId> compileScript(const QString &place, const QString &script,
-                                           CodeContext context = CodeContext::None) = 0;
+    virtual Result<ScriptId, CompileError> compileScript(
+        const QString &name, const QString &script, CodeContext context = CodeContext::None) = 0;
 
     /// Runs the rules and, if they accept the message, the steps.
     virtual ScriptOutcome<FilterTransformerOutput> runFilterTransformer(

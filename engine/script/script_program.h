@@ -1,73 +1,56 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// The JavaScript that is compiled for one place of a channel: an array of functions, put together
-// from the scripts that people wrote. Keeps which line of the whole belongs to which line of which
-// script. spec/scripting.md, "Scope and runs". Used by the deploying thread; const from then on:
-// any thread.
-
-#include "engine/base/result.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/source_location.h"
 
 #include <QByteArray>
-#include <QString>
 
 #include <vector>
 
 namespace millrace {
 
-// One script as a person wrote it.
+/// The code of one rule, step, code template or stand-alone script.
 struct ScriptFragment
 {
-    QString name; // "step 2 'edit'"; empty for a script that is alone in its place
-    QByteArray source;
-    // What the rewriter found wrong with it, with its place: "step 2 'edit', line 3: unexpected
-    // '}'". QuickJS may disagree.
-    QString parseWarning;
+    SourceLocation origin; ///< Identifies the fragment; its line is 0.
+    QByteArray source; ///< UTF-8.
 };
 
-struct SourceLocation
-{
-    QString name;
-    int line = 0; // 0: none
-};
-
+/// Joins fragments into one JavaScript program and maps its lines back to them. It does not parse
+/// the code and cannot fail. Once built, it can be read from any thread.
 class ScriptProgram
 {
 public:
-    // Scripts around all functions, which see what these declare: code templates. Before any
-    // function.
-    void addShared(const std::vector<ScriptFragment> &pieces);
-    // A function whose body is `pieces`, one after the other.
-    void addFunction(const std::vector<ScriptFragment> &pieces);
+    /// Adds code whose declarations all functions can see. Call it at most once, and first.
+    void addShared(const std::vector<ScriptFragment> &fragments);
+    /// Adds a function whose body is the fragments in order.
+    void addFunction(const std::vector<ScriptFragment> &fragments);
 
-    // The whole, to be compiled as one script. It evaluates to an array of functions; with shared
-    // scripts to a function that runs these and returns the array.
+    /// Returns the program. It evaluates to an array of the functions or, if there is shared code,
+    /// to a function that runs that code and returns the array.
     QByteArray source() const { return m_source + (m_hasShared ? "]})" : "]"); }
     int functionCount() const { return m_functionCount; }
 
-    // The script that a line of the whole belongs to, and the line in it.
-    SourceLocation placeOf(int line) const;
-    // "step 2 'edit', line 3", or "line 3". A line behind a script, where an error shows that began
-    // in it, is its last.
-    QString place(int line) const;
+    /// Maps a 1-based line of source(). A generated line maps to the last line of the preceding
+    /// fragment, or to an unknown location if there is none.
+    SourceLocation locationOf(int line) const;
 
 private:
     struct Section
     {
         int firstLine = 0;
         int lineCount = 0;
-        QString name;
+        SourceLocation origin;
     };
 
     void append(const QByteArray &text);
-    void append(const std::vector<ScriptFragment> &pieces);
+    void append(const std::vector<ScriptFragment> &fragments);
 
     QByteArray m_source = "[";
     int m_line = 1;
     int m_functionCount = 0;
     bool m_hasShared = false;
-    std::vector<Section> m_sections; // ascending
+    std::vector<Section> m_sections; // Sorted by line.
 };
 
 } // namespace millrace

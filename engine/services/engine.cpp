@@ -51,7 +51,8 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         return loaded.error();
     std::unique_ptr<Engine> engine(new Engine(std::move(d)));
     if (runs) {
-        engine->d->eventLog = std::make_unique<EventLog>(engine->d->events, *engine->d->store);
+        engine->d->eventLog = std::make_unique<EventLog>(engine->d->events,
+                                                         engine->d->store->eventStore());
         engine->d->alerts->start();
         engine->d->events.publish(auditEvent(u"Server startup"_s, {}, {}));
         engine->d->pruner->start();
@@ -338,7 +339,7 @@ QFuture<Result<std::vector<MessageId>>> Engine::messageIds(const ChannelId &id, 
 QFuture<Result<std::vector<ServerEvent>>> Engine::serverEvents(const EventQuery &query)
 {
     const Answer<std::vector<ServerEvent>> answer;
-    d->call([p = d.get(), query, answer] { answer(p->store->events(query)); }, answer);
+    d->call([p = d.get(), query, answer] { answer(p->store->eventStore().events(query)); }, answer);
     return answer.future();
 }
 

@@ -66,14 +66,16 @@ public:
             std::unique_ptr<SqlMessageStore> messageStore)
         : options(engineOptions), lock(std::move(folderLock)), store(std::move(messageStore)),
           connectors(builtinConnectors({.maxFrameBytes = engineOptions.maxFrameBytes})),
-          workspace(*store),
-          channels(std::make_unique<ChannelDirectory>(ChannelDirectory::Stores{*store, *store},
-                                                      connectors, dataTypes, workspace, events)),
-          alerts(std::make_unique<AlertManager>(*store, *channels, events)),
+          workspace(store->configuration()),
+          channels(std::make_unique<ChannelDirectory>(
+              ChannelDirectory::Stores{*store, store->configuration()}, connectors, dataTypes,
+              workspace, events)),
+          alerts(std::make_unique<AlertManager>(store->configuration(), *channels, events)),
           operations(std::make_unique<ChannelOperations>(*channels)),
           reader(std::make_unique<ReaderThread>(*store)), jobs(*channels, *store),
           pruner(std::make_unique<PruneScheduler>(
-              *channels, PruneScheduler::Stores{*store, *store, *store}, events))
+              *channels,
+              PruneScheduler::Stores{*store, store->configuration(), store->eventStore()}, events))
     {}
 
     QFuture<Result<void>> post(const ChannelId &id, ChannelDirectory::Task task,

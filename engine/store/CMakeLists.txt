@@ -8,22 +8,23 @@ millrace_add_module(millrace_store
         PkgConfig::zstd
     SOURCES
         batch_applier.cpp
+        batch_handler.cpp
+        channel_rows.cpp
         content_codec.cpp
         data_pruner.cpp
+        load_queries.cpp
         message_matcher.cpp
         message_removal.cpp
         message_rows.cpp
+        queue_queries.cpp
         schema.cpp
-        sql_attachment_reader.cpp
+        search_queries.cpp
+        sql_configuration_store.cpp
         sql_event_store.cpp
         sql_message_reader.cpp
-        sql_message_search.cpp
         sql_message_store.cpp
-        sql_queue_reader.cpp
         statistics.cpp
-        store_writer.cpp
         stored_rows.cpp
         workspace_database.cpp
         write_batch.cpp
-        writer_pool.cpp
 )

@@ -15,6 +15,14 @@ namespace {
 
 constexpr qsizetype segmentSize = 10'000'000; // Bytes per attachment row, as in OIE.
 
+MissingRowError missingRow(MessageId messageId, MetaDataId connector)
+{
+    return [messageId, connector] {
+        return Error{ErrorCode::NotFound,
+                     u"message %1, connector %2: the row is gone"_s.arg(messageId).arg(connector)};
+    };
+}
+
 void bindTime(SqlStatement &statement, int parameter, Timestamp time)
 {
     if (time == 0)
@@ -212,7 +220,7 @@ Result<void> BatchApplier::run(const WriteBatch::UpdateStatus &operation)
         bindTime(**sql, 5, operation.send->sendDate);
         bindTime(**sql, 6, operation.send->responseDate);
     }
-    return (*sql)->post(ExpectedRow{operation.messageId, operation.metaDataId});
+    return (*sql)->post(missingRow(operation.messageId, operation.metaDataId));
 }
 
 Result<void> BatchApplier::run(const WriteBatch::UpdateErrorCode &operation)
@@ -224,7 +232,7 @@ Result<void> BatchApplier::run(const WriteBatch::UpdateErrorCode &operation)
     (*sql)->bind(2, qint64(operation.metaDataId));
     (*sql)->bind(3, qint64(operation.errorCode));
     (*sql)->bind(4, qint64(operation.otherBits));
-    return (*sql)->post(ExpectedRow{operation.messageId, operation.metaDataId});
+    return (*sql)->post(missingRow(operation.messageId, operation.metaDataId));
 }
 
 Result<void> BatchApplier::run(const WriteBatch::UpdateSend &operation)
@@ -237,7 +245,7 @@ Result<void> BatchApplier::run(const WriteBatch::UpdateSend &operation)
     (*sql)->bind(3, qint64(operation.attempts));
     bindTime(**sql, 4, operation.sendDate);
     bindTime(**sql, 5, operation.responseDate);
-    return (*sql)->post(ExpectedRow{operation.messageId, operation.metaDataId});
+    return (*sql)->post(missingRow(operation.messageId, operation.metaDataId));
 }
 
 Result<void> BatchApplier::run(const WriteBatch::MarkProcessed &operation)
@@ -246,7 +254,7 @@ Result<void> BatchApplier::run(const WriteBatch::MarkProcessed &operation)
     if (!sql)
         return sql.error();
     (*sql)->bind(1, operation.messageId);
-    return (*sql)->post(ExpectedRow{operation.messageId, sourceMetaDataId});
+    return (*sql)->post(missingRow(operation.messageId, sourceMetaDataId));
 }
 
 Result<void> BatchApplier::run(const WriteBatch::RemoveContent &operation)
@@ -314,7 +322,7 @@ Result<void> BatchApplier::run(const WriteBatch::StoreAttachment &operation)
         (*insert)->bind(5, qint64(size));
         (*insert)->bindBytes(6, part);
         const Result<void> inserted = (*insert)->post(
-            ExpectedRow{operation.messageId, sourceMetaDataId});
+            missingRow(operation.messageId, sourceMetaDataId));
         if (!inserted)
             return inserted;
     }

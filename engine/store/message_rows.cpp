@@ -73,11 +73,18 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     case ContentType::ChannelMap: return placeMap(owner.channelMap);
     case ContentType::ResponseMap: return placeMap(owner.responseMap);
     case ContentType::SourceMap: return placeMap(owner.sourceMap);
-    case ContentType::ProcessingError: owner.processingError = QString::fromUtf8(content); break;
-    case ContentType::PostprocessorError:
-        owner.postprocessorError = QString::fromUtf8(content);
+    case ContentType::ProcessingError:
+        owner.setError(ErrorKind::Processing, QString::fromUtf8(content),
+                       SourceLocation::fromStored(dataType));
         break;
-    case ContentType::ResponseError: owner.responseError = QString::fromUtf8(content); break;
+    case ContentType::PostprocessorError:
+        owner.setError(ErrorKind::Postprocessor, QString::fromUtf8(content),
+                       SourceLocation::fromStored(dataType));
+        break;
+    case ContentType::ResponseError:
+        owner.setError(ErrorKind::Response, QString::fromUtf8(content),
+                       SourceLocation::fromStored(dataType));
+        break;
     }
     return {};
 }

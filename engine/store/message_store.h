@@ -3,7 +3,7 @@
 
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
-#include "engine/db/store_access.h"
+#include "engine/db/database_access.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/message_query.h"
@@ -16,19 +16,6 @@
 #include <vector>
 
 namespace millrace {
-
-// A batch on its way to the database.
-class CommitTicket
-{
-public:
-    struct State; // the store's own
-    CommitTicket() = default;
-    explicit CommitTicket(std::shared_ptr<State> state) : m_state(std::move(state)) {}
-    const std::shared_ptr<State> &state() const { return m_state; }
-
-private:
-    std::shared_ptr<State> m_state;
-};
 
 /// Selects one page of a queue: the messages of one connector that have one status.
 struct ConnectorMessageQuery

@@ -203,8 +203,11 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
             return inserted.error();
     }
     QByteArray sql = withTypes(channelTables, connection.dialect());
-    if (!existing->has_value())
-        sql += connection.dialect().newTables;
+    const QString &disableCompression = connection.dialect().disableCompression;
+    if (!existing->has_value() && !disableCompression.isEmpty()) {
+        for (const QString &table : {u"d_mc@"_s, u"d_ma@"_s})
+            sql += disableCompression.arg(table, u"content"_s).toUtf8();
+    }
     sql.replace('@', QByteArray::number(local));
     if (const Result<void> made = connection.execute(sql); !made)
         return made.error();

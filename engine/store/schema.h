@@ -7,7 +7,7 @@
 /// Each channel has a local number N and these tables:
 /// - d_mN: messages
 /// - d_mmN: connector messages
-/// - d_mcN: content, maps and errors
+/// - d_mcN: content, maps and errors; for an error, data_type holds its SourceLocation
 /// - d_mcmN: custom metadata
 /// - d_maN: attachments
 /// - d_msN: statistics; a null metadata_id marks the channel totals

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/sql_event_store.h"
 #include "engine/base/literals.h"
-#include "engine/store/sql_message_store.h"
 
 #include "engine/db/sql_connection.h"
-#include "engine/store/writer_pool.h"
+#include "engine/db/writer_pool.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -82,11 +82,9 @@ QString levelsFrom(EventLevel least)
 
 } // namespace
 
-Result<void> SqlMessageStore::appendEvents(const std::vector<ServerEvent> &events)
+Result<void> SqlEventStore::appendEvents(const std::vector<ServerEvent> &events)
 {
-    if (const Result<void> writable = refuseReadOnly(); !writable)
-        return writable;
-    return m_writers->run([this, &events](SqlConnection &connection) -> Result<void> {
+    return m_writers.write([this, &events](SqlConnection &connection) -> Result<void> {
         SqlTransaction transaction(connection);
         if (const Result<void> begun = transaction.begin(); !begun)
             return begun;
@@ -103,10 +101,10 @@ Result<void> SqlMessageStore::appendEvents(const std::vector<ServerEvent> &event
     });
 }
 
-Result<std::vector<ServerEvent>> SqlMessageStore::events(const EventQuery &wanted)
+Result<std::vector<ServerEvent>> SqlEventStore::events(const EventQuery &wanted)
 {
     std::vector<ServerEvent> found;
-    const Result<void> read = m_writers->run(
+    const Result<void> read = m_writers.read(
         [&wanted, &found](SqlConnection &connection) -> Result<void> {
             Result<QSqlQuery> query = connection.query(
                 u"SELECT id, date_created, name, event_level, outcome, attributes, user_id, "
@@ -126,12 +124,10 @@ Result<std::vector<ServerEvent>> SqlMessageStore::events(const EventQuery &wante
     return found;
 }
 
-Result<int> SqlMessageStore::pruneEvents(Timestamp before)
+Result<int> SqlEventStore::pruneEvents(Timestamp before)
 {
-    if (const Result<void> writable = refuseReadOnly(); !writable)
-        return writable.error();
     int count = 0;
-    const Result<void> pruned = m_writers->run(
+    const Result<void> pruned = m_writers.write(
         [before, &count](SqlConnection &connection) -> Result<void> {
             const Result<QSqlQuery> query = connection.query(
                 u"DELETE FROM event WHERE date_created < ? AND id < (SELECT max(id) FROM event)"_s,

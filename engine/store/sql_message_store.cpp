@@ -4,12 +4,12 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/db/sqlite_connection.h"
-#include "engine/store/content_codec.h"
+#include "engine/db/writer_pool.h"
+#include "engine/store/batch_handler.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/schema.h"
 #include "engine/store/sql_message_reader.h"
 #include "engine/store/statistics.h"
-#include "engine/store/writer_pool.h"
 
 #include <QUuid>
 #include <QVariant>
@@ -22,34 +22,45 @@ namespace millrace {
 
 namespace {
 
-const QString saveSettingSql =
-    u"INSERT INTO configuration (category, name, value) VALUES (?, ?, ?)"
-    " ON CONFLICT (category, name) DO UPDATE SET value = excluded.value"_s;
-
 Error notOpen(const ChannelId &channelId)
 {
     return {ErrorCode::NotFound, u"channel %1 is not open in the store"_s.arg(channelId)};
 }
 
-Result<void> prepareServerId(SqlConnection &connection, QByteArray &serverId)
+// Claims the database for this engine, which allocates message IDs in memory, and returns the
+// server ID. Each connection holds a lock. The run ID is recorded too, so that an engine that lost
+// all its connections cannot resume after another one has started.
+Result<QString> claimDatabase(SqlConnection &connection, const QString &runId)
 {
-    const QString select =
-        u"SELECT value FROM configuration WHERE category = 'core' AND name = 'server.id'"_s;
-    {
-        Result<QSqlQuery> query = connection.query(select);
-        if (!query)
-            return query.error();
-        if (query->next()) {
-            serverId = query->value(0).toString().toUtf8();
-            return {};
-        }
+    Result<void> state = connection.lock(SqlConnection::EngineLock::Exclusive);
+    if (state)
+        state = Schema::prepareWorkspace(connection);
+    if (!state)
+        return state.error();
+    const auto stored = selectSetting(connection, u"core"_s, u"server.id"_s);
+    if (!stored)
+        return stored.error();
+    const QString serverId = stored->value_or(QUuid::createUuid().toString(QUuid::WithoutBraces));
+    if (!stored->has_value())
+        state = upsertSetting(connection, u"core"_s, u"server.id"_s, serverId);
+    if (state)
+        state = upsertSetting(connection, u"core"_s, u"engine.run"_s, runId);
+    if (state)
+        state = connection.lock(SqlConnection::EngineLock::Shared);
+    return state ? Result<QString>(serverId) : state.error();
+}
+
+Result<void> confirmClaim(SqlConnection &connection, const QString &runId)
+{
+    if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Shared); !locked)
+        return locked;
+    const auto owner = selectSetting(connection, u"core"_s, u"engine.run"_s);
+    if (!owner)
+        return owner.error();
+    if (*owner != runId) {
+        return Error{ErrorCode::Busy,
+                     u"%1: another engine has taken over this database"_s.arg(connection.name())};
     }
-    const QString made = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    const Result<QSqlQuery> insert = connection.query(
-        u"INSERT INTO configuration VALUES ('core', 'server.id', ?)"_s, {made});
-    if (!insert)
-        return insert.error();
-    serverId = made.toUtf8();
     return {};
 }
 
@@ -115,63 +126,40 @@ void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 c
 
 Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOptions &options)
 {
-    auto store = std::unique_ptr<SqlMessageStore>(new SqlMessageStore(options));
-    WriterPool::Options pool{
-        .database = options.database, .access = options.access, .prepare = {}, .join = {}};
+    WriterOptions pool;
+    pool.database = options.database;
+    pool.access = options.access;
+    pool.threadName = u"Store Writer"_s;
+    pool.createHandler = [] { return std::make_unique<BatchHandler>(); };
+    QByteArray serverId; // Set before WriterPool::start() returns.
     if (options.access == DatabaseAccess::ReadOnly) {
-        pool.prepare = pool.join = [](SqlConnection &connection) {
-            return Schema::checkVersion(connection);
-        };
+        pool.initialize = pool.attach = Schema::checkVersion;
     } else {
-        pool.prepare = [store = store.get()](SqlConnection &connection) {
-            return store->prepare(connection);
+        const QString runId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+        pool.initialize = [runId, &serverId](SqlConnection &connection) -> Result<void> {
+            const Result<QString> claimed = claimDatabase(connection, runId);
+            if (!claimed)
+                return claimed.error();
+            serverId = claimed->toUtf8();
+            return {};
         };
-        pool.join = [store = store.get()](SqlConnection &connection) {
-            return store->join(connection);
+        pool.attach = [runId](SqlConnection &connection) {
+            return confirmClaim(connection, runId);
         };
+        pool.idleWork = Schema::freeRemovedSlice;
     }
-    auto writers = WriterPool::start(pool);
+    auto writers = WriterPool::start(std::move(pool));
     if (!writers)
         return writers.error();
-    store->m_writers = std::move(writers).value();
-    return store;
+    return std::unique_ptr<SqlMessageStore>(
+        new SqlMessageStore(options, std::move(*writers), serverId));
 }
 
-SqlMessageStore::SqlMessageStore(SqlStoreOptions options)
-    : m_options(std::move(options)), m_name(SqlConnection::nameOf(m_options.database))
+SqlMessageStore::SqlMessageStore(SqlStoreOptions options, std::unique_ptr<WriterPool> writers,
+                                 QByteArray serverId)
+    : m_options(std::move(options)), m_serverId(std::move(serverId)), m_writers(std::move(writers)),
+      m_configuration(*m_writers), m_events(*m_writers, m_serverId)
 {}
-
-// One engine at a time: message ids come from counters in memory. Where the database is not in a
-// folder that can be locked, each of the engine's connections holds a lock there, and its run is
-// noted, so that one whose connections were all lost does not come back beside another that has
-// started since.
-Result<void> SqlMessageStore::prepare(SqlConnection &connection)
-{
-    if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Exclusive); !locked)
-        return locked;
-    if (const Result<void> prepared = Schema::prepareWorkspace(connection); !prepared)
-        return prepared;
-    if (const Result<void> prepared = prepareServerId(connection, m_serverId); !prepared)
-        return prepared;
-    m_run = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    const Result<QSqlQuery> noted = connection.query(saveSettingSql,
-                                                     {u"core"_s, u"engine.run"_s, m_run});
-    return noted ? connection.lock(SqlConnection::EngineLock::Shared) : Result<void>(noted.error());
-}
-
-Result<void> SqlMessageStore::join(SqlConnection &connection)
-{
-    if (const Result<void> locked = connection.lock(SqlConnection::EngineLock::Shared); !locked)
-        return locked;
-    Result<QSqlQuery> run = connection.query(
-        u"SELECT value FROM configuration WHERE category = 'core' AND name = 'engine.run'"_s);
-    if (!run)
-        return run.error();
-    if (!run->next() || run->value(0).toString() != m_run)
-        return Error{ErrorCode::Busy,
-                     u"%1: another engine has taken over this database"_s.arg(connection.name())};
-    return {};
-}
 
 QString SqlMessageStore::databaseVersion()
 {
@@ -183,52 +171,49 @@ SqlMessageStore::~SqlMessageStore() = default;
 Result<void> SqlMessageStore::openChannel(const ChannelId &channelId,
                                           const std::vector<MetaDataColumn> &columns)
 {
-    if (const Result<void> writable = refuseReadOnly(); !writable)
-        return writable;
-    return m_writers->run([this, &channelId, &columns](SqlConnection &connection) -> Result<void> {
-        SqlTransaction transaction(connection);
-        if (const Result<void> begun = transaction.begin(); !begun)
-            return begun;
-        const Result<LocalChannelId> local = Schema::createChannelTables(connection, channelId);
-        if (!local)
-            return local.error();
-        if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, *local,
-                                                                             columns);
-            !reconciled)
-            return Error{reconciled.error().code,
-                         u"channel %1: %2"_s.arg(channelId, reconciled.error().message)};
-        const Result<std::vector<MetaDataColumn>> stored = Schema::metaDataColumns(connection,
-                                                                                   *local);
-        if (!stored)
-            return stored.error();
+    return m_writers->write(
+        [this, &channelId, &columns](SqlConnection &connection) -> Result<void> {
+            SqlTransaction transaction(connection);
+            if (const Result<void> begun = transaction.begin(); !begun)
+                return begun;
+            const Result<LocalChannelId> local = Schema::createChannelTables(connection, channelId);
+            if (!local)
+                return local.error();
+            if (const Result<void> reconciled = Schema::reconcileMetaDataColumns(connection, *local,
+                                                                                 columns);
+                !reconciled)
+                return Error{reconciled.error().code,
+                             u"channel %1: %2"_s.arg(channelId, reconciled.error().message)};
+            const Result<std::vector<MetaDataColumn>> stored = Schema::metaDataColumns(connection,
+                                                                                       *local);
+            if (!stored)
+                return stored.error();
 
-        std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
-        if (!channel) { // a channel that is open already keeps its counters and its next id
-            const Result<ChannelStatistics> statistics = loadStatistics(connection, *local);
-            const Result<MessageId> nextId = loadNextId(connection, *local);
-            if (!statistics || !nextId)
-                return statistics ? nextId.error() : statistics.error();
-            channel = std::make_shared<OpenChannel>();
-            channel->id = channelId;
-            channel->nextId = *nextId;
-            channel->statistics = *statistics;
-        }
-        if (const Result<void> committed = transaction.commit(); !committed)
-            return committed;
-        channel->tables = std::make_shared<const ChannelTables>(
-            ChannelTables{*local, *stored, m_serverId});
-        const std::unique_lock lock(m_mutex);
-        m_channels[channelId] = channel;
-        m_closedStatistics.erase(channelId);
-        return {};
-    });
+            std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
+            if (!channel) { // a channel that is open already keeps its counters and its next id
+                const Result<ChannelStatistics> statistics = loadStatistics(connection, *local);
+                const Result<MessageId> nextId = loadNextId(connection, *local);
+                if (!statistics || !nextId)
+                    return statistics ? nextId.error() : statistics.error();
+                channel = std::make_shared<OpenChannel>();
+                channel->id = channelId;
+                channel->nextId = *nextId;
+                channel->statistics = *statistics;
+            }
+            if (const Result<void> committed = transaction.commit(); !committed)
+                return committed;
+            channel->tables = std::make_shared<const ChannelTables>(
+                ChannelTables{*local, *stored, m_serverId});
+            const std::unique_lock lock(m_mutex);
+            m_channels[channelId] = channel;
+            m_closedStatistics.erase(channelId);
+            return {};
+        });
 }
 
 Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
 {
-    if (const Result<void> writable = refuseReadOnly(); !writable)
-        return writable;
-    return m_writers->run([this, &channelId](SqlConnection &connection) -> Result<void> {
+    return m_writers->write([this, &channelId](SqlConnection &connection) -> Result<void> {
         const std::shared_ptr<OpenChannel> channel = openedChannel(channelId);
         if (channel) // its batches fail from here on
             channel->tables = nullptr;
@@ -244,16 +229,14 @@ Result<void> SqlMessageStore::removeChannel(const ChannelId &channelId)
             !removed)
             return removed;
         const Result<void> committed = transaction.commit();
-        m_writers->freeRemovedChannels();
+        m_writers->requestIdleWork();
         return committed;
     });
 }
 
 Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
 {
-    if (const Result<void> writable = refuseReadOnly(); !writable)
-        return writable;
-    return m_writers->run([this, &channelId](SqlConnection &connection) -> Result<void> {
+    return m_writers->write([this, &channelId](SqlConnection &connection) -> Result<void> {
         SqlTransaction transaction(connection);
         if (const Result<void> begun = transaction.begin(); !begun)
             return begun;
@@ -283,7 +266,7 @@ Result<void> SqlMessageStore::removeAllMessages(const ChannelId &channelId)
             for (auto &[connector, row] : statistics.connectors)
                 takeFromQueue(statistics, connector, row.current.queued);
         });
-        m_writers->freeRemovedChannels();
+        m_writers->requestIdleWork();
         return {};
     });
 }
@@ -292,29 +275,30 @@ Result<RemovalCounts> SqlMessageStore::removeMessages(const MessageRemoval &remo
 {
     // Each slice blocks all other commits for a few milliseconds.
     constexpr size_t messagesPerSlice = 200;
-    if (const Result<void> writable = refuseReadOnly(); !writable)
+    if (const Result<void> writable = m_writers->checkWritable(); !writable)
         return writable.error();
     RemovalCounts counts;
     const std::span<const MessageId> ids(removal.ids);
     for (size_t start = 0; start < ids.size(); start += messagesPerSlice) {
         const auto slice = ids.subspan(start, std::min(messagesPerSlice, ids.size() - start));
-        const Result<void> removed = m_writers->run([&](SqlConnection &connection) -> Result<void> {
-            const auto local = Schema::localChannelId(connection, removal.channelId);
-            if (!local)
-                return local.error();
-            if (!local->has_value())
-                return noSuchChannel(removal.channelId);
-            const Result<RemovedSlice> done = removeSlice(connection, **local, removal, slice);
-            if (!done)
-                return done.error();
-            counts.messages += done->counts.messages;
-            counts.contents += done->counts.contents;
-            changeStatistics(removal.channelId, [&done](ChannelStatistics &statistics) {
-                for (const auto &[connector, count] : done->queued)
-                    takeFromQueue(statistics, connector, count);
+        const Result<void> removed = m_writers->write(
+            [&](SqlConnection &connection) -> Result<void> {
+                const auto local = Schema::localChannelId(connection, removal.channelId);
+                if (!local)
+                    return local.error();
+                if (!local->has_value())
+                    return noSuchChannel(removal.channelId);
+                const Result<RemovedSlice> done = removeSlice(connection, **local, removal, slice);
+                if (!done)
+                    return done.error();
+                counts.messages += done->counts.messages;
+                counts.contents += done->counts.contents;
+                changeStatistics(removal.channelId, [&done](ChannelStatistics &statistics) {
+                    for (const auto &[connector, count] : done->queued)
+                        takeFromQueue(statistics, connector, count);
+                });
+                return {};
             });
-            return {};
-        });
         if (!removed)
             return Error{removed.error().code,
                          u"channel %1: messages can't be removed: %2"_s.arg(
@@ -333,21 +317,13 @@ Result<MessageId> SqlMessageStore::nextMessageId(const ChannelId &channelId)
 
 CommitTicket SqlMessageStore::submit(WriteBatch batch, Durability durability)
 {
-    if (const Result<void> writable = refuseReadOnly(); !writable)
-        return StoreWriter::failed(writable.error());
+    if (const Result<void> writable = m_writers->checkWritable(); !writable)
+        return GroupWriter::failed(writable.error());
     std::shared_ptr<OpenChannel> channel = openedChannel(batch.channelId());
     if (!channel)
-        return StoreWriter::failed(notOpen(batch.channelId()));
-    for (WriteBatch::Operation &operation : batch.operations()) {
-        auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
-        if (!content || content->isCompressed)
-            continue;
-        if (std::optional<QByteArray> compressed = compressContent(content->content)) {
-            content->content = std::move(*compressed);
-            content->isCompressed = true;
-        }
-    }
-    return m_writers->submit(std::move(channel), std::move(batch), durability);
+        return GroupWriter::failed(notOpen(batch.channelId()));
+    return m_writers->submit(
+        std::make_unique<BatchWrite>(std::move(channel), std::move(batch), durability));
 }
 
 Result<void> SqlMessageStore::wait(const CommitTicket &ticket)
@@ -363,14 +339,14 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
     }
     // The counters of a channel that is not open can be cached, unless this store is read-only:
     // then another process may be changing them.
-    if (m_options.access == SqlStoreOptions::Access::ReadWrite) {
+    if (m_options.access == DatabaseAccess::ReadWrite) {
         const std::shared_lock lock(m_mutex);
         if (const auto known = m_closedStatistics.find(channelId);
             known != m_closedStatistics.end())
             return known->second;
     }
     ChannelStatistics statistics;
-    const Result<void> read = m_writers->run(
+    const Result<void> read = m_writers->read(
         [&channelId, &statistics](SqlConnection &connection) -> Result<void> {
             const auto local = Schema::localChannelId(connection, channelId);
             if (!local)
@@ -393,9 +369,7 @@ ChannelStatistics SqlMessageStore::statistics(const ChannelId &channelId)
 
 Result<void> SqlMessageStore::clearStatistics(const ClearStatisticsRequest &clearing)
 {
-    if (const Result<void> writable = refuseReadOnly(); !writable)
-        return writable;
-    return m_writers->run([this, &clearing](SqlConnection &connection) -> Result<void> {
+    return m_writers->write([this, &clearing](SqlConnection &connection) -> Result<void> {
         const auto local = Schema::localChannelId(connection, clearing.channelId);
         if (!local)
             return local.error();
@@ -434,111 +408,11 @@ std::unique_ptr<MessageReader> SqlMessageStore::openReader()
     return std::make_unique<SqlMessageReader>(m_options.database);
 }
 
-Result<std::vector<StoredChannel>> SqlMessageStore::channels()
-{
-    std::vector<StoredChannel> channels;
-    const Result<void> read = m_writers->run(
-        [&channels](SqlConnection &connection) -> Result<void> {
-            Result<QSqlQuery> query = connection.query(
-                u"SELECT id, name, revision, channel FROM channel ORDER BY name, id"_s);
-            if (!query)
-                return query.error();
-            while (query->next()) {
-                channels.push_back({query->value(0).toString(), query->value(1).toString(),
-                                    query->value(2).toInt(), query->value(3).toByteArray()});
-            }
-            return {};
-        });
-    if (!read)
-        return read.error();
-    return channels;
-}
-
-Result<void> SqlMessageStore::saveChannel(const StoredChannel &channel)
-{
-    return write(
-        u"INSERT INTO channel (id, name, revision, channel) VALUES (?, ?, ?, ?) ON CONFLICT "
-        "(id) DO UPDATE"
-        " SET name = excluded.name, revision = excluded.revision, channel = excluded.channel"_s,
-        {channel.id, channel.name, channel.revision, channel.xml});
-}
-
-Result<void> SqlMessageStore::removeStoredChannel(const ChannelId &id)
-{
-    return write(u"DELETE FROM channel WHERE id = ?"_s, {id});
-}
-
-Result<std::optional<QString>> SqlMessageStore::setting(const QString &category,
-                                                        const QString &name)
-{
-    std::optional<QString> value;
-    const Result<void> read = m_writers->run([&category, &name,
-                                              &value](SqlConnection &connection) -> Result<void> {
-        Result<QSqlQuery> query = connection.query(
-            u"SELECT value FROM configuration WHERE category = ? AND name = ?"_s, {category, name});
-        if (!query)
-            return query.error();
-        if (query->next())
-            value = query->value(0).toString();
-        return {};
-    });
-    if (!read)
-        return read.error();
-    return value;
-}
-
-Result<std::map<QString, QString>> SqlMessageStore::settings(const QString &category)
-{
-    std::map<QString, QString> values;
-    const Result<void> read = m_writers->run(
-        [&category, &values](SqlConnection &connection) -> Result<void> {
-            Result<QSqlQuery> query = connection.query(
-                u"SELECT name, value FROM configuration WHERE category = ?"_s, {category});
-            if (!query)
-                return query.error();
-            while (query->next())
-                values[query->value(0).toString()] = query->value(1).toString();
-            return {};
-        });
-    if (!read)
-        return read.error();
-    return values;
-}
-
-Result<void> SqlMessageStore::removeSetting(const QString &category, const QString &name)
-{
-    return write(u"DELETE FROM configuration WHERE category = ? AND name = ?"_s, {category, name});
-}
-
-Result<void> SqlMessageStore::saveSetting(const QString &category, const QString &name,
-                                          const QString &value)
-{
-    return write(saveSettingSql, {category, name, value});
-}
-
 std::shared_ptr<OpenChannel> SqlMessageStore::openedChannel(const ChannelId &channelId) const
 {
     const std::shared_lock lock(m_mutex);
     const auto found = m_channels.find(channelId);
     return found == m_channels.end() ? nullptr : found->second;
-}
-
-// One statement, durable.
-Result<void> SqlMessageStore::write(const QString &sql, const QVariantList &values)
-{
-    if (const Result<void> writable = refuseReadOnly(); !writable)
-        return writable;
-    return m_writers->run([&sql, &values](SqlConnection &connection) -> Result<void> {
-        const Result<QSqlQuery> query = connection.query(sql, values);
-        return query ? Result<void>() : Result<void>(query.error());
-    });
-}
-
-Result<void> SqlMessageStore::refuseReadOnly() const
-{
-    if (m_options.access == DatabaseAccess::ReadOnly)
-        return Error{ErrorCode::Io, u"%1 is open for reading only"_s.arg(m_name)};
-    return {};
 }
 
 } // namespace millrace

@@ -126,8 +126,8 @@ void WriteBatch::storeErrors(const ConnectorMessage &owner, ErrorKinds kinds)
         if (text->isEmpty())
             dropContent(owner, type);
         else
-            putContent(
-                StoreContent{owner.messageId, owner.metaDataId, type, text->toUtf8(), {}, false});
+            putContent(StoreContent{owner.messageId, owner.metaDataId, type, text->toUtf8(),
+                                    owner.errorLocations.value(kind).toStored(), false});
     }
     const int written = kinds.toInt();
     m_operations.push_back(UpdateErrorCode{owner.messageId, owner.metaDataId,

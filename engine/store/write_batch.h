@@ -2,12 +2,12 @@
 #pragma once
 
 #include "engine/base/ids.h"
+#include "engine/db/sql_write.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
 #include "engine/model/storage_settings.h"
 #include "engine/store/stored_rows.h"
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <variant>
@@ -17,10 +17,8 @@ namespace millrace {
 
 /// State shared by the batches of one message. They are committed in order, and once one fails all
 /// later ones fail, so that a message with missing data is never marked processed.
-struct BatchSeries
+struct BatchSeries : WriteSeries
 {
-    std::atomic<int> writer{-1}; // which one has it, from its first batch on
-    bool hasFailed = false; // that writer's thread only
     StoredRows rows;
 };
 

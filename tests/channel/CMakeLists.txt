@@ -2,6 +2,7 @@
 millrace_add_module_tests(channel_tests
     DEPENDS
         millrace_channel
+        millrace_connectors
     SOURCES
         crash_rig.cpp
 )

@@ -93,8 +93,8 @@ public:
     }
     Result<void> wait(const CommitTicket &ticket) override
     {
-        return ticket.state() ? ForwardingStore::wait(ticket)
-                              : Result<void>(Error{ErrorCode::Io, u"database or disk is full"_s});
+        return ticket.isValid() ? ForwardingStore::wait(ticket)
+                                : Result<void>(Error{ErrorCode::Io, u"database or disk is full"_s});
     }
     qsizetype count(Transaction transaction) const
     {

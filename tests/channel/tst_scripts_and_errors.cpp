@@ -3,6 +3,8 @@
 // failing step publishes (sections 5 and 23).
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/validation/problem_report.h"
+#include "engine/connectors/builtin_connectors.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
@@ -73,6 +75,10 @@ class tst_ScriptsAndErrors : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void errorLocationIsStored_data();
+    void errorLocationIsStored();
+    void storedLocationSurvivesOddInput();
+    void compileErrorKeepsItsParts();
     void preprocessors_data();
     void preprocessors();
     void postprocessors_data();
@@ -88,6 +94,100 @@ private Q_SLOTS:
     void aHaltIsNoError();
     void eachChangeOfStateIsTold();
 };
+
+void tst_ScriptsAndErrors::errorLocationIsStored_data()
+{
+    using enum SourceLocation::Kind;
+    QTest::addColumn<Arrange>("arrange");
+    QTest::addColumn<ErrorKind>("kind");
+    QTest::addColumn<SourceLocation>("location");
+    const auto row = [](const char *name, ErrorKind kind, const SourceLocation &location,
+                        const Arrange &arrange) {
+        QTest::newRow(name) << arrange << kind << location;
+    };
+    const auto addLab = [](PipelineHarness &h) -> ConnectorConfig & {
+        return h.addDestination(u"Lab"_s, [](auto &&...) { return PipelineHarness::sent("ok"); });
+    };
+    ScriptElement step = PipelineHarness::script("\n\nnope();");
+    step.name = u"a: b, line 7"_s;
+
+    row("step", ErrorKind::Processing,
+        {CodeContext::DestinationFilterTransformer, Step, 1, step.name, 3},
+        [=](PipelineHarness &h) {
+            addLab(h).transformer.steps = {PipelineHarness::script("1;"), step};
+        });
+    row("rule", ErrorKind::Processing,
+        {CodeContext::SourceFilterTransformer, Rule, 0, failingRule().name, 1},
+        [](PipelineHarness &h) { h.config.source.filter.rules = {failingRule()}; });
+    row("response", ErrorKind::Response, {CodeContext::ResponseTransformer, Step, 0, step.name, 3},
+        [=](PipelineHarness &h) {
+            ConnectorConfig &lab = addLab(h);
+            lab.responseTransformer = lab.transformer;
+            lab.responseTransformer->steps = {step};
+        });
+    row("preprocessor", ErrorKind::Processing, {CodeContext::Preprocessor, Script, 0, {}, 4},
+        [](PipelineHarness &h) { h.config.scripts.preprocessing = u"\n\n\nnope();"_s; });
+    row("global postprocessor", ErrorKind::Postprocessor,
+        {CodeContext::GlobalPostprocessor, Script, 0, {}, 2}, [](PipelineHarness &h) {
+            h.config.scripts.postprocessing = u"var a;"_s;
+            h.globalScripts.postprocessing = u"\nnope();"_s;
+        });
+    row("JavaScript Writer", ErrorKind::Processing,
+        {CodeContext::DestinationDispatcher, Script, 0, {}, 2}, [=](PipelineHarness &h) {
+            ConnectorConfig &lab = addLab(h);
+            lab.transportName = u"JavaScript Writer"_s;
+            lab.properties.set("script", "\nnope();");
+        });
+    row("text that resembles a location", ErrorKind::Processing, {}, [](PipelineHarness &h) {
+        h.addDestination(u"Lab"_s, [](auto &&...) {
+            return PipelineHarness::failed(MessageStatus::Error,
+                                           u"ERROR SOURCE:\tstep 1, line 2"_s);
+        });
+    });
+}
+
+void tst_ScriptsAndErrors::errorLocationIsStored()
+{
+    QFETCH(Arrange, arrange);
+    QFETCH(ErrorKind, kind);
+    QFETCH(SourceLocation, location);
+    PipelineHarness h({*ConnectorRegistry(builtinConnectors())
+                            .find(u"JavaScript Writer"_s, ConnectorMode::Destination)});
+    arrange(h);
+    QVERIFY(h.deploy());
+    ConnectorMessage failed = h.process("x").connectorMessages.back();
+    QCOMPARE(failed.errorCode(), int(kind));
+    QCOMPARE(failed.errorLocations.value(kind), location);
+    failed.setError(kind, u"connection refused"_s);
+    QVERIFY(failed.errorLocations.isEmpty());
+}
+
+void tst_ScriptsAndErrors::storedLocationSurvivesOddInput()
+{
+    SourceLocation location{CodeContext::Batch, SourceLocation::Kind::CodeTemplate, 0, u"it's"_s,
+                            9};
+    QCOMPARE(SourceLocation::fromStored(location.toStored()), location);
+    location.name = QString(1000, u':');
+    QCOMPARE(location.toStored().size(), 255); // The width of the column.
+    QCOMPARE(SourceLocation::fromStored(location.toStored()).line, 9);
+    for (const QString &stored : {QString(), u"RAW"_s, u":9:0:1:"_s, u":2:-1:1:"_s, u":2:0:x:"_s})
+        QCOMPARE(SourceLocation::fromStored(stored), SourceLocation());
+}
+
+void tst_ScriptsAndErrors::compileErrorKeepsItsParts()
+{
+    const auto pool = ScriptPool::create(u"c"_s, {},
+                                         {{u"HL7: dates"_s, "\nvar = 1;", allCodeContexts()}});
+    ProblemReport report;
+    for (const CodeContext context : {CodeContext::Deploy, CodeContext::Undeploy}) {
+        const auto id = pool->compileScript(u"Script"_s, u"f();"_s, context);
+        QVERIFY(!id);
+        report.compileError(ProblemKind::Script, {}, id.error());
+    }
+    const std::vector<ChannelProblem> problems = report.take();
+    QCOMPARE(problems.size(), size_t(1));
+    QCOMPARE(problems[0].where, u"Script, code template 'HL7: dates', line 2"_s);
+}
 
 void tst_ScriptsAndErrors::preprocessors_data()
 {

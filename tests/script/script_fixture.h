@@ -68,7 +68,7 @@ struct ScriptFixture
                                                      std::optional<QByteArray> outbound = {},
                                                      MessageForm outboundForm = MessageForm::Raw)
     {
-        const Result<ScriptId> id = pool->compileFilterTransformer(source);
+        const auto id = pool->compileFilterTransformer(source);
         if (!id)
             return {std::nullopt,
                     ScriptFailure{ScriptFailure::Kind::SyntaxError, id.error().message, {}, {}}};
@@ -95,8 +95,7 @@ struct ScriptFixture
     // What a JavaScript Writer's script returns; where it fails, its failure in angle brackets.
     QString returned(const QByteArray &script)
     {
-        const Result<ScriptId> id = pool->compileScript(u"Destination 1 'Lab'"_s,
-                                                        QString::fromUtf8(script));
+        const auto id = pool->compileScript(u"Destination 1 'Lab'"_s, QString::fromUtf8(script));
         if (!id)
             return QLatin1Char('<') + id.error().message + QLatin1Char('>');
         const auto outcome = pool->runWriter(*id, context);

@@ -16,7 +16,7 @@ namespace {
 QString split(const QByteArray &script, ByteSource &source)
 {
     ScriptFixture f;
-    const Result<ScriptId> id = f.pool->compileScript(u"Batch script"_s, QString::fromUtf8(script));
+    const auto id = f.pool->compileScript(u"Batch script"_s, QString::fromUtf8(script));
     if (!id)
         return QLatin1Char('<') + id.error().message + QLatin1Char('>');
     TextReader reader(source);

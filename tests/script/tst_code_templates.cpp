@@ -102,7 +102,9 @@ private Q_SLOTS:
         const auto outcome = f.transform(
             {u"Source"_s, {}, {ScriptFixture::step("f();")}, CodeContext::SourceFilterTransformer},
             "x");
-        QCOMPARE(outcome.failure->place, u"code template 'Lib / t', line 3"_s);
+        QCOMPARE(outcome.failure->where(), u"code template 'Lib / t', line 3"_s);
+        QCOMPARE(outcome.failure->location.kind, SourceLocation::Kind::CodeTemplate);
+        QCOMPARE(outcome.failure->location.name, u"Lib / t"_s);
     }
 };
 

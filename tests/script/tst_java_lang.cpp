@@ -200,8 +200,8 @@ private Q_SLOTS:
         QVERIFY(outcome.failure);
         QCOMPARE(outcome.failure->message,
                  u"TypeError: the Java class ca.uhn.hl7v2.DefaultHapiContext is not known"_s);
-        QVERIFY2(outcome.failure->place.contains(QLatin1String("line 2")),
-                 qPrintable(outcome.failure->place));
+        QVERIFY2(outcome.failure->where().contains(QLatin1String("line 2")),
+                 qPrintable(outcome.failure->where()));
     }
 
     void sleepEndsWithAHalt()

@@ -292,7 +292,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, script);
         ScriptFixture f;
-        const Result<ScriptId> id = f.pool->compileScript(u"Writer"_s, QString::fromUtf8(script));
+        const auto id = f.pool->compileScript(u"Writer"_s, QString::fromUtf8(script));
         const auto outcome = f.pool->runWriter(id.value(), f.context);
         QVERIFY(outcome.value);
         QTEST(outcome.value->response.status, "status");
@@ -360,8 +360,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, script);
         QFETCH(QByteArray, expected);
         ScriptFixture f;
-        const Result<ScriptId> id = f.pool->compileScript(u"Preprocessor"_s,
-                                                          QString::fromUtf8(script));
+        const auto id = f.pool->compileScript(u"Preprocessor"_s, QString::fromUtf8(script));
         const auto outcome = f.pool->runPreprocessor(id.value(), f.context, "raw");
         QVERIFY(outcome.value);
         QCOMPARE(outcome.value->has_value(), !expected.isNull());
@@ -385,8 +384,7 @@ private Q_SLOTS:
         f.context.maps.channelIsReadOnly = true;
         f.channelMap.insert(u"k"_s, Value(u"v"_s));
         const auto run = [&](const char *script) {
-            const Result<ScriptId> id = f.pool->compileScript(u"Postprocessor"_s,
-                                                              QString::fromUtf8(script));
+            const auto id = f.pool->compileScript(u"Postprocessor"_s, QString::fromUtf8(script));
             const auto outcome = f.pool->runPostprocessor(id.value(), f.context);
             if (!outcome.value)
                 return QLatin1Char('<') + outcome.failure->message + QLatin1Char('>');
@@ -414,7 +412,7 @@ private Q_SLOTS:
     {
         ScriptFixture f;
         const auto run = [&](const char *script, Response &response, QString &statusText) {
-            const Result<ScriptId> id = f.pool->compileFilterTransformer(
+            const auto id = f.pool->compileFilterTransformer(
                 {u"Response"_s, {}, {ScriptFixture::step(script)}});
             FilterTransformerInput input;
             input.form = MessageForm::Raw;

@@ -132,8 +132,7 @@ private Q_SLOTS:
             {u"Source"_s, {}, {disabled, ScriptFixture::step("msg = 'ran';")}}, "x");
         QVERIFY(outcome.value);
         QCOMPARE(outcome.value->message, QByteArray("ran"));
-        const Result<ScriptId> none = f.pool->compileFilterTransformer(
-            {u"Source"_s, {}, {disabled}});
+        const auto none = f.pool->compileFilterTransformer({u"Source"_s, {}, {disabled}});
         QVERIFY(none.ok());
         QVERIFY(!none.value().valid());
     }
@@ -249,8 +248,7 @@ private Q_SLOTS:
         ScriptElement step = ScriptFixture::step({});
         step.className = "com.example.FooStep";
         step.name = u"mine"_s;
-        const Result<ScriptId> id = f.pool->compileFilterTransformer(
-            {u"Destination 2 'Lab'"_s, {}, {step}});
+        const auto id = f.pool->compileFilterTransformer({u"Destination 2 'Lab'"_s, {}, {step}});
         QVERIFY(!id.ok());
         QCOMPARE(
             id.error().message,
@@ -281,7 +279,7 @@ private Q_SLOTS:
         FilterTransformerSource source{u"Source"_s, {}, {}};
         for (const QByteArray &step : steps)
             source.steps.push_back(ScriptFixture::step(step));
-        const Result<ScriptId> id = f.pool->compileFilterTransformer(source);
+        const auto id = f.pool->compileFilterTransformer(source);
         QVERIFY(!id.ok());
         QCOMPARE(id.error().code, ErrorCode::Invalid);
         QVERIFY2(id.error().message.startsWith(place), qPrintable(id.error().message));
@@ -304,7 +302,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, script);
         ScriptFixture f;
-        const Result<ScriptId> id = f.pool->compileScript(u"Preprocessor"_s, script);
+        const auto id = f.pool->compileScript(u"Preprocessor"_s, script);
         QVERIFY(id.ok());
         QFETCH(bool, absent);
         QCOMPARE(!id.value().valid(), absent);
@@ -323,7 +321,7 @@ private Q_SLOTS:
         QCOMPARE(failure.kind, ScriptFailure::Kind::Threw);
         QVERIFY2(failure.message.startsWith(QLatin1String("TypeError: ")),
                  qPrintable(failure.message));
-        QCOMPARE(failure.place, u"step 2 'edit', line 3"_s);
+        QCOMPARE(failure.where(), u"step 2 'edit', line 3"_s);
         QVERIFY2(failure.stack.contains(QLatin1String("at f (step 2 'edit', line 3)")),
                  qPrintable(failure.stack));
         QVERIFY2(failure.stack.contains(QLatin1String("(step 2 'edit', line 5)")),
@@ -340,7 +338,7 @@ private Q_SLOTS:
                  ScriptFailure::Kind::Threw);
         QCOMPARE(failed({"throw new RangeError('r');"}).message, u"RangeError: r"_s);
         // E4X keeps its lines.
-        QCOMPARE(failed({"var x = <a>\n{1}\n</a>;\nx.(b == 1);\nnope();"}).place,
+        QCOMPARE(failed({"var x = <a>\n{1}\n</a>;\nx.(b == 1);\nnope();"}).where(),
                  u"step 1 'edit', line 5"_s);
         QCOMPARE(f.transformed({"msg = 'fine';"}, "x"), u"fine"_s);
     }
@@ -384,7 +382,7 @@ private Q_SLOTS:
             source.steps.push_back(ScriptFixture::step(step, u"edit"_s));
         const ScriptFailure failure = f.transform(source, "x").failure.value_or(ScriptFailure{});
         QTEST(failure.message, "message");
-        QTEST(failure.place, "place");
+        QTEST(failure.where(), "place");
     }
 
     void aRuleThatThrowsATextIsNamed()
@@ -393,7 +391,7 @@ private Q_SLOTS:
         const auto outcome = f.transform(
             {u"Source"_s, {ScriptFixture::rule("\n\nthrow 'no';")}, {}}, "x");
         QVERIFY(outcome.failure);
-        QCOMPARE(outcome.failure->place, u"rule 1, line 3"_s);
+        QCOMPARE(outcome.failure->where(), u"rule 1, line 3"_s);
         // A function that throws shows itself as it was written.
         QCOMPARE(f.transformed({"function f() { throw 'x'; }\nmsg = f.toString();"}, "x"),
                  u"function f() { throw 'x'; }"_s);
@@ -436,7 +434,7 @@ private Q_SLOTS:
     void stopOnRequest()
     {
         ScriptFixture f;
-        const Result<ScriptId> id = f.pool->compileFilterTransformer(
+        const auto id = f.pool->compileFilterTransformer(
             {u"Source"_s, {}, {ScriptFixture::step("globalMap.put('started', 1); while (true);")}});
         QVERIFY(id.ok());
         std::thread stopper([&] {
@@ -584,7 +582,7 @@ private Q_SLOTS:
     void manyThreads()
     {
         ScriptFixture f;
-        const Result<ScriptId> id = f.pool->compileFilterTransformer(
+        const auto id = f.pool->compileFilterTransformer(
             {u"Source"_s,
              {},
              {ScriptFixture::step("global = msg['a']['b'].toString(); msg['a']['c'] = global + "
@@ -620,8 +618,7 @@ private Q_SLOTS:
     void nestedRun()
     {
         ScriptFixture f;
-        const Result<ScriptId> inner = f.pool->compileScript(u"inner"_s,
-                                                             u"leak = 1; return 'inner';"_s);
+        const auto inner = f.pool->compileScript(u"inner"_s, u"leak = 1; return 'inner';"_s);
         f.context.router = [&](const QString &channel, bool byId, const RawMessage &message) {
             ScriptContext context = f.context;
             Response response = f.pool->runWriter(*inner, context).value->response;

@@ -469,10 +469,13 @@ void tst_WorkspaceParts::channelsOfEarlierVersionsKeepTheirTemplates()
         const QByteArray second = bundled("other", "function f() { return 'second'; }")
                                       .replace("Library other", "Library lib")
                                       .replace("template-other", "template-lib");
-        QVERIFY(store->saveChannel({u"one"_s, u"one"_s, 1, channelXml("one", "f()", first)}));
-        QVERIFY(store->saveChannel({u"two"_s, u"two"_s, 1, channelXml("two", "f()", second)}));
+        QVERIFY(store->configuration().saveChannel(
+            {u"one"_s, u"one"_s, 1, channelXml("one", "f()", first)}));
+        QVERIFY(store->configuration().saveChannel(
+            {u"two"_s, u"two"_s, 1, channelXml("two", "f()", second)}));
         const QByteArray third = bundled("lib", "function f() { return 'third'; }");
-        QVERIFY(store->saveChannel({u"three"_s, u"three"_s, 1, channelXml("three", "f()", third)}));
+        QVERIFY(store->configuration().saveChannel(
+            {u"three"_s, u"three"_s, 1, channelXml("three", "f()", third)}));
     }
     // An engine that may only read leaves all where it is, and exports it.
     open(u"data"_s, EngineOptions::Access::ReadOnly);
@@ -716,7 +719,7 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave()
     QFETCH(QByteArray, stored);
     QFETCH(QByteArray, kept);
     const QString category = u"workspace"_s;
-    QVERIFY(openStore()->saveSetting(category, name, QString::fromUtf8(stored)));
+    QVERIFY(openStore()->configuration().saveSetting(category, name, QString::fromUtf8(stored)));
     const bool isRead = stored.endsWith("</list>");
 
     for (int i = 0; i < 2; ++i) { // each time the workspace is opened
@@ -749,7 +752,7 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave()
             map.push_back({QString::number(i), {}, {}});
             QVERIFY(m_engine->saveConfigurationMap(map).result());
         }
-        const auto now = openStore()->setting(category, name);
+        const auto now = openStore()->configuration().setting(category, name);
         QVERIFY(now && *now);
         QCOMPARE((*now)->count(QString::fromUtf8(kept)), 1);
     }
@@ -758,7 +761,7 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave()
 void tst_WorkspaceParts::aChannelThatCannotBeReadIsToldAndStays()
 {
     const QByteArray broken = "<channel><name>cut o";
-    QVERIFY(openStore()->saveChannel({u"one"_s, u"Broken"_s, 1, broken}));
+    QVERIFY(openStore()->configuration().saveChannel({u"one"_s, u"Broken"_s, 1, broken}));
     const std::vector<LogEntry> before = Log::after(0);
     open(u"data"_s);
     const std::vector<LogEntry> lines = Log::after(before.empty() ? 0 : before.back().number);
@@ -767,7 +770,7 @@ void tst_WorkspaceParts::aChannelThatCannotBeReadIsToldAndStays()
     });
     QVERIFY(isTold);
     import(channelXml("two", "msg"));
-    const auto stored = openStore()->channels();
+    const auto stored = openStore()->configuration().channels();
     QVERIFY(stored);
     QCOMPARE(stored->size(), size_t(2));
     QCOMPARE(stored->front().xml, broken);
@@ -778,13 +781,13 @@ void tst_WorkspaceParts::aDamagedEncryptionKeyIsNotReplaced()
 {
     const QString category = u"core"_s;
     const QString name = u"encryption.key"_s;
-    QVERIFY(openStore()->saveSetting(category, name, u"cut o"_s));
+    QVERIFY(openStore()->configuration().saveSetting(category, name, u"cut o"_s));
     open(u"data"_s);
     import(channelXml("one", "EncryptionUtil.encrypt('x')"));
     deploy(u"one"_s);
     const QString refused = made(u"one"_s);
     QVERIFY2(refused.contains(name), qPrintable(refused));
-    const auto stored = openStore()->setting(category, name);
+    const auto stored = openStore()->configuration().setting(category, name);
     QVERIFY(stored);
     QCOMPARE(*stored, u"cut o"_s);
 }

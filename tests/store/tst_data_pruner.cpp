@@ -53,7 +53,7 @@ private:
     int orphans();
     void settle()
     {
-        if (m_last.state())
+        if (m_last.isValid())
             QVERIFY_OK(m_store->wait(m_last));
     }
 

@@ -30,8 +30,8 @@ private Q_SLOTS:
         event.attributes = {{u"channel"_s, u"Ä \"b\""_s}, {u"error"_s, u"two\nlines"_s}};
         event.userId = 3;
         event.ipAddress = u"::1"_s;
-        QVERIFY(m_store->appendEvents({event, at(2000)}));
-        const auto events = m_store->events({});
+        QVERIFY(m_store->eventStore().appendEvents({event, at(2000)}));
+        const auto events = m_store->eventStore().events({});
         QVERIFY(events);
         QCOMPARE(events->size(), size_t(2));
         const ServerEvent &stored = events->front();
@@ -43,7 +43,8 @@ private Q_SLOTS:
         QCOMPARE(stored.attributes, event.attributes);
         QCOMPARE(stored.userId, 3);
         QCOMPARE(stored.ipAddress, event.ipAddress);
-        QCOMPARE(stored.serverId, m_store->setting(u"core"_s, u"server.id"_s)->value_or(QString()));
+        QCOMPARE(stored.serverId,
+                 m_store->configuration().setting(u"core"_s, u"server.id"_s)->value_or(QString()));
     }
 
     void queries_data()
@@ -60,9 +61,9 @@ private Q_SLOTS:
     void queries()
     {
         QFETCH(EventQuery, query);
-        QVERIFY(m_store->appendEvents({at(1000), at(2000, EventLevel::Warning)}));
-        QVERIFY(m_store->appendEvents({at(3000, EventLevel::Error), at(4000)}));
-        const auto events = m_store->events(query);
+        QVERIFY(m_store->eventStore().appendEvents({at(1000), at(2000, EventLevel::Warning)}));
+        QVERIFY(m_store->eventStore().appendEvents({at(3000, EventLevel::Error), at(4000)}));
+        const auto events = m_store->eventStore().events(query);
         QVERIFY(events);
         QList<qint64> ids;
         for (const ServerEvent &event : *events)
@@ -72,15 +73,15 @@ private Q_SLOTS:
 
     void pruningKeepsTheNewestSoThatIdsGoOn()
     {
-        QVERIFY(m_store->appendEvents({at(1000), at(2000), at(3000)}));
-        auto pruned = m_store->pruneEvents(2000);
+        QVERIFY(m_store->eventStore().appendEvents({at(1000), at(2000), at(3000)}));
+        auto pruned = m_store->eventStore().pruneEvents(2000);
         QVERIFY(pruned);
         QCOMPARE(*pruned, 1);
-        pruned = m_store->pruneEvents(9000);
+        pruned = m_store->eventStore().pruneEvents(9000);
         QVERIFY(pruned);
         QCOMPARE(*pruned, 1);
-        QVERIFY(m_store->appendEvents({at(9000)}));
-        const auto events = m_store->events({});
+        QVERIFY(m_store->eventStore().appendEvents({at(9000)}));
+        const auto events = m_store->eventStore().events({});
         QVERIFY(events);
         QCOMPARE(events->size(), size_t(2));
         QCOMPARE(events->back().id, qint64(4));
@@ -92,28 +93,29 @@ private Q_SLOTS:
         QVERIFY((*SqlConnection::open(m_databases.current(), DatabaseAccess::ReadWrite))
                     ->execute("DROP TABLE event"));
         open(DatabaseAccess::ReadWrite);
-        QVERIFY(m_store->appendEvents({at(1)}));
+        QVERIFY(m_store->eventStore().appendEvents({at(1)}));
     }
 
     void readOnlyReadsAndWritesNothing()
     {
-        QVERIFY(m_store->appendEvents({at(1000)}));
+        QVERIFY(m_store->eventStore().appendEvents({at(1000)}));
         open(DatabaseAccess::ReadOnly);
-        QCOMPARE(m_store->events({})->size(), size_t(1));
-        QVERIFY(!m_store->appendEvents({at(2000)}));
-        QVERIFY(!m_store->pruneEvents(2000));
+        QCOMPARE(m_store->eventStore().events({})->size(), size_t(1));
+        QVERIFY(!m_store->eventStore().appendEvents({at(2000)}));
+        QVERIFY(!m_store->eventStore().pruneEvents(2000));
     }
 
     void settingsByCategory()
     {
-        QVERIFY(m_store->saveSetting(u"alert"_s, u"b"_s, u"2"_s));
-        QVERIFY(m_store->saveSetting(u"alert"_s, u"a"_s, u"1"_s));
-        QVERIFY(m_store->saveSetting(u"other"_s, u"c"_s, u"3"_s));
+        QVERIFY(m_store->configuration().saveSetting(u"alert"_s, u"b"_s, u"2"_s));
+        QVERIFY(m_store->configuration().saveSetting(u"alert"_s, u"a"_s, u"1"_s));
+        QVERIFY(m_store->configuration().saveSetting(u"other"_s, u"c"_s, u"3"_s));
         using Settings = std::map<QString, QString>;
-        QCOMPARE(*m_store->settings(u"alert"_s), (Settings{{u"a"_s, u"1"_s}, {u"b"_s, u"2"_s}}));
-        QVERIFY(m_store->removeSetting(u"alert"_s, u"a"_s));
-        QCOMPARE(*m_store->settings(u"alert"_s), (Settings{{u"b"_s, u"2"_s}}));
-        QVERIFY(m_store->settings(u"none"_s)->empty());
+        QCOMPARE(*m_store->configuration().settings(u"alert"_s),
+                 (Settings{{u"a"_s, u"1"_s}, {u"b"_s, u"2"_s}}));
+        QVERIFY(m_store->configuration().removeSetting(u"alert"_s, u"a"_s));
+        QCOMPARE(*m_store->configuration().settings(u"alert"_s), (Settings{{u"b"_s, u"2"_s}}));
+        QVERIFY(m_store->configuration().settings(u"none"_s)->empty());
     }
 
 private:

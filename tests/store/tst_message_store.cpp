@@ -200,7 +200,7 @@ void TestMessageStore::messageComesBackWhole()
     batch.updateSend(destination);
     batch.markProcessed(1);
     QVERIFY_OK(m_store->commit(std::move(batch), Durability::Durable));
-    QVERIFY_OK(m_store->saveChannel({channelA, u"ADT in"_s, 1, "<channel/>"}));
+    QVERIFY_OK(m_store->configuration().saveChannel({channelA, u"ADT in"_s, 1, "<channel/>"}));
 
     const auto reader = m_store->openReader();
     const Result<Message> loaded = reader->load(channelA, 1);

@@ -223,7 +223,7 @@ void TestPostgres::lostConnectionsAreOpenedAnew()
         const Result<qint64> count = reader->count(channelA);
         QVERIFY_OK(count);
         QCOMPARE(*count, id);
-        QVERIFY_OK(m_store->saveSetting(u"a"_s, u"b"_s, QString::number(id)));
+        QVERIFY_OK(m_store->configuration().saveSetting(u"a"_s, u"b"_s, QString::number(id)));
         if (id == 1)
             QVERIFY_OK(m_server->disconnectAll());
         else
@@ -232,7 +232,7 @@ void TestPostgres::lostConnectionsAreOpenedAnew()
     QVERIFY_OK(
         m_store->commit(received(4), Durability::Relaxed)); // nobody sees that anything happened
     QCOMPARE(*reader->count(channelA), 4);
-    QCOMPARE(**m_store->setting(u"a"_s, u"b"_s), u"3"_s);
+    QCOMPARE(**m_store->configuration().setting(u"a"_s, u"b"_s), u"3"_s);
     QCOMPARE(m_store->statistics(channelA).channel.current.received, 4);
 }
 
@@ -247,7 +247,7 @@ void TestPostgres::serverThatIsDownFailsBatchesAndNothingElse()
     QVERIFY(!outcome);
     QCOMPARE(outcome.error().code, ErrorCode::Io);
     QVERIFY(!called);
-    QCOMPARE(m_store->setting(u"a"_s, u"b"_s).error().code, ErrorCode::Io);
+    QCOMPARE(m_store->configuration().setting(u"a"_s, u"b"_s).error().code, ErrorCode::Io);
     QCOMPARE(m_store->statistics(channelA).channel.current.received, 1);
     QVERIFY_OK(m_server->launch());
     QVERIFY_OK(m_store->commit(received(3), Durability::Durable));
@@ -319,7 +319,8 @@ void TestPostgres::readOnlyBesideAnEngine()
     QVERIFY_OK((*beside)->openReader()->load(channelA, 1));
     QCOMPARE((*beside)->statistics(channelA).channel.current.received, 1);
     QCOMPARE((*beside)->commit(received(2), Durability::Durable).error().code, ErrorCode::Io);
-    QCOMPARE((*beside)->saveSetting(u"a"_s, u"b"_s, u"c"_s).error().code, ErrorCode::Io);
+    QCOMPARE((*beside)->configuration().saveSetting(u"a"_s, u"b"_s, u"c"_s).error().code,
+             ErrorCode::Io);
 }
 
 // spec/engine.md section 25.12: "cached plan must not change result type".

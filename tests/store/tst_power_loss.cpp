@@ -284,7 +284,7 @@ void TestPowerLoss::failingDiskFailsTheGroup()
         QVERIFY(!called);
         QCOMPARE(store.statistics(channelA).channel.current.received,
                  before.channel.current.received + 1); // the Disabled one
-        QVERIFY(!store.saveSetting(u"a"_s, u"b"_s, u"c"_s));
+        QVERIFY(!store.configuration().saveSetting(u"a"_s, u"b"_s, u"c"_s));
 
         disk.setFault(PowerLossVfs::Fault::None); // the disk is back: work goes on
         const MessageId id = *store.nextMessageId(channelA);

@@ -151,7 +151,7 @@ void TestQueueReading::queuedRowComesBackWhole()
     batch.insertConnectorMessage(other);
     batch.storeContent(other, ContentType::Encoded, "another's", u"HL7V2"_s);
     QVERIFY_OK(commit(std::move(batch)));
-    QVERIFY_OK(m_store->saveChannel({channelA, u"ADT in"_s, 1, "<channel/>"}));
+    QVERIFY_OK(m_store->configuration().saveChannel({channelA, u"ADT in"_s, 1, "<channel/>"}));
 
     const Result<std::vector<ConnectorMessage>> rows = m_reader->connectorMessages(queueOf(2));
     QVERIFY_OK(rows);

@@ -112,24 +112,27 @@ void TestWorkspace::channelsAndSettingsStay()
         QVERIFY_OK(opened);
         SqlMessageStore &store = **opened;
         if (round == 0) {
-            QVERIFY(store.channels()->empty());
-            QVERIFY_OK(store.saveChannel({channelA, u"zebra"_s, 1, "<channel>1</channel>"}));
-            QVERIFY_OK(store.saveChannel({channelB, u"ape"_s, 1, "<channel>b</channel>"}));
-            QVERIFY_OK(store.saveChannel({channelA, u"zebra"_s, 2, "<channel>2</channel>"}));
-            QVERIFY_OK(store.saveChannel({u"c"_s, u"gone"_s, 1, "<channel/>"}));
-            QVERIFY_OK(store.removeStoredChannel(u"c"_s));
-            QVERIFY(!store.setting(u"ui"_s, u"theme"_s)->has_value());
-            QVERIFY_OK(store.saveSetting(u"ui"_s, u"theme"_s, u"light"_s));
-            QVERIFY_OK(store.saveSetting(u"ui"_s, u"theme"_s, u"dark"_s));
+            QVERIFY(store.configuration().channels()->empty());
+            QVERIFY_OK(store.configuration().saveChannel(
+                {channelA, u"zebra"_s, 1, "<channel>1</channel>"}));
+            QVERIFY_OK(
+                store.configuration().saveChannel({channelB, u"ape"_s, 1, "<channel>b</channel>"}));
+            QVERIFY_OK(store.configuration().saveChannel(
+                {channelA, u"zebra"_s, 2, "<channel>2</channel>"}));
+            QVERIFY_OK(store.configuration().saveChannel({u"c"_s, u"gone"_s, 1, "<channel/>"}));
+            QVERIFY_OK(store.configuration().removeStoredChannel(u"c"_s));
+            QVERIFY(!store.configuration().setting(u"ui"_s, u"theme"_s)->has_value());
+            QVERIFY_OK(store.configuration().saveSetting(u"ui"_s, u"theme"_s, u"light"_s));
+            QVERIFY_OK(store.configuration().saveSetting(u"ui"_s, u"theme"_s, u"dark"_s));
         }
-        const Result<std::vector<StoredChannel>> channels = store.channels();
+        const Result<std::vector<StoredChannel>> channels = store.configuration().channels();
         QVERIFY_OK(channels);
         QCOMPARE(channels->size(), 2u);
         QCOMPARE((*channels)[0].name, u"ape"_s);
         QCOMPARE((*channels)[1].id, channelA);
         QCOMPARE((*channels)[1].revision, 2);
         QCOMPARE((*channels)[1].xml, QByteArray("<channel>2</channel>"));
-        QCOMPARE(**store.setting(u"ui"_s, u"theme"_s), u"dark"_s);
+        QCOMPARE(**store.configuration().setting(u"ui"_s, u"theme"_s), u"dark"_s);
     }
 }
 
@@ -139,7 +142,8 @@ void TestWorkspace::serverIdStays()
     for (int round = 0; round < 2; ++round) {
         auto store = open();
         QVERIFY_OK(store);
-        const QString id = (*store)->setting(u"core"_s, u"server.id"_s)->value_or(QString());
+        const QString id =
+            (*store)->configuration().setting(u"core"_s, u"server.id"_s)->value_or(QString());
         QCOMPARE(id.size(), 36);
         if (round == 0)
             first = id;
@@ -249,7 +253,8 @@ void TestWorkspace::readOnlyBesideAWriter()
     QCOMPARE((*beside)->openChannel(channelB, {}).error().code, ErrorCode::Io);
     QCOMPARE((*beside)->removeChannel(channelA).error().code, ErrorCode::Io);
     QCOMPARE((*beside)->clearStatistics({.channelId = channelA}).error().code, ErrorCode::Io);
-    QCOMPARE((*beside)->saveSetting(u"a"_s, u"b"_s, u"c"_s).error().code, ErrorCode::Io);
+    QCOMPARE((*beside)->configuration().saveSetting(u"a"_s, u"b"_s, u"c"_s).error().code,
+             ErrorCode::Io);
 }
 
 void TestWorkspace::readOnlyWithoutAWriter()

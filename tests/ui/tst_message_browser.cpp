@@ -369,20 +369,25 @@ void tst_MessageBrowser::errorLeadsToItsScript()
     ChannelList channels(*m_engine);
     MessagesPage page(*m_engine, channels, m_channel);
     QSignalSpy opened(&page, &Page::navigationRequested);
-    const auto place = [&](const ErrorPlace &error) {
-        Q_EMIT page.browser()->scriptPlaceRequested(m_channel, error);
+    const auto place = [&](const SourceLocation &error) {
+        Q_EMIT page.browser()->scriptRequested(m_channel, sourceMetaDataId, error);
         return opened.last()[0].value<NavigationTarget>().toString();
     };
-    using enum ErrorPlace::Script;
-    QCOMPARE(place({0, Transformer, 0, {}, 3}),
+    using enum SourceLocation::Kind;
+    QCOMPARE(place({CodeContext::SourceFilterTransformer, Step, 0, {}, 3}),
              u"steps/%1/0/transformer/4/3"_s.arg(m_channel)); // by sequence number
-    QCOMPARE(place({0, Transformer, 1, {}, 3}), u"/"_s); // was removed meanwhile
-    QCOMPARE(place({0, Postprocessor, -1, {}, 2}),
+    QCOMPARE(place({CodeContext::SourceFilterTransformer, Step, 1, {}, 3}),
+             u"/"_s); // was removed meanwhile
+    QCOMPARE(place({CodeContext::Postprocessor, Script, 0, {}, 2}),
              u"channel/%1/scripts/postprocessor/2"_s.arg(m_channel));
-    QCOMPARE(place({0, Preprocessor, -1, {}, 2}),
+    // The channel has a postprocessor too, but the global one failed.
+    QCOMPARE(place({CodeContext::GlobalPostprocessor, Script, 0, {}, 2}),
+             u"globalScripts//postprocessor/2"_s);
+    QCOMPARE(place({CodeContext::GlobalPreprocessor, Script, 0, {}, 2}),
              u"globalScripts//preprocessor/2"_s); // the channel has none
-    QCOMPARE(place({0, CodeTemplate, -1, u"Dates / toIso"_s, 9}), u"codeTemplates//t1/9"_s);
-    QCOMPARE(place({0, CodeTemplate, -1, u"Dates / other"_s, 9}), u"/"_s);
+    QCOMPARE(place({CodeContext::Preprocessor, CodeTemplate, 0, u"Dates / toIso"_s, 9}),
+             u"codeTemplates//t1/9"_s);
+    QCOMPARE(place({CodeContext::Preprocessor, CodeTemplate, 0, u"Dates / other"_s, 9}), u"/"_s);
 }
 
 // ER7 as the XML that scripts see, and back as it would go out; masked as all copies are.

@@ -2,10 +2,10 @@
 // The details beside the panes: maps, errors and where they lead, the tree of a message, its
 // attachments.
 #include "engine/base/literals.h"
+#include "engine/model/code_template.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/viewer/attachments_page.h"
-#include "ui/messages/viewer/error_place.h"
 #include "ui/messages/viewer/message_details.h"
 #include "ui/messages/viewer/patient_mask.h"
 #include "ui/messages/viewer/tree_page.h"
@@ -41,8 +41,6 @@ private Q_SLOTS:
     void mapsErrorsInfo();
     void mapValuesAreShownWhole();
     void largeMapValueSaysThatItIsCut();
-    void errorLeadsToItsLine_data();
-    void errorLeadsToItsLine();
     void errorLinkIsClicked();
     void errorOfTheChannelsOwnScriptLeadsThere();
     void treeFollowsAndLeads();
@@ -201,45 +199,17 @@ void tst_MessageDetails::largeMapValueSaysThatItIsCut()
     QCOMPARE(QApplication::clipboard()->text(), value);
 }
 
-void tst_MessageDetails::errorLeadsToItsLine_data()
-{
-    using Script = ErrorPlace::Script;
-    QTest::addColumn<QString>("error");
-    QTest::addColumn<ErrorPlace>("place");
-    const auto row = [](const char *name, const char *error, const ErrorPlace &place) {
-        QTest::newRow(name) << QString::fromUtf8(error) << place;
-    };
-    row("step", "Transformer error\nERROR SOURCE:\tstep 2 'edit', line 3\nERROR MESSAGE:\tx",
-        {2, Script::Transformer, 1, {}, 3});
-    row("rule", "Filter error\nERROR SOURCE:\trule 1, line 12\nERROR MESSAGE:\tx",
-        {2, Script::Filter, 0, {}, 12});
-    row("response", "Response Transformer error\nERROR SOURCE:\tstep 1 'a, line 7', line 2\n",
-        {2, Script::ResponseTransformer, 0, {}, 2});
-    row("preprocessor", "Preprocessor error\nERROR SOURCE:\tline 4\nERROR MESSAGE:\tx",
-        {2, Script::Preprocessor, -1, {}, 4});
-    row("code template", "Transformer error\nERROR SOURCE:\tcode template 'it's', line 9\n",
-        {2, Script::CodeTemplate, -1, u"it's"_s, 9});
-    row("none", "connection refused", {});
-}
-
-void tst_MessageDetails::errorLeadsToItsLine()
-{
-    QFETCH(QString, error);
-    QFETCH(ErrorPlace, place);
-    const auto found = errorPlace(2, error);
-    QCOMPARE(found.has_value(), place.line > 0);
-    QVERIFY(!found || *found == place);
-}
-
 void tst_MessageDetails::errorLinkIsClicked()
 {
     Message failed = message();
-    failed.connectorMessages[2].processingError =
-        u"Transformer error\nERROR SOURCE:\tstep 2 'edit', line 3\nERROR MESSAGE:\tx"_s;
+    failed.connectorMessages[2].setError(
+        ErrorKind::Processing,
+        u"Transformer error\nERROR SOURCE:\tstep 2 'edit', line 3\nERROR MESSAGE:\tx"_s,
+        {CodeContext::DestinationFilterTransformer, SourceLocation::Kind::Step, 1, u"edit"_s, 3});
     m_panes->setMessage(failed);
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Errors);
-    QSignalSpy opened(m_panes.get(), &MessagePanes::navigationRequested);
+    QSignalSpy opened(m_panes.get(), &MessagePanes::scriptRequested);
     ui::test::keepScreen(*m_panes, u"panes-errors"_s);
     QTextCursor link = details->errors()->document()->find(u"Open step 2 'edit', line 3"_s);
     QVERIFY(!link.isNull());
@@ -247,10 +217,10 @@ void tst_MessageDetails::errorLinkIsClicked()
     QTest::mouseClick(details->errors()->viewport(), Qt::LeftButton, {},
                       details->errors()->cursorRect(link).center());
     QCOMPARE(opened.count(), 1);
-    const auto place = opened[0][0].value<ErrorPlace>();
-    QCOMPARE(place.connector, 2);
-    QCOMPARE(place.element, 1);
-    QCOMPARE(place.line, 3);
+    const auto location = opened[0][1].value<SourceLocation>();
+    QCOMPARE(opened[0][0].toInt(), 2);
+    QCOMPARE(location.index, 1);
+    QCOMPARE(location.line, 3);
     // By key: Tab reaches the link, Enter opens it.
     details->errors()->setTextCursor(QTextCursor(details->errors()->document()));
     details->errors()->setFocus();
@@ -262,17 +232,22 @@ void tst_MessageDetails::errorLinkIsClicked()
 void tst_MessageDetails::errorOfTheChannelsOwnScriptLeadsThere()
 {
     Message failed = message();
-    failed.connectorMessages[0].processingError =
-        u"Preprocessor error\nERROR SOURCE:\tline 4\nERROR MESSAGE:\tx"_s;
-    failed.connectorMessages[1].processingError =
-        u"Transformer error\nERROR SOURCE:\tcode template 'Dates / toIso', line 9\n"_s;
-    failed.connectorMessages[2].processingError =
-        u"JavaScript Writer error\nERROR SOURCE:\tline 2\n"_s; // a property
+    failed.connectorMessages[0].setError(
+        ErrorKind::Processing, u"Preprocessor error\nERROR SOURCE:\tline 4\nERROR MESSAGE:\tx"_s,
+        {CodeContext::Preprocessor, SourceLocation::Kind::Script, 0, {}, 4});
+    failed.connectorMessages[1].setError(
+        ErrorKind::Processing,
+        u"Transformer error\nERROR SOURCE:\tcode template 'Dates / toIso', line 9\n"_s,
+        {CodeContext::DestinationFilterTransformer, SourceLocation::Kind::CodeTemplate, 0,
+         u"Dates / toIso"_s, 9});
+    failed.connectorMessages[2].setError(
+        ErrorKind::Processing, u"JavaScript Writer error\nERROR SOURCE:\tline 2\n"_s,
+        {CodeContext::DestinationDispatcher, SourceLocation::Kind::Script, 0, {}, 2}); // a property
     m_panes->setMessage(failed);
     MessageDetails *details = m_panes->details();
     details->setPage(MessageDetails::Page::Errors);
     QVERIFY(!details->errors()->toPlainText().contains(u"Open line 2"_s));
-    QSignalSpy opened(m_panes.get(), &MessagePanes::navigationRequested);
+    QSignalSpy opened(m_panes.get(), &MessagePanes::scriptRequested);
     const auto open = [&](const QString &text) {
         QTextCursor link = details->errors()->document()->find(text);
         QVERIFY2(!link.isNull(), qPrintable(details->errors()->toPlainText()));
@@ -282,12 +257,15 @@ void tst_MessageDetails::errorOfTheChannelsOwnScriptLeadsThere()
     };
     open(u"Open the preprocessor, line 4"_s);
     QCOMPARE(opened.count(), 1);
-    QCOMPARE(opened[0][0].value<ErrorPlace>(),
-             (ErrorPlace{0, ErrorPlace::Script::Preprocessor, -1, {}, 4}));
+    QCOMPARE(opened[0][0].toInt(), 0);
+    QCOMPARE(opened[0][1].value<SourceLocation>(),
+             (SourceLocation{CodeContext::Preprocessor, SourceLocation::Kind::Script, 0, {}, 4}));
     open(u"Open code template 'Dates / toIso', line 9"_s);
     QCOMPARE(opened.count(), 2);
-    QCOMPARE(opened[1][0].value<ErrorPlace>(),
-             (ErrorPlace{1, ErrorPlace::Script::CodeTemplate, -1, u"Dates / toIso"_s, 9}));
+    QCOMPARE(opened[1][0].toInt(), 1);
+    QCOMPARE(opened[1][1].value<SourceLocation>(),
+             (SourceLocation{CodeContext::DestinationFilterTransformer,
+                             SourceLocation::Kind::CodeTemplate, 0, u"Dates / toIso"_s, 9}));
 }
 
 void tst_MessageDetails::treeFollowsAndLeads()

@@ -168,7 +168,8 @@ private:
 class RegexHandler final : public AttachmentHandler
 {
 public:
-    static Result<std::unique_ptr<AttachmentHandler>> create(const AttachmentHandlerConfig &config)
+    static Result<std::unique_ptr<AttachmentHandler>, CompileError> create(
+        const AttachmentHandlerConfig &config)
     {
         auto handler = std::make_unique<RegexHandler>();
         const QString pattern = u"regex.pattern"_s, type = u"regex.mimetype"_s;
@@ -178,13 +179,14 @@ public:
                 continue;
             const Result<JavaRegex> regex = JavaRegex::compile(text);
             if (!regex)
-                return Error{ErrorCode::Invalid,
-                             u"%1: %2"_s.arg(pattern + suffix, regex.error().message)};
+                return CompileError(
+                    Error{ErrorCode::Invalid,
+                          u"%1: %2"_s.arg(pattern + suffix, regex.error().message)});
             handler->m_rules.push_back(
                 {pattern + suffix, *regex, typeTemplate(config.properties.value(type + suffix))});
         }
         if (handler->m_rules.empty())
-            return Error{ErrorCode::Invalid, u"it has no regular expression"_s};
+            return CompileError(Error{ErrorCode::Invalid, u"it has no regular expression"_s});
         handler->m_inbound = replacementsFrom(config.properties, u"regex."_s);
         handler->m_outbound = replacementsFrom(config.properties, u"outbound.regex."_s);
         return std::unique_ptr<AttachmentHandler>(std::move(handler));
@@ -316,8 +318,8 @@ private:
     }
 };
 
-Result<std::unique_ptr<AttachmentHandler>> makeHandler(const AttachmentHandlerConfig &config,
-                                                       ScriptPool &scripts)
+Result<std::unique_ptr<AttachmentHandler>, CompileError> makeHandler(
+    const AttachmentHandlerConfig &config, ScriptPool &scripts)
 {
     using Made = std::unique_ptr<AttachmentHandler>;
     if (config.type == QLatin1String("None"))
@@ -336,20 +338,20 @@ Result<std::unique_ptr<AttachmentHandler>> makeHandler(const AttachmentHandlerCo
     }
     if (config.type == QLatin1String("DICOM"))
         return Made(std::make_unique<DicomHandler>());
-    return Error{ErrorCode::Invalid,
-                 u"its class %1 is not supported"_s.arg(
-                     config.className.isEmpty() ? u"(none)"_s : config.className)};
+    return CompileError(Error{ErrorCode::Invalid,
+                              u"its class %1 is not supported"_s.arg(
+                                  config.className.isEmpty() ? u"(none)"_s : config.className)});
 }
 
 } // namespace
 
-Result<std::unique_ptr<AttachmentHandler>> AttachmentHandler::create(
+Result<std::unique_ptr<AttachmentHandler>, CompileError> AttachmentHandler::create(
     const AttachmentHandlerConfig &config, ScriptPool &scripts)
 {
     auto made = makeHandler(config, scripts);
     if (!made)
-        return Error{made.error().code,
-                     u"Attachment handler \"%1\": %2"_s.arg(config.type, made.error().message)};
+        return CompileError(made.error(), u"Attachment handler \"%1\""_s.arg(config.type),
+                            made.error().location);
     return made;
 }
 

@@ -20,8 +20,8 @@ class AttachmentHandler
 public:
     /// Creates the handler that `config` selects, compiling its script, if any, into `scripts`.
     /// Fails with Invalid, naming the bad setting or the unsupported handler.
-    static Result<std::unique_ptr<AttachmentHandler>> create(const AttachmentHandlerConfig &config,
-                                                             ScriptPool &scripts);
+    static Result<std::unique_ptr<AttachmentHandler>, CompileError> create(
+        const AttachmentHandlerConfig &config, ScriptPool &scripts);
     virtual ~AttachmentHandler() = default;
 
     /// A message and the attachments taken out of it.

@@ -77,14 +77,14 @@ void ProblemReport::add(ProblemSeverity severity, ProblemKind kind, NavigationTa
 }
 
 void ProblemReport::script(NavigationTarget place, const QString &where, const QString &script,
-                           const Error &failure)
+                           const CompileError &failure)
 {
     if (const std::optional<ScriptProblem> problem = checkScript(script)) {
         place.line = problem->line;
         error(ProblemKind::Script, std::move(place), u"%1, line %2"_s.arg(where).arg(problem->line),
               problem->text);
     } else {
-        sentence(ProblemKind::Script, std::move(place), failure);
+        compileError(ProblemKind::Script, std::move(place), failure);
     }
 }
 
@@ -101,17 +101,12 @@ bool ProblemReport::elements(const NavigationTarget &place, const QString &where
     return !problems.empty();
 }
 
-void ProblemReport::sentence(ProblemKind kind, NavigationTarget place, const Error &failure)
+void ProblemReport::compileError(ProblemKind kind, ProblemLocation place,
+                                 const CompileError &failure)
 {
-    if (const qsizetype codeTemplate = failure.message.indexOf(QLatin1String("code template '"));
-        codeTemplate >= 0) {
-        if (!m_faultyTemplates.insert(failure.message.mid(codeTemplate)).second)
-            return;
-    }
-    const qsizetype colon = failure.message.indexOf(QLatin1String(": "));
-    const QString where = colon < 0 ? QString() : failure.message.left(colon);
-    error(kind, std::move(place), where,
-          colon < 0 ? failure.message : failure.message.mid(colon + 2));
+    const bool isInTemplate = failure.location.kind == SourceLocation::Kind::CodeTemplate;
+    if (!isInTemplate || m_faultyTemplates.insert(failure.location.name).second)
+        error(kind, std::move(place), failure.where, failure.reason);
 }
 
 void ProblemReport::connector(const ConnectorConfig &config, const ConnectorType &type,

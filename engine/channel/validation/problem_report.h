@@ -29,12 +29,12 @@ public:
 
     /// Adds the compile error of `script`, with a line number if the error is in the script itself.
     void script(NavigationTarget place, const QString &where, const QString &script,
-                const Error &error);
+                const CompileError &error);
     /// Adds the errors of filter rules or transformer steps. Returns false if there are none.
     bool elements(const NavigationTarget &place, const QString &where,
                   const std::vector<ElementProblem> &problems);
-    /// Adds an error whose message already has the form "location: text".
-    void sentence(ProblemKind kind, NavigationTarget place, const Error &error);
+    /// Adds a compile error. A code template is reported once, however many scripts include it.
+    void compileError(ProblemKind kind, ProblemLocation place, const CompileError &error);
     /// Adds the error of a connector factory. A message that starts with a property key is
     /// attributed to that property.
     void connector(const ConnectorConfig &config, const ConnectorType &type, const QString &where,

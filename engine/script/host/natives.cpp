@@ -143,10 +143,10 @@ JSValue scriptPlace(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     if (argc < 1 || JS_ToInt32(context, &line, argv[0]) < 0)
         return JS_EXCEPTION;
     const HostRun *run = Host::of(context).run();
-    const SourceLocation place = run && run->program ? run->program->placeOf(line)
+    const SourceLocation place = run && run->program ? run->program->locationOf(line)
                                                      : SourceLocation();
     const JSValue array = JS_NewArray(context);
-    JS_DefinePropertyValueUint32(context, array, 0, js::newString(context, place.name),
+    JS_DefinePropertyValueUint32(context, array, 0, js::newString(context, place.label()),
                                  JS_PROP_C_W_E);
     JS_DefinePropertyValueUint32(context, array, 1, JS_NewInt32(context, place.line),
                                  JS_PROP_C_W_E);

@@ -183,8 +183,10 @@ void MessageBrowser::connectActions()
         sourceMap.remove(MapKey::destinationSet); // The new message chooses its own destinations.
         Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap);
     });
-    connect(m_panes, &MessagePanes::navigationRequested, this,
-            [this](const ErrorPlace &place) { Q_EMIT scriptPlaceRequested(m_channelId, place); });
+    connect(m_panes, &MessagePanes::scriptRequested, this,
+            [this](MetaDataId connector, const SourceLocation &location) {
+                Q_EMIT scriptRequested(m_channelId, connector, location);
+            });
     connect(m_panes, &MessagePanes::maskChanged, m_model, [this](bool isOn) {
         m_model->setTexts(isOn ? MessageTableModel::Texts::Masked
                                : MessageTableModel::Texts::Shown);

@@ -5,7 +5,7 @@
 #include "engine/base/result.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
-#include "ui/messages/viewer/error_place.h"
+#include "engine/model/source_location.h"
 
 #include <QThreadPool>
 #include <QWidget>
@@ -70,7 +70,8 @@ Q_SIGNALS:
     void resendRequested(const QString &channelId, const QByteArray &content,
                          const millrace::ValueMap &sourceMap);
     /// The user wants to open the script line that an error refers to.
-    void scriptPlaceRequested(const QString &channelId, const millrace::ui::ErrorPlace &place);
+    void scriptRequested(const QString &channelId, millrace::MetaDataId connector,
+                         const millrace::SourceLocation &location);
     /// The user wants to open the channel's message storage settings.
     void storageRequested(const QString &channelId);
 

@@ -22,59 +22,57 @@ const QString filterSpot = u"filter"_s;
 const QString messageSpot = u"message"_s;
 
 // Errors identify a step by its index, but the editor uses its sequence number.
-NavigationTarget stepPlace(const ChannelConfig &channel, const ErrorPlace &place)
+NavigationTarget stepTarget(const ChannelConfig &channel, MetaDataId metaDataId,
+                            const SourceLocation &location)
 {
-    const ConnectorConfig *connector = channel.connector(place.connector);
+    const ConnectorConfig *connector = channel.connector(metaDataId);
     if (!connector)
         return {};
-    const bool isFilter = place.script == ErrorPlace::Script::Filter;
-    const bool isResponse = place.script == ErrorPlace::Script::ResponseTransformer;
+    const bool isFilter = location.kind == SourceLocation::Kind::Rule;
+    const bool isResponse = location.context == CodeContext::ResponseTransformer;
     if (isResponse && !connector->responseTransformer)
         return {};
     const std::vector<ScriptElement> &elements = isFilter ? connector->filter.rules
         : isResponse                                      ? connector->responseTransformer->steps
                                                           : connector->transformer.steps;
-    if (place.element < 0 || size_t(place.element) >= elements.size())
+    if (location.index < 0 || size_t(location.index) >= elements.size())
         return {};
     return {u"steps"_s,
             channel.id,
-            {QString::number(place.connector),
+            {QString::number(metaDataId),
              isFilter         ? u"filter"_s
                  : isResponse ? u"response"_s
                               : u"transformer"_s,
-             elements[size_t(place.element)].sequenceNumber, QString::number(place.line)}};
-}
-
-// Errors in global scripts look like those in channel scripts. Assume the global script if the
-// channel has none.
-NavigationTarget channelScriptPlace(const ChannelConfig &channel, const QString &name,
-                                    const QString &script, int line)
-{
-    if (isEmptyScript(script))
-        return {u"globalScripts"_s, {}, {name, QString::number(line)}};
-    return {u"channel"_s, channel.id, {u"scripts"_s, name, QString::number(line)}};
+             elements[size_t(location.index)].sequenceNumber, QString::number(location.line)}};
 }
 
 // Returns the editor target for an error, or a null target if the script no longer exists.
-NavigationTarget scriptPlace(const Engine &engine, const ChannelId &id, const ErrorPlace &place)
+NavigationTarget scriptTarget(const Engine &engine, const ChannelId &id, MetaDataId connector,
+                              const SourceLocation &location)
 {
     const Result<ChannelConfig> channel = engine.channelConfig(id);
     if (!channel)
         return {};
-    switch (place.script) {
-    case ErrorPlace::Script::Preprocessor:
-        return channelScriptPlace(*channel, u"preprocessor"_s, channel->scripts.preprocessing,
-                                  place.line);
-    case ErrorPlace::Script::Postprocessor:
-        return channelScriptPlace(*channel, u"postprocessor"_s, channel->scripts.postprocessing,
-                                  place.line);
-    case ErrorPlace::Script::CodeTemplate:
+    const QString line = QString::number(location.line);
+    if (location.kind == SourceLocation::Kind::CodeTemplate) {
         for (const CodeTemplate &one : codeTemplatesOf(engine.codeTemplateLibraries())) {
-            if (one.name == place.codeTemplate)
-                return {u"codeTemplates"_s, {}, {one.id, QString::number(place.line)}};
+            if (one.name == location.name)
+                return {u"codeTemplates"_s, {}, {one.id, line}};
         }
         return {};
-    default: return stepPlace(*channel, place);
+    }
+    if (location.kind != SourceLocation::Kind::Script)
+        return stepTarget(*channel, connector, location);
+    switch (location.context) {
+    case CodeContext::Preprocessor:
+        return {u"channel"_s, id, {u"scripts"_s, u"preprocessor"_s, line}};
+    case CodeContext::Postprocessor:
+        return {u"channel"_s, id, {u"scripts"_s, u"postprocessor"_s, line}};
+    case CodeContext::GlobalPreprocessor:
+        return {u"globalScripts"_s, {}, {u"preprocessor"_s, line}};
+    case CodeContext::GlobalPostprocessor:
+        return {u"globalScripts"_s, {}, {u"postprocessor"_s, line}};
+    default: return {};
     }
 }
 
@@ -123,10 +121,11 @@ MessagesPage::MessagesPage(Engine &engine, const ChannelList &channels, const Ch
     connect(m_browser, &MessageBrowser::storageRequested, this, [this](const QString &id) {
         Q_EMIT navigationRequested({u"channel"_s, id, {u"summary"_s}});
     });
-    connect(m_browser, &MessageBrowser::scriptPlaceRequested, this,
-            [this, &engine](const QString &id, const ErrorPlace &place) {
-                Q_EMIT navigationRequested(scriptPlace(engine, id, place));
-            });
+    connect(
+        m_browser, &MessageBrowser::scriptRequested, this,
+        [this, &engine](const QString &id, MetaDataId connector, const SourceLocation &location) {
+            Q_EMIT navigationRequested(scriptTarget(engine, id, connector, location));
+        });
     for (QAction *action :
          m_browser->messageActions()->actions() + m_browser->panes()->tools()->hitActions())
         addAction(action);

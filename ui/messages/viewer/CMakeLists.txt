@@ -21,7 +21,6 @@ millrace_add_module(millrace_ui_messages_viewer AUTOMOC
         content_text.cpp
         content_tree.cpp
         display_text.cpp
-        error_place.cpp
         name_value_tree.cpp
         field_differences.cpp
         field_map.cpp

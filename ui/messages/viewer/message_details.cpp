@@ -2,6 +2,7 @@
 #include "ui/messages/viewer/message_details.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/code_template.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/viewer/attachments_page.h"
 #include "ui/messages/viewer/maps_page.h"
@@ -32,15 +33,19 @@ namespace {
 
 constexpr qsizetype maxErrorCharacters = 20000; // characters shown
 
-// Errors name their step or code template, but give only a line for channel scripts.
-QString linkText(const ErrorPlace &place, const QString &named)
+// Returns an empty string for a location that cannot be opened.
+QString linkText(const SourceLocation &location)
 {
-    switch (place.script) {
-    case ErrorPlace::Script::Preprocessor:
-        return MessageDetails::tr("Open the preprocessor, %1").arg(named);
-    case ErrorPlace::Script::Postprocessor:
-        return MessageDetails::tr("Open the postprocessor, %1").arg(named);
-    default: return MessageDetails::tr("Open %1").arg(named);
+    if (location.kind != SourceLocation::Kind::Script)
+        return MessageDetails::tr("Open %1").arg(location.toString());
+    switch (location.context) {
+    case CodeContext::Preprocessor:
+    case CodeContext::GlobalPreprocessor:
+        return MessageDetails::tr("Open the preprocessor, %1").arg(location.toString());
+    case CodeContext::Postprocessor:
+    case CodeContext::GlobalPostprocessor:
+        return MessageDetails::tr("Open the postprocessor, %1").arg(location.toString());
+    default: return {};
     }
 }
 
@@ -96,8 +101,8 @@ MessageDetails::MessageDetails(QWidget *parent)
     m_errors->setOpenLinks(false);
     connect(m_errors, &QTextBrowser::anchorClicked, this, [this](const QUrl &link) {
         const auto number = size_t(link.path().toUInt());
-        if (link.scheme() == QLatin1String("place") && number < m_places.size())
-            Q_EMIT navigationRequested(m_places[number]);
+        if (link.scheme() == QLatin1String("script") && number < m_scriptLinks.size())
+            Q_EMIT scriptRequested(m_scriptLinks[number].first, m_scriptLinks[number].second);
         else if (link.scheme() == QLatin1String("copy") && number < size_t(m_wholeErrors.size()))
             QApplication::clipboard()->setText(m_wholeErrors[qsizetype(number)]);
     });
@@ -167,7 +172,7 @@ void MessageDetails::fillErrors()
 {
     m_errors->clear();
     m_errorCount = 0;
-    m_places.clear();
+    m_scriptLinks.clear();
     m_wholeErrors.clear();
     QTextCursor cursor(m_errors->document());
     const Tokens &tokens = Tokens::of(palette());
@@ -182,13 +187,16 @@ void MessageDetails::fillErrors()
     for (const ConnectorMessage &connector :
          m_message ? m_message->connectorMessages : std::vector<ConnectorMessage>()) {
         const QString inResponse = errorOfResponse(connector);
-        const std::pair<QString, const QString *> kinds[] = {
-            {tr("Processing error"), &connector.processingError},
-            {tr("Postprocessor error"), &connector.postprocessorError},
-            {tr("Response error"), &connector.responseError},
-            {tr("Response"), &inResponse},
+        const QMap<ErrorKind, SourceLocation> &locations = connector.errorLocations;
+        const std::tuple<QString, const QString *, SourceLocation> kinds[] = {
+            {tr("Processing error"), &connector.processingError,
+             locations.value(ErrorKind::Processing)},
+            {tr("Postprocessor error"), &connector.postprocessorError,
+             locations.value(ErrorKind::Postprocessor)},
+            {tr("Response error"), &connector.responseError, locations.value(ErrorKind::Response)},
+            {tr("Response"), &inResponse, {}},
         };
-        for (const auto &[kind, text] : kinds) {
+        for (const auto &[kind, text, location] : kinds) {
             if (text->isEmpty())
                 continue;
             if (m_errorCount++ > 0)
@@ -197,16 +205,15 @@ void MessageDetails::fillErrors()
             cursor.insertText(connectorLabel(connector.metaDataId, connector.connectorName)
                                   + u" · "_s + kind,
                               heading);
-            if (const auto place = errorPlace(connector.metaDataId, *text);
-                place && place->isKnown() && m_linksToScripts) {
+            if (const QString label = linkText(location); !label.isEmpty() && m_linksToScripts) {
                 QTextCharFormat link;
                 link.setAnchor(true);
-                link.setAnchorHref(u"place:%1"_s.arg(m_places.size()));
+                link.setAnchorHref(u"script:%1"_s.arg(m_scriptLinks.size()));
                 link.setForeground(tokens[Token::Accent]);
                 link.setFontUnderline(true);
                 cursor.insertBlock(QTextBlockFormat());
-                cursor.insertText(linkText(*place, errorPlaceText(*text)), link);
-                m_places.push_back(*place);
+                cursor.insertText(label, link);
+                m_scriptLinks.emplace_back(connector.metaDataId, location);
             }
             cursor.insertBlock(QTextBlockFormat());
             const QString whole = m_mask ? m_mask->hidden(*text) : *text;

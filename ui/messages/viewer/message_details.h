@@ -3,7 +3,7 @@
 
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
-#include "ui/messages/viewer/error_place.h"
+#include "engine/model/source_location.h"
 
 #include <QStringList>
 #include <QWidget>
@@ -57,7 +57,7 @@ public:
 Q_SIGNALS:
     void pageChanged();
     /// The user clicked the link from an error to its script line.
-    void navigationRequested(const millrace::ui::ErrorPlace &place);
+    void scriptRequested(millrace::MetaDataId connector, const millrace::SourceLocation &location);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -73,7 +73,7 @@ private:
     std::shared_ptr<const PatientMask> m_mask;
     int m_errorCount = 0;
     bool m_linksToScripts = false;
-    std::vector<ErrorPlace> m_places; ///< Indexed by link number.
+    std::vector<std::pair<MetaDataId, SourceLocation>> m_scriptLinks; ///< Indexed by link number.
     QStringList m_wholeErrors; ///< Full text of truncated errors, by link number.
     QTabBar *m_tabs;
     QStackedWidget *m_pages;

@@ -139,8 +139,7 @@ void MessagePanes::connectTools()
     connect(m_tools, &PaneTools::toggled, this, &MessagePanes::toolToggled);
     connect(m_tools, &PaneTools::hitRequested, this, &MessagePanes::goToHit);
     connect(m_details, &MessageDetails::pageChanged, this, &MessagePanes::updateTree);
-    connect(m_details, &MessageDetails::navigationRequested, this,
-            &MessagePanes::navigationRequested);
+    connect(m_details, &MessageDetails::scriptRequested, this, &MessagePanes::scriptRequested);
     connect(m_details->attachments(), &AttachmentsPage::contentRequested, this,
             &MessagePanes::attachmentRequested);
     connect(m_details->tree(), &TreePage::positionChosen, this,

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/source_location.h"
 #include "ui/messages/viewer/content_menu.h"
 #include "ui/messages/viewer/content_pane.h"
-#include "ui/messages/viewer/error_place.h"
 #include "ui/messages/viewer/pane_layout.h"
 #include "ui/messages/viewer/pane_tools.h"
 
@@ -83,7 +83,7 @@ public:
 Q_SIGNALS:
     void stagesChanged();
     void filterRequested(const QString &terms);
-    void navigationRequested(const millrace::ui::ErrorPlace &place);
+    void scriptRequested(millrace::MetaDataId connector, const millrace::SourceLocation &location);
     /// An attachment is needed. Reply with details()->attachments()->showContent().
     void attachmentRequested(millrace::MessageId message, const QString &id);
     void maskChanged(bool isOn);

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/queue_queries.h"
+
 #include "engine/base/literals.h"
-#include "engine/store/sql_message_reader.h"
-
 #include "engine/store/message_rows.h"
-
-#include <QVariant>
 
 #include <algorithm>
 
-namespace millrace {
+namespace millrace::QueueQueries {
 
 namespace {
 
@@ -66,48 +64,14 @@ QueueRows queueContentsOf(LocalChannelId local, const ConnectorMessageQuery &que
     return rows;
 }
 
-} // namespace
-
-Result<std::vector<ConnectorMessage>> SqlMessageReader::connectorMessages(
-    const ConnectorMessageQuery &query)
+Result<std::vector<ConnectorMessage>> queueRows(const ChannelRows &channel,
+                                                const ConnectorMessageQuery &query)
 {
-    const Result<LocalChannelId> local = tablesOf(query.channelId);
-    if (!local)
-        return local.error();
-    SqlTransaction snapshot(*m_connection);
-    if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
-        return begun.error();
-    Result<std::vector<ConnectorMessage>> rows = queueRows(*local, query);
-    if (!rows || rows->empty())
-        return rows;
-    if (const Result<void> dropped = dropBeyondBytes(*local, query, *rows); !dropped)
-        return dropped.error();
-    if (const Result<void> added = addQueueContents(*local, query, *rows); !added)
-        return Error{added.error().code,
-                     u"channel %1: %2"_s.arg(query.channelId, added.error().message)};
-
-    QStringList ids;
-    for (const ConnectorMessage &row : *rows)
-        ids += QString::number(row.messageId);
-    Result<MetaDataOf> columns = metaData(*local, ids.join(u','));
-    if (!columns)
-        return columns.error();
-    for (ConnectorMessage &row : *rows) {
-        if (const auto found = columns->find({row.messageId, row.metaDataId});
-            found != columns->end())
-            row.metaData = std::move(found->second);
-    }
-    return rows;
-}
-
-Result<std::vector<ConnectorMessage>> SqlMessageReader::queueRows(
-    LocalChannelId local, const ConnectorMessageQuery &query)
-{
-    const Result<QString> name = channelName(query.channelId);
+    const Result<QString> name = channel.channelName();
     if (!name)
         return name.error();
-    const QueueRows wanted = queueRowsOf(local, query, m_serverId);
-    Result<QSqlQuery> found = m_connection->query(
+    const QueueRows wanted = queueRowsOf(channel.local, query, channel.serverId);
+    Result<QSqlQuery> found = channel.connection.query(
         u"SELECT %1 FROM %2 WHERE %3 ORDER BY %4 LIMIT ?"_s.arg(
             connectorMessageColumns, wanted.from, wanted.where, orderOf(query.status)),
         wanted.values + QVariantList{std::max(1, query.limit)});
@@ -124,14 +88,14 @@ Result<std::vector<ConnectorMessage>> SqlMessageReader::queueRows(
 }
 
 // If the driver buffers whole results, the page must be cut by stored size before it is fetched.
-Result<void> SqlMessageReader::dropBeyondBytes(LocalChannelId local,
-                                               const ConnectorMessageQuery &query,
-                                               std::vector<ConnectorMessage> &rows)
+Result<void> dropBeyondBytes(const ChannelRows &channel, const ConnectorMessageQuery &query,
+                             std::vector<ConnectorMessage> &rows)
 {
-    if (!m_connection->dialect().buffersResults)
+    if (!channel.connection.dialect().buffersResults)
         return {};
-    const QueueRows wanted = queueContentsOf(local, query, m_serverId, rows.back().messageId);
-    Result<QSqlQuery> sizes = m_connection->query(
+    const QueueRows wanted = queueContentsOf(channel.local, query, channel.serverId,
+                                             rows.back().messageId);
+    Result<QSqlQuery> sizes = channel.connection.query(
         u"SELECT x.message_id, sum(length(x.content)) FROM %1 WHERE %2 GROUP BY "
         "x.message_id ORDER BY x.message_id"_s.arg(wanted.from, wanted.where),
         wanted.values);
@@ -150,12 +114,12 @@ Result<void> SqlMessageReader::dropBeyondBytes(LocalChannelId local,
 }
 
 // Loads the content of `rows` and drops the rows beyond query.maxBytes.
-Result<void> SqlMessageReader::addQueueContents(LocalChannelId local,
-                                                const ConnectorMessageQuery &query,
-                                                std::vector<ConnectorMessage> &rows)
+Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessageQuery &query,
+                              std::vector<ConnectorMessage> &rows)
 {
-    const QueueRows wanted = queueContentsOf(local, query, m_serverId, rows.back().messageId);
-    Result<QSqlQuery> contents = m_connection->query(
+    const QueueRows wanted = queueContentsOf(channel.local, query, channel.serverId,
+                                             rows.back().messageId);
+    Result<QSqlQuery> contents = channel.connection.query(
         u"SELECT x.message_id, x.metadata_id, x.content_type, x.data_type, "
         "x.is_compressed, x.content FROM %1 WHERE %2 ORDER BY %3"_s.arg(wanted.from, wanted.where,
                                                                         orderOf(query.status)),
@@ -189,18 +153,46 @@ Result<void> SqlMessageReader::addQueueContents(LocalChannelId local,
     return {};
 }
 
-Result<QueueExtent> SqlMessageReader::queueExtent(const ChannelId &channelId, MetaDataId metaDataId,
-                                                  MessageStatus status)
+} // namespace
+
+Result<std::vector<ConnectorMessage>> connectorMessages(const ChannelRows &channel,
+                                                        const ConnectorMessageQuery &query)
 {
-    const Result<LocalChannelId> local = tablesOf(channelId);
-    if (!local)
-        return local.error();
+    SqlTransaction snapshot(channel.connection);
+    if (const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read); !begun)
+        return begun.error();
+    Result<std::vector<ConnectorMessage>> rows = queueRows(channel, query);
+    if (!rows || rows->empty())
+        return rows;
+    if (const Result<void> dropped = dropBeyondBytes(channel, query, *rows); !dropped)
+        return dropped.error();
+    if (const Result<void> added = addQueueContents(channel, query, *rows); !added)
+        return Error{added.error().code,
+                     u"channel %1: %2"_s.arg(query.channelId, added.error().message)};
+
+    QStringList ids;
+    for (const ConnectorMessage &row : *rows)
+        ids += QString::number(row.messageId);
+    Result<MetaDataRows> columns = channel.metaData(ids.join(u','));
+    if (!columns)
+        return columns.error();
+    for (ConnectorMessage &row : *rows) {
+        if (const auto found = columns->find({row.messageId, row.metaDataId});
+            found != columns->end())
+            row.metaData = std::move(found->second);
+    }
+    return rows;
+}
+
+Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataId,
+                                MessageStatus status)
+{
     ConnectorMessageQuery query;
-    query.channelId = channelId;
+    query.channelId = channel.id;
     query.metaDataId = metaDataId;
     query.status = status;
-    const QueueRows wanted = queueRowsOf(*local, query, m_serverId);
-    Result<QSqlQuery> row = m_connection->query(
+    const QueueRows wanted = queueRowsOf(channel.local, query, channel.serverId);
+    Result<QSqlQuery> row = channel.connection.query(
         u"SELECT count(*), min(c.message_id), max(c.message_id) FROM %1 WHERE %2"_s.arg(
             wanted.from, wanted.where),
         wanted.values);
@@ -211,34 +203,26 @@ Result<QueueExtent> SqlMessageReader::queueExtent(const ChannelId &channelId, Me
                        row->value(2).toLongLong()};
 }
 
-Result<std::vector<MessageId>> SqlMessageReader::unfinishedIds(const ChannelId &channelId,
-                                                               MessageId after, MessageId upTo,
-                                                               int limit)
+Result<std::vector<MessageId>> unfinishedIds(const ChannelRows &channel, MessageId after,
+                                             MessageId upTo, int limit)
 {
-    const Result<LocalChannelId> local = tablesOf(channelId);
-    if (!local)
-        return local.error();
-    return idList(u"SELECT m.id FROM d_m%1 m CROSS JOIN d_mm%1 c"
-                  " WHERE c.message_id = m.id AND c.id = 0 AND m.processed = FALSE "
-                  "AND m.id > ? AND m.id <= ?"
-                  " AND c.server_id = ? AND c.status <> 'R'"
-                  " ORDER BY m.id LIMIT ?"_s.arg(*local),
-                  {after, upTo, m_serverId, limit});
+    return channel.idList(u"SELECT m.id FROM d_m%1 m CROSS JOIN d_mm%1 c"
+                          " WHERE c.message_id = m.id AND c.id = 0 AND m.processed = FALSE "
+                          "AND m.id > ? AND m.id <= ?"
+                          " AND c.server_id = ? AND c.status <> 'R'"
+                          " ORDER BY m.id LIMIT ?"_s.arg(channel.local),
+                          {after, upTo, channel.serverId, limit});
 }
 
-Result<std::vector<MessageId>> SqlMessageReader::pendingIds(const ChannelId &channelId,
-                                                            MessageId after, MessageId upTo,
-                                                            int limit)
+Result<std::vector<MessageId>> pendingIds(const ChannelRows &channel, MessageId after,
+                                          MessageId upTo, int limit)
 {
-    const Result<LocalChannelId> local = tablesOf(channelId);
-    if (!local)
-        return local.error();
-    return idList(
+    return channel.idList(
         u"SELECT DISTINCT c.message_id FROM d_mm%1 c WHERE c.status = 'P' AND c.status IN ('E', "
         "'F', 'P', 'Q')"
         " AND c.id <> 0 AND c.server_id = ? AND c.message_id > ? AND c.message_id <= ?"
-        " ORDER BY c.message_id LIMIT ?"_s.arg(*local),
-        {m_serverId, after, upTo, limit});
+        " ORDER BY c.message_id LIMIT ?"_s.arg(channel.local),
+        {channel.serverId, after, upTo, limit});
 }
 
-} // namespace millrace
+} // namespace millrace::QueueQueries

@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/base/literals.h"
-#include "engine/store/sql_message_reader.h"
+#include "engine/store/search_queries.h"
 
+#include "engine/base/literals.h"
+#include "engine/store/load_queries.h"
 #include "engine/store/message_matcher.h"
+#include "engine/store/message_removal.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
 
-#include <QStringList>
-#include <QVariant>
-
 #include <algorithm>
-#include <functional>
 
-namespace millrace {
+namespace millrace::SearchQueries {
 
 namespace {
 
@@ -144,180 +142,6 @@ QString comparisonClause(const ColumnCondition &condition, const QString &column
     return anyCase ? u"lower(%1) = ?"_s.arg(column) : column + u" = ?"_s;
 }
 
-} // namespace
-
-Result<MessagePage> SqlMessageReader::find(const MessageQuery &wanted)
-{
-    const Result<LocalChannelId> local = tablesOf(wanted.channelId);
-    if (!local)
-        return local.error();
-    MessageQuery query = wanted;
-    MessagePage page;
-    const Result<std::vector<MessageId>> newest = idList(
-        u"SELECT coalesce(max(id), 0) FROM d_m%1"_s.arg(*local), {});
-    if (!newest)
-        return newest.error();
-    page.newestId = newest->front();
-    const Result<bool> bounded = boundByDates(*local, query, page.lowestId);
-    if (!bounded)
-        return bounded.error();
-    if (!*bounded)
-        return page;
-    const size_t limit = size_t(std::max(1, query.limit));
-    Result<std::vector<MessageId>> found = foundIds(*local, query, limit + 1);
-    if (!found)
-        return found.error();
-    page.more = found->size() > limit;
-    if (page.more)
-        found->pop_back();
-    Result<std::vector<MessageSummary>> rows = summaries(*local, *found);
-    if (!rows)
-        return rows.error();
-    page.messages = std::move(rows).value();
-    return page;
-}
-
-Result<std::vector<MessageId>> SqlMessageReader::findIds(const MessageQuery &wanted)
-{
-    const Result<LocalChannelId> local = tablesOf(wanted.channelId);
-    if (!local)
-        return local.error();
-    MessageQuery query = wanted;
-    MessageId lowestId = 0;
-    const Result<bool> bounded = boundByDates(*local, query, lowestId);
-    if (!bounded)
-        return bounded.error();
-    return *bounded ? foundIds(*local, query, size_t(std::max(1, query.limit)))
-                    : std::vector<MessageId>();
-}
-
-Result<bool> SqlMessageReader::boundByDates(LocalChannelId local, MessageQuery &query,
-                                            MessageId &lowestId)
-{
-    const bool hasDates = query.receivedFrom || query.receivedBefore;
-    const bool isBounded = (query.since || !query.receivedFrom)
-        && (query.before || !query.receivedBefore);
-    if (!hasDates || isBounded || !query.ids.empty()) // A paging caller supplies the bounds.
-        return true;
-    const auto range = idsReceivedIn(local, query.receivedFrom, query.receivedBefore);
-    if (!range)
-        return range.error();
-    if (!range->has_value())
-        return false;
-    query.since = std::max(query.since.value_or(0), (*range)->lowest);
-    query.before = std::min(query.before.value_or((*range)->highest + 1), (*range)->highest + 1);
-    lowestId = *query.since;
-    return true;
-}
-
-Result<std::vector<MessageId>> SqlMessageReader::foundIds(LocalChannelId local, MessageQuery query,
-                                                          size_t limit)
-{
-    const Result<MessageMatcher> matcher = MessageMatcher::of(query);
-    if (!matcher)
-        return matcher.error();
-    const size_t slice = matcher->readsContents() || matcher->readsColumns() ? size_t(searchSlice)
-                                                                             : limit;
-    std::vector<MessageId> found;
-    for (bool atEnd = false; !atEnd && found.size() < limit;) {
-        Result<std::vector<MessageId>> ids = candidates(local, query, int(slice));
-        if (!ids)
-            return ids.error();
-        atEnd = ids->size() < slice;
-        if (!ids->empty())
-            query.before = ids->back();
-        if (const Result<void> kept = keepMatching(local, *matcher, *ids); !kept)
-            return kept.error();
-        found.insert(found.end(), ids->begin(),
-                     ids->begin() + std::ptrdiff_t(std::min(ids->size(), limit - found.size())));
-    }
-    return found;
-}
-
-Result<std::vector<MessageId>> SqlMessageReader::candidates(LocalChannelId local,
-                                                            const MessageQuery &query, int limit)
-{
-    using enum MessageStatus;
-    const bool hasIndex = areAllOf({Error, Filtered, Pending, Queued}, query.statuses);
-    const QString id = hasIndex ? u"c.message_id"_s : u"m.id"_s;
-    QVariantList values;
-    const QString atConnector = connectorMessageClauses(query, values).join(u" AND "_s);
-    QString sql;
-    if (hasIndex) // The query must repeat the partial index's condition.
-        sql = u"SELECT DISTINCT c.message_id FROM d_mm%1 c WHERE c.status IN ('E', "
-              "'F', 'P', 'Q') AND %2"_s.arg(QString::number(local), atConnector);
-    else if (atConnector.isEmpty())
-        sql = u"SELECT m.id FROM d_m%1 m WHERE TRUE"_s.arg(local);
-    else
-        sql = u"SELECT m.id FROM d_m%1 m WHERE EXISTS (SELECT 1 FROM d_mm%1 c WHERE "
-              "c.message_id = m.id AND %2)"_s.arg(QString::number(local), atConnector);
-    if (areAllOf({Received}, query.statuses)) // Uses the index of unprocessed messages.
-        sql += u" AND m.processed = FALSE"_s;
-    if (query.before) {
-        sql += u" AND %1 < ?"_s.arg(id);
-        values += *query.before;
-    }
-    if (query.since) {
-        sql += u" AND %1 >= ?"_s.arg(id);
-        values += *query.since;
-    }
-    if (!query.ids.empty()) {
-        QStringList ids;
-        for (const MessageId wanted : query.ids)
-            ids += QString::number(wanted);
-        sql += u" AND %1 IN (%2)"_s.arg(id, ids.join(u','));
-    }
-    QStringList ofMessage = messageClauses(local, query, values);
-    const Result<QStringList> ofColumns = columnClauses(local, query, values);
-    if (!ofColumns)
-        return ofColumns.error();
-    ofMessage += *ofColumns;
-    if (!ofMessage.isEmpty()) {
-        const QString clauses = ofMessage.join(u" AND "_s);
-        sql += hasIndex
-            ? u" AND EXISTS (SELECT 1 FROM d_m%1 m WHERE m.id = c.message_id AND %2)"_s.arg(
-                  QString::number(local), clauses)
-            : u" AND "_s + clauses;
-    }
-    sql += u" ORDER BY %1 DESC LIMIT ?"_s.arg(id);
-    values += limit;
-    return idList(sql, values);
-}
-
-Result<QStringList> SqlMessageReader::columnClauses(LocalChannelId local, const MessageQuery &query,
-                                                    QVariantList &values)
-{
-    QStringList clauses;
-    if (query.columns.empty())
-        return clauses;
-    const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(*m_connection,
-                                                                                local);
-    if (!columns)
-        return columns.error();
-    for (const ColumnCondition &condition : query.columns) {
-        if (!MessageMatcher::isEvaluatedInSql(condition))
-            continue;
-        const QString name = condition.column.toUpper();
-        const bool exists = std::any_of(
-            columns->begin(), columns->end(),
-            [&name](const MetaDataColumn &column) { return column.name == name; });
-        if (!exists) { // The column is created at the next deployment and has no values yet.
-            clauses += condition.wanted == Wanted::Present ? u"FALSE"_s : u"TRUE"_s;
-            continue;
-        }
-        const QString column = u"x."_s + QString::fromUtf8(Schema::quoted(name));
-        const QString comparison = comparisonClause(condition, column, values);
-        clauses += u"%1 (SELECT 1 FROM d_mcm%2 x WHERE x.message_id = m.id"_s.arg(
-                       condition.wanted == Wanted::Present ? u"EXISTS"_s : u"NOT EXISTS"_s,
-                       QString::number(local))
-            + connectorClause(u"x.metadata_id"_s, query.connectors) + u" AND "_s + comparison
-            + u')';
-    }
-    return clauses;
-}
-
-namespace {
-
 // Keeps the IDs that match. Stops at the first error and adds the message ID to it.
 Result<void> filterIds(std::vector<MessageId> &ids,
                        const std::function<Result<bool>(MessageId)> &matches)
@@ -335,38 +159,114 @@ Result<void> filterIds(std::vector<MessageId> &ids,
     return {};
 }
 
-} // namespace
-
-Result<void> SqlMessageReader::keepMatching(LocalChannelId local, const MessageMatcher &matcher,
-                                            std::vector<MessageId> &ids)
+// Narrows the ID range to the dates of the query. Returns false if no message falls in them.
+Result<bool> boundByDates(const ChannelRows &channel, MessageQuery &query, MessageId &lowestId)
 {
-    if (matcher.readsColumns() && !ids.empty()) {
-        QStringList list;
-        for (const MessageId id : ids)
-            list += QString::number(id);
-        const Result<MetaDataOf> columns = metaData(local, list.join(u','));
-        if (!columns)
-            return columns.error();
-        const auto columnsMatch = [&](MessageId id) {
-            std::vector<std::pair<MetaDataId, const ValueMap *>> rows;
-            for (auto row = columns->lower_bound({id, 0});
-                 row != columns->end() && row->first.first == id; ++row)
-                rows.emplace_back(row->first.second, &row->second);
-            return matcher.columnsMatch(rows);
-        };
-        if (const Result<void> kept = filterIds(ids, columnsMatch); !kept)
-            return kept;
-    }
-    return matcher.readsContents()
-        ? filterIds(ids, [&](MessageId id) { return contentsMatch(local, id, matcher); })
-        : Result<void>();
+    const bool hasDates = query.receivedFrom || query.receivedBefore;
+    const bool isBounded = (query.since || !query.receivedFrom)
+        && (query.before || !query.receivedBefore);
+    if (!hasDates || isBounded || !query.ids.empty()) // A paging caller supplies the bounds.
+        return true;
+    const auto range = idsReceived(channel, query.receivedFrom, query.receivedBefore);
+    if (!range)
+        return range.error();
+    if (!range->has_value())
+        return false;
+    query.since = std::max(query.since.value_or(0), (*range)->lowest);
+    query.before = std::min(query.before.value_or((*range)->highest + 1), (*range)->highest + 1);
+    lowestId = *query.since;
+    return true;
 }
 
-Result<bool> SqlMessageReader::contentsMatch(LocalChannelId local, MessageId messageId,
-                                             const MessageMatcher &matcher)
+Result<QStringList> columnClauses(const ChannelRows &channel, const MessageQuery &query,
+                                  QVariantList &values)
 {
-    Result<QSqlQuery> rows = m_connection->query(
-        u"SELECT content_type, is_compressed, content FROM d_mc%1 WHERE message_id = ?"_s.arg(local)
+    QStringList clauses;
+    if (query.columns.empty())
+        return clauses;
+    const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(channel.connection,
+                                                                                channel.local);
+    if (!columns)
+        return columns.error();
+    for (const ColumnCondition &condition : query.columns) {
+        if (!MessageMatcher::isEvaluatedInSql(condition))
+            continue;
+        const QString name = condition.column.toUpper();
+        const bool exists = std::any_of(
+            columns->begin(), columns->end(),
+            [&name](const MetaDataColumn &column) { return column.name == name; });
+        if (!exists) { // The column is created at the next deployment and has no values yet.
+            clauses += condition.wanted == Wanted::Present ? u"FALSE"_s : u"TRUE"_s;
+            continue;
+        }
+        const QString column = u"x."_s + QString::fromUtf8(Schema::quoted(name));
+        const QString comparison = comparisonClause(condition, column, values);
+        clauses += u"%1 (SELECT 1 FROM d_mcm%2 x WHERE x.message_id = m.id"_s.arg(
+                       condition.wanted == Wanted::Present ? u"EXISTS"_s : u"NOT EXISTS"_s,
+                       QString::number(channel.local))
+            + connectorClause(u"x.metadata_id"_s, query.connectors) + u" AND "_s + comparison
+            + u')';
+    }
+    return clauses;
+}
+
+// Returns the IDs that pass the conditions that SQL can evaluate, newest first.
+Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const MessageQuery &query,
+                                          int limit)
+{
+    using enum MessageStatus;
+    const bool hasIndex = areAllOf({Error, Filtered, Pending, Queued}, query.statuses);
+    const QString id = hasIndex ? u"c.message_id"_s : u"m.id"_s;
+    QVariantList values;
+    const QString atConnector = connectorMessageClauses(query, values).join(u" AND "_s);
+    QString sql;
+    if (hasIndex) // The query must repeat the partial index's condition.
+        sql = u"SELECT DISTINCT c.message_id FROM d_mm%1 c WHERE c.status IN ('E', "
+              "'F', 'P', 'Q') AND %2"_s.arg(QString::number(channel.local), atConnector);
+    else if (atConnector.isEmpty())
+        sql = u"SELECT m.id FROM d_m%1 m WHERE TRUE"_s.arg(channel.local);
+    else
+        sql = u"SELECT m.id FROM d_m%1 m WHERE EXISTS (SELECT 1 FROM d_mm%1 c WHERE "
+              "c.message_id = m.id AND %2)"_s.arg(QString::number(channel.local), atConnector);
+    if (areAllOf({Received}, query.statuses)) // Uses the index of unprocessed messages.
+        sql += u" AND m.processed = FALSE"_s;
+    if (query.before) {
+        sql += u" AND %1 < ?"_s.arg(id);
+        values += *query.before;
+    }
+    if (query.since) {
+        sql += u" AND %1 >= ?"_s.arg(id);
+        values += *query.since;
+    }
+    if (!query.ids.empty()) {
+        QStringList ids;
+        for (const MessageId wanted : query.ids)
+            ids += QString::number(wanted);
+        sql += u" AND %1 IN (%2)"_s.arg(id, ids.join(u','));
+    }
+    QStringList ofMessage = messageClauses(channel.local, query, values);
+    const Result<QStringList> ofColumns = columnClauses(channel, query, values);
+    if (!ofColumns)
+        return ofColumns.error();
+    ofMessage += *ofColumns;
+    if (!ofMessage.isEmpty()) {
+        const QString clauses = ofMessage.join(u" AND "_s);
+        sql += hasIndex
+            ? u" AND EXISTS (SELECT 1 FROM d_m%1 m WHERE m.id = c.message_id AND %2)"_s.arg(
+                  QString::number(channel.local), clauses)
+            : u" AND "_s + clauses;
+    }
+    sql += u" ORDER BY %1 DESC LIMIT ?"_s.arg(id);
+    values += limit;
+    return channel.idList(sql, values);
+}
+
+Result<bool> contentsMatch(const ChannelRows &channel, MessageId messageId,
+                           const MessageMatcher &matcher)
+{
+    Result<QSqlQuery> rows = channel.connection.query(
+        u"SELECT content_type, is_compressed, content FROM d_mc%1 WHERE message_id = ?"_s.arg(
+            channel.local)
             + matcher.contentClause(),
         {messageId});
     if (!rows)
@@ -383,21 +283,101 @@ Result<bool> SqlMessageReader::contentsMatch(LocalChannelId local, MessageId mes
     return scan.matches();
 }
 
-Result<std::optional<IdRange>> SqlMessageReader::idsReceived(const ChannelId &channelId,
-                                                             std::optional<Timestamp> from,
-                                                             std::optional<Timestamp> before)
+Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matcher,
+                          std::vector<MessageId> &ids)
 {
-    const Result<LocalChannelId> local = tablesOf(channelId);
-    if (!local)
-        return local.error();
-    return idsReceivedIn(*local, from, before);
+    if (matcher.readsColumns() && !ids.empty()) {
+        QStringList list;
+        for (const MessageId id : ids)
+            list += QString::number(id);
+        const Result<MetaDataRows> columns = channel.metaData(list.join(u','));
+        if (!columns)
+            return columns.error();
+        const auto columnsMatch = [&](MessageId id) {
+            std::vector<std::pair<MetaDataId, const ValueMap *>> rows;
+            for (auto row = columns->lower_bound({id, 0});
+                 row != columns->end() && row->first.first == id; ++row)
+                rows.emplace_back(row->first.second, &row->second);
+            return matcher.columnsMatch(rows);
+        };
+        if (const Result<void> kept = filterIds(ids, columnsMatch); !kept)
+            return kept;
+    }
+    return matcher.readsContents()
+        ? filterIds(ids, [&](MessageId id) { return contentsMatch(channel, id, matcher); })
+        : Result<void>();
 }
 
-Result<std::optional<IdRange>> SqlMessageReader::idsReceivedIn(LocalChannelId local,
-                                                               std::optional<Timestamp> from,
-                                                               std::optional<Timestamp> before)
+Result<std::vector<MessageId>> foundIds(const ChannelRows &channel, MessageQuery query,
+                                        size_t limit)
 {
-    QString sql = u"SELECT min(id), max(id) FROM d_m%1 WHERE TRUE"_s.arg(local);
+    const Result<MessageMatcher> matcher = MessageMatcher::of(query);
+    if (!matcher)
+        return matcher.error();
+    const size_t slice = matcher->readsContents() || matcher->readsColumns() ? size_t(searchSlice)
+                                                                             : limit;
+    std::vector<MessageId> found;
+    for (bool atEnd = false; !atEnd && found.size() < limit;) {
+        Result<std::vector<MessageId>> ids = candidates(channel, query, int(slice));
+        if (!ids)
+            return ids.error();
+        atEnd = ids->size() < slice;
+        if (!ids->empty())
+            query.before = ids->back();
+        if (const Result<void> kept = keepMatching(channel, *matcher, *ids); !kept)
+            return kept.error();
+        found.insert(found.end(), ids->begin(),
+                     ids->begin() + std::ptrdiff_t(std::min(ids->size(), limit - found.size())));
+    }
+    return found;
+}
+
+} // namespace
+
+Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
+{
+    MessageQuery query = wanted;
+    MessagePage page;
+    const Result<std::vector<MessageId>> newest = channel.idList(
+        u"SELECT coalesce(max(id), 0) FROM d_m%1"_s.arg(channel.local), {});
+    if (!newest)
+        return newest.error();
+    page.newestId = newest->front();
+    const Result<bool> bounded = boundByDates(channel, query, page.lowestId);
+    if (!bounded)
+        return bounded.error();
+    if (!*bounded)
+        return page;
+    const size_t limit = size_t(std::max(1, query.limit));
+    Result<std::vector<MessageId>> found = foundIds(channel, query, limit + 1);
+    if (!found)
+        return found.error();
+    page.more = found->size() > limit;
+    if (page.more)
+        found->pop_back();
+    Result<std::vector<MessageSummary>> rows = LoadQueries::summaries(channel, *found);
+    if (!rows)
+        return rows.error();
+    page.messages = std::move(rows).value();
+    return page;
+}
+
+Result<std::vector<MessageId>> findIds(const ChannelRows &channel, const MessageQuery &wanted)
+{
+    MessageQuery query = wanted;
+    MessageId lowestId = 0;
+    const Result<bool> bounded = boundByDates(channel, query, lowestId);
+    if (!bounded)
+        return bounded.error();
+    return *bounded ? foundIds(channel, query, size_t(std::max(1, query.limit)))
+                    : std::vector<MessageId>();
+}
+
+Result<std::optional<IdRange>> idsReceived(const ChannelRows &channel,
+                                           std::optional<Timestamp> from,
+                                           std::optional<Timestamp> before)
+{
+    QString sql = u"SELECT min(id), max(id) FROM d_m%1 WHERE TRUE"_s.arg(channel.local);
     QVariantList values;
     if (from) {
         sql += u" AND received_date >= ?"_s;
@@ -407,7 +387,7 @@ Result<std::optional<IdRange>> SqlMessageReader::idsReceivedIn(LocalChannelId lo
         sql += u" AND received_date < ?"_s;
         values += *before;
     }
-    Result<QSqlQuery> row = m_connection->query(sql, values);
+    Result<QSqlQuery> row = channel.connection.query(sql, values);
     if (!row)
         return row.error();
     if (!row->next() || row->isNull(0))
@@ -415,4 +395,23 @@ Result<std::optional<IdRange>> SqlMessageReader::idsReceivedIn(LocalChannelId lo
     return std::optional(IdRange{row->value(0).toLongLong(), row->value(1).toLongLong()});
 }
 
-} // namespace millrace
+Result<std::vector<MessageId>> removableIds(const ChannelRows &channel,
+                                            const MessageRemoval &removal, MessageId after,
+                                            MessageId upTo)
+{
+    QString sql = u"SELECT m.id FROM d_m%1 m WHERE m.id > ? AND m.id <= ?"_s.arg(channel.local)
+        + removableCondition(channel.local, removal);
+    QVariantList values{after, upTo};
+    // Most old messages may have no content left.
+    if (removal.part == MessageRemoval::Part::Contents) {
+        sql +=
+            u" AND m.id IN (SELECT message_id FROM d_mc%1 WHERE message_id > ? AND "
+            "message_id <= ?"
+            " UNION SELECT message_id FROM d_ma%1 WHERE message_id > ? AND message_id <= ?)"_s.arg(
+                channel.local);
+        values << after << upTo << after << upTo;
+    }
+    return channel.idList(sql + u" ORDER BY m.id"_s, values);
+}
+
+} // namespace millrace::SearchQueries

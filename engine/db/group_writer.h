@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/db/sql_write.h"
+
+#include <chrono>
+#include <condition_variable>
+#include <deque>
+#include <functional>
+#include <future>
+#include <latch>
+#include <mutex>
+#include <thread>
+#include <vector>
+
+namespace millrace {
+
+/// Work that has a connection to itself and manages its own transactions.
+using SqlTask = std::function<Result<void>(SqlConnection &)>;
+
+/// The configuration of a WriterPool and its writers.
+struct WriterOptions
+{
+    QString database; ///< As for SqlConnection::open().
+    DatabaseAccess access = DatabaseAccess::ReadWrite;
+    QString threadName;
+    /// Creates the handler of each writer. Required.
+    std::function<std::unique_ptr<WriteHandler>()> createHandler;
+    /// If set, runs once on the first connection, for example to create tables.
+    SqlTask initialize;
+    /// If set, runs on every other connection, including those that replace a lost one.
+    SqlTask attach;
+    /// If set, does a short piece of background work with relaxed durability, and returns whether
+    /// more remains. Runs while the first writer is idle, at startup and after requestIdleWork().
+    /// An error is logged and suspends the work until the next request.
+    std::function<Result<bool>(SqlConnection &)> idleWork;
+};
+
+/// Holds all writers of a pool while one of them runs a task.
+struct WriterBarrier
+{
+    explicit WriterBarrier(std::ptrdiff_t otherWriters) : arrived(otherWriters) {}
+
+    std::latch arrived;
+    std::latch released{1};
+};
+
+/// The group commit loop of one connection. Use it through WriterPool, which documents the
+/// guarantees and errors. Thread-safe.
+///
+/// All queued writes share one transaction, which is durable if any of them is. A thread that waits
+/// alone commits the group itself, because two thread switches cost more than a small commit.
+/// Otherwise the writer's own thread does.
+///
+/// Savepoints are slow and failures are rare, so a group is first tried without them. If a write
+/// fails, the group is rolled back and repeated with a savepoint around each write.
+class GroupWriter
+{
+public:
+    /// Starts the thread and connects. Returns the error of connecting or of `options.initialize`.
+    static Result<std::unique_ptr<GroupWriter>> start(WriterOptions options);
+    /// Completes all submitted work, flushes the handler and closes the connection.
+    ~GroupWriter();
+
+    CommitTicket submit(std::unique_ptr<SqlWrite> write);
+    /// Queues a barrier. With a `task`, waits there for the other writers, runs it and releases
+    /// them. Without one, waits to be released.
+    CommitTicket submit(std::shared_ptr<WriterBarrier> barrier, SqlTask task);
+    /// Blocks until the ticket's work is done. Its writer must still exist.
+    static Result<void> wait(const CommitTicket &ticket);
+    /// Returns a ticket that has already failed with `error`.
+    static CommitTicket failed(Error error);
+
+    /// Schedules WriterOptions::idleWork. Call it only from a task that runs on this writer.
+    void requestIdleWork() { m_hasIdleWork = bool(m_options.idleWork); }
+
+private:
+    using Job = std::shared_ptr<CommitTicket::State>;
+    using Group = std::vector<Job>;
+    using Lock = std::unique_lock<std::mutex>;
+    enum class Isolation { None, Savepoints };
+    enum class Retry { Allowed, Exhausted };
+    enum class Outcome { Finished, RetryWithSavepoints, Retry };
+    enum class On { AnyThread, OwnThread };
+
+    explicit GroupWriter(WriterOptions options);
+    CommitTicket enqueue(Job job);
+    Result<void> waitFor(CommitTicket::State &job);
+    void run(std::promise<Result<void>> &opened);
+
+    // These are called with m_mutex locked, and unlock it while they work or wait.
+    void runUntilStopped(Lock &lock);
+    void useConnection(Lock &lock, const Group &group, const std::function<void()> &work);
+    void writeNext(Lock &lock, On thread);
+    void sleep(Lock &lock);
+
+    // These require that m_mutex is locked and m_isWriting is false.
+    bool runsOnAnyThread(const CommitTicket::State &job) const;
+    bool isDue() const;
+    Group takeGroup(On thread);
+
+    // These run on the thread that is using the connection, without the lock.
+    Result<void> connect(const SqlTask &setUp);
+    Result<void> prepareConnection(Durability durability);
+    void passBarrier(CommitTicket::State &job);
+    void commitGroup(const Group &group);
+    Outcome tryGroup(const Group &group, Isolation isolation, Retry retry);
+    Result<void> apply(SqlWrite &write, Isolation isolation);
+    void failGroup(const Group &group, const Error &error);
+    static void failSeries(const SqlWrite &write);
+    bool isTransient(const Error &error) const;
+    void flushHandler();
+    void doIdleWork();
+
+    const WriterOptions m_options;
+    std::thread m_thread;
+
+    std::mutex m_mutex;
+    std::condition_variable m_changed; // Wakes m_thread.
+    // Guarded by m_mutex:
+    std::deque<Job> m_queue;
+    Job m_lingered; // The job that was at the front of the queue one linger time ago.
+    bool m_isWriting = false;
+    bool m_isContended = false; // Several threads waited for the last group.
+    bool m_isAsleep = false; // m_thread is waiting without a timeout.
+    bool m_isStopping = false;
+
+    // Owned by the thread that set m_isWriting, and otherwise guarded by m_mutex:
+    std::unique_ptr<SqlConnection> m_connection; // Null if reconnecting failed.
+    const std::unique_ptr<WriteHandler> m_handler;
+    std::optional<std::chrono::steady_clock::time_point> m_nextFlush;
+    bool m_hasIdleWork = false;
+};
+
+} // namespace millrace

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/script/e4x/rewriter.h"
+#include "engine/script/script_program.h"
+#include "engine/script/script_realm.h"
+
+namespace millrace {
+
+/// The bytecode of a script, with the information needed to run it in any realm.
+struct CompiledScript
+{
+    QString name; ///< For error messages, such as "Destination 2 'Lab'".
+    ScriptProgram program;
+    QByteArray bytecode;
+    std::vector<RuleOperator> ruleOperators; ///< One per enabled rule.
+    bool hasSteps = false;
+    /// If set, the realm is discarded after each run, so that changes cannot leak into the next.
+    bool mayChangeBuiltIns = false;
+    bool usesLegacyRegExp = false; ///< Needs RegExp.$1, which also changes built-ins.
+    FunctionSources functions;
+};
+
+/// Compiles scripts and the code templates of their context to QuickJS bytecode, translating E4X on
+/// the way. Nothing is executed.
+///
+/// Compilation stops at the first syntax error or unusable rule or step, and fails with Invalid and
+/// its location. Use it on the thread that holds the realm.
+class ScriptCompiler
+{
+public:
+    /// `realm` and `templates` must outlive the compiler.
+    ScriptCompiler(ScriptRealm &realm, const std::vector<CodeTemplate> &templates)
+        : m_realm(realm), m_templates(templates)
+    {}
+
+    /// Compiles one function per enabled rule, followed by one for all enabled steps.
+    Result<CompiledScript, CompileError> compile(const FilterTransformerSource &source);
+    /// Compiles `source` as the body of a single function.
+    Result<CompiledScript, CompileError> compile(const QString &name, const QString &source,
+                                                 CodeContext context);
+
+private:
+    using Fragments = std::vector<ScriptFragment>;
+
+    Fragments templatesFor(CodeContext context) const;
+    // The first of `parts` is the shared code. Each of the others becomes a function.
+    Result<CompiledScript, CompileError> link(CompiledScript script, std::vector<Fragments> parts);
+    Result<QByteArray, CompileError> toBytecode(const QString &name, const ScriptProgram &program);
+
+    ScriptRealm &m_realm;
+    const std::vector<CodeTemplate> &m_templates;
+};
+
+} // namespace millrace

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/batch_handler.h"
+
+#include "engine/base/literals.h"
+#include "engine/store/content_codec.h"
+#include "engine/store/statistics.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+void countBatch(const WriteBatch &batch, ChannelStatistics &statistics)
+{
+    const QueueCounting queue = batch.settings().enabled ? QueueCounting::Rows
+                                                         : QueueCounting::None;
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        if (const auto *insert = std::get_if<WriteBatch::InsertConnectorMessage>(&operation);
+            insert && insert->isCounted) {
+            countReceived(statistics, insert->metaDataId);
+            countTransition(statistics, insert->metaDataId, std::nullopt, insert->status, queue);
+        } else if (const auto *update = std::get_if<WriteBatch::UpdateStatus>(&operation)) {
+            countTransition(statistics, update->metaDataId, update->previous, update->now, queue);
+        } else if (const auto *reopened = std::get_if<WriteBatch::ReopenMessage>(&operation)) {
+            for (const WriteBatch::ReplacedRow &row : reopened->counted)
+                countReplaced(statistics, row.metaDataId, row.status, queue);
+        }
+    }
+}
+
+MessageId nextIdAfter(const WriteBatch &batch, MessageId next)
+{
+    for (const WriteBatch::Operation &operation : batch.operations()) {
+        if (const auto *insert = std::get_if<WriteBatch::InsertMessage>(&operation))
+            next = std::max(next, insert->messageId + 1);
+    }
+    return next;
+}
+
+} // namespace
+
+BatchWrite::BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required)
+    : channel(std::move(target)), batch(std::move(changes))
+{
+    durability = required;
+    series = batch.series();
+    if (!batch.settings().enabled || batch.operations().empty())
+        needs = Needs::Nothing;
+    else if (batch.reads())
+        needs = Needs::Queries;
+
+    for (WriteBatch::Operation &operation : batch.operations()) {
+        auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
+        if (!content)
+            continue;
+        if (!content->isCompressed) {
+            if (std::optional<QByteArray> compressed = compressContent(content->content)) {
+                content->content = std::move(*compressed);
+                content->isCompressed = true;
+            }
+        }
+        bytes += content->content.size();
+    }
+}
+
+QString BatchWrite::description() const
+{
+    return u"channel %1"_s.arg(channel->id);
+}
+
+Result<void> BatchHandler::apply(SqlConnection &connection, SqlWrite &write)
+{
+    auto &item = static_cast<BatchWrite &>(write);
+    if (!item.channel->tables)
+        return Error{ErrorCode::NotFound, u"the channel was removed"_s};
+    return applierFor(connection, item.channel).apply(item.batch);
+}
+
+Result<void> BatchHandler::beforeCommit(SqlConnection &connection,
+                                        std::span<SqlWrite *const> applied)
+{
+    m_uncommitted.clear();
+    for (const SqlWrite *write : applied) {
+        const auto &item = static_cast<const BatchWrite &>(*write);
+        ChannelUpdate &update = m_uncommitted[item.channel->tables->local];
+        if (!update.channel) {
+            update.channel = item.channel;
+            const std::lock_guard lock(item.channel->mutex);
+            update.before = item.channel->statistics;
+            update.after = update.before;
+        }
+        countBatch(item.batch, update.after);
+        update.nextId = nextIdAfter(item.batch, update.nextId);
+    }
+    for (auto &[local, update] : m_uncommitted)
+        update.change = difference(update.after, update.before);
+    return store(connection, m_uncommitted);
+}
+
+void BatchHandler::afterCommit()
+{
+    for (const auto &[local, update] : m_uncommitted) {
+        const std::lock_guard lock(update.channel->mutex);
+        addDifference(update.channel->statistics, update.change, Floor::Zero);
+    }
+    m_uncommitted.clear();
+}
+
+void BatchHandler::completed(SqlWrite &write)
+{
+    const auto &item = static_cast<const BatchWrite &>(write);
+    if (item.needs == SqlWrite::Needs::Nothing && !item.batch.operations().empty()) {
+        OpenChannel &channel = *item.channel;
+        const std::lock_guard lock(channel.mutex);
+        const ChannelStatistics before = channel.statistics;
+        countBatch(item.batch, channel.statistics);
+        addDifference(channel.unwritten, difference(channel.statistics, before), Floor::None);
+        m_unflushed.insert(item.channel);
+    }
+    for (const std::function<void()> &callback : item.batch.callbacks())
+        callback();
+}
+
+Result<void> BatchHandler::flush(SqlConnection &connection)
+{
+    ChannelUpdates updates;
+    for (const std::shared_ptr<OpenChannel> &channel : m_unflushed) {
+        if (!channel->tables)
+            continue;
+        ChannelUpdate &update = updates[channel->tables->local];
+        update.channel = channel;
+        const std::lock_guard lock(channel->mutex);
+        update.change = std::exchange(channel->unwritten, {});
+    }
+    SqlTransaction transaction(connection);
+    Result<void> state = transaction.begin();
+    if (state)
+        state = store(connection, updates);
+    if (state)
+        state = transaction.commit();
+    if (state) {
+        m_unflushed.clear();
+        return {};
+    }
+    // Keep the counts for the next attempt.
+    for (const auto &[local, update] : updates) {
+        const std::lock_guard lock(update.channel->mutex);
+        addDifference(update.channel->unwritten, update.change, Floor::None);
+    }
+    return Error{state.error().code, u"channel statistics: "_s + state.error().message};
+}
+
+void BatchHandler::afterTask()
+{
+    std::erase_if(m_appliers,
+                  [](const auto &entry) { return entry.second->tables() != entry.first->tables; });
+}
+
+BatchApplier &BatchHandler::applierFor(SqlConnection &connection,
+                                       const std::shared_ptr<OpenChannel> &channel)
+{
+    std::unique_ptr<BatchApplier> &applier = m_appliers[channel];
+    if (!applier)
+        applier = std::make_unique<BatchApplier>(connection, channel->tables);
+    return *applier;
+}
+
+Result<void> BatchHandler::store(SqlConnection &connection, const ChannelUpdates &updates)
+{
+    for (const auto &[local, update] : updates) {
+        BatchApplier &applier = applierFor(connection, update.channel);
+        Result<void> state;
+        if (isStored(update.change.channel))
+            state = applier.addStatistics(std::nullopt, update.change.channel);
+        for (const auto &[connector, change] : update.change.connectors) {
+            if (state && isStored(change))
+                state = applier.addStatistics(connector, change);
+        }
+        if (state && update.nextId != 0)
+            state = applier.storeNextId(update.nextId);
+        if (!state)
+            return state;
+    }
+    return {};
+}
+
+} // namespace millrace

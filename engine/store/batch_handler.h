@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/db/sql_write.h"
+#include "engine/store/batch_applier.h"
+
+#include <map>
+#include <mutex>
+#include <set>
+
+namespace millrace {
+
+/// The store's in-memory state of an open channel, shared by all writers.
+struct OpenChannel
+{
+    ChannelId id;
+    std::atomic<MessageId> nextId{1};
+
+    std::mutex mutex; ///< Guards `statistics` and `unwritten`.
+    ChannelStatistics statistics;
+    ChannelStatistics unwritten; ///< Counts from Disabled mode that are not yet in the database.
+
+    /// Null once the channel is removed. Changed only by tasks, while all writers are paused.
+    std::shared_ptr<const ChannelTables> tables;
+};
+
+/// A WriteBatch as submitted to the WriterPool.
+struct BatchWrite final : SqlWrite
+{
+    /// Compresses the content, so that the submitting threads share that work.
+    BatchWrite(std::shared_ptr<OpenChannel> target, WriteBatch changes, Durability required);
+    QString description() const override;
+
+    std::shared_ptr<OpenChannel> channel;
+    WriteBatch batch;
+};
+
+/// Applies BatchWrite objects, and updates each channel's statistics and next message ID in the
+/// same transaction. Counters are written as increments, so parallel writers do not overwrite each
+/// other. In Disabled mode they change in memory and are written by flush().
+///
+/// A batch for a removed channel fails with NotFound; other errors are those of BatchApplier. Used
+/// by one thread at a time.
+class BatchHandler final : public WriteHandler
+{
+public:
+    Result<void> apply(SqlConnection &connection, SqlWrite &write) override;
+    Result<void> beforeCommit(SqlConnection &connection,
+                              std::span<SqlWrite *const> applied) override;
+    void afterCommit() override;
+    void completed(SqlWrite &write) override;
+    bool needsFlush() const override { return !m_unflushed.empty(); }
+    Result<void> flush(SqlConnection &connection) override;
+    void afterTask() override;
+    void releaseStatements() override { m_appliers.clear(); }
+
+private:
+    struct ChannelUpdate
+    {
+        std::shared_ptr<OpenChannel> channel;
+        ChannelStatistics before, after, change;
+        MessageId nextId = 0; // 0 if no message was inserted.
+    };
+    // Sorted, so that all writers lock the channels' rows in the same order.
+    using ChannelUpdates = std::map<LocalChannelId, ChannelUpdate>;
+
+    BatchApplier &applierFor(SqlConnection &connection,
+                             const std::shared_ptr<OpenChannel> &channel);
+    Result<void> store(SqlConnection &connection, const ChannelUpdates &updates);
+
+    std::map<std::shared_ptr<OpenChannel>, std::unique_ptr<BatchApplier>> m_appliers;
+    ChannelUpdates m_uncommitted;
+    std::set<std::shared_ptr<OpenChannel>> m_unflushed;
+};
+
+} // namespace millrace

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/ids.h"
+#include "engine/db/sql_connection.h"
+#include "engine/model/value.h"
+
+#include <map>
+#include <vector>
+
+namespace millrace {
+
+/// Custom metadata values by message and connector.
+using MetaDataRows = std::map<std::pair<MessageId, MetaDataId>, ValueMap>;
+
+/// Read access to one channel's tables, with the queries that searching, loading and queues share.
+/// They can fail with Io, Busy or Corrupt.
+///
+/// Use it on the connection's thread and for one operation only: removing all messages changes the
+/// channel's local number.
+struct ChannelRows
+{
+    /// Runs a query and returns its first column.
+    Result<std::vector<MessageId>> idList(const QString &sql, const QVariantList &values) const;
+    /// Runs an aggregate query and returns its single value, or 0 for NULL.
+    Result<qint64> number(const QString &sql) const;
+    /// Returns the channel's name, or an empty string if its definition is not stored.
+    Result<QString> channelName() const;
+    /// Returns the custom metadata of the messages in `ids`, a non-empty list such as "7,5,4".
+    Result<MetaDataRows> metaData(const QString &ids) const;
+
+    SqlConnection &connection;
+    ChannelId id;
+    LocalChannelId local = 0; ///< The number in the table names.
+    QString serverId;
+};
+
+} // namespace millrace

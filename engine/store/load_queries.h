@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Loads messages and attachments by ID, each call from one consistent snapshot.
+///
+/// Call these functions on the thread of the connection. They can all fail with Io, Busy or
+/// Corrupt.
+
+#include "engine/store/channel_rows.h"
+#include "engine/store/message_store.h"
+
+namespace millrace::LoadQueries {
+
+/// Returns a message with all its content. Fails with NotFound if it does not exist.
+Result<Message> load(const ChannelRows &channel, MessageId messageId);
+/// Returns the Message Browser's rows for the given messages, newest first. Skips unknown IDs.
+Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
+                                              const std::vector<MessageId> &messageIds);
+/// Lists a message's attachments, sorted by ID. The list is empty for an unknown message.
+Result<std::vector<AttachmentInfo>> listAttachments(const ChannelRows &channel,
+                                                    MessageId messageId);
+/// Returns an attachment with its content. Fails with NotFound if it does not exist.
+Result<Attachment> attachment(const ChannelRows &channel, MessageId messageId, const QString &id);
+
+} // namespace millrace::LoadQueries

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/store/configuration_store.h"
+
+#include <QVariant>
+
+namespace millrace {
+
+class SqlConnection;
+class WriterPool;
+
+/// Reads a setting directly from `connection`. Returns std::nullopt if it is not set.
+Result<std::optional<QString>> selectSetting(SqlConnection &connection, const QString &category,
+                                             const QString &name);
+/// Inserts or replaces a setting directly on `connection`.
+Result<void> upsertSetting(SqlConnection &connection, const QString &category, const QString &name,
+                           const QString &value);
+
+/// Keeps channel definitions and settings in the `channel` and `configuration` tables. Thread-safe.
+/// Each call blocks, briefly pauses message writes, and can fail with Io, Busy or Corrupt.
+class SqlConfigurationStore final : public ConfigurationStore
+{
+public:
+    /// `writers` must outlive the store.
+    explicit SqlConfigurationStore(WriterPool &writers) : m_writers(writers) {}
+
+    Result<std::vector<StoredChannel>> channels() override;
+    Result<void> saveChannel(const StoredChannel &channel) override;
+    Result<void> removeStoredChannel(const ChannelId &id) override;
+    Result<std::optional<QString>> setting(const QString &category, const QString &name) override;
+    Result<std::map<QString, QString>> settings(const QString &category) override;
+    Result<void> removeSetting(const QString &category, const QString &name) override;
+    Result<void> saveSetting(const QString &category, const QString &name,
+                             const QString &value) override;
+
+private:
+    Result<void> write(const QString &sql, const QVariantList &values);
+
+    WriterPool &m_writers;
+};
+
+} // namespace millrace
