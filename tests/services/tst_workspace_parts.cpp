@@ -692,7 +692,7 @@ void tst_WorkspaceParts::whatCannotBeReadIsToldAndSurvivesASave_data()
     const auto rows = [](const char *name, const QByteArray &good, const QByteArray &bad) {
         const QByteArray whole = "<list>" + good + bad + "</list>";
         QTest::addRow("%s, one of them", name)
-            << QString::fromLatin1(name) << whole << QByteArray("preserved but not used");
+            << QString::fromLatin1(name) << whole << QByteArray("kept as it is");
         const QByteArray broken = whole.chopped(3);
         QTest::addRow("%s, no XML", name)
             << QString::fromLatin1(name) << broken << broken.toBase64();
