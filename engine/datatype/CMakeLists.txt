@@ -7,6 +7,7 @@ millrace_add_module(millrace_datatype UNITY_PER_FOLDER
         millrace_model
     PRIVATE_DEPENDS
         DCMTK::dcmdata
+        PkgConfig::libxml2
     SOURCES
         data_type_registry.cpp
         delimited/delimited_batch.cpp
@@ -43,9 +44,7 @@ millrace_add_module(millrace_datatype UNITY_PER_FOLDER
         ncpdp/ncpdp_writer.cpp
         raw/raw_data_type.cpp
         xml/xml_batch.cpp
+        xml/xml_batch_reader.cpp
         xml/xml_data_type.cpp
-        xml/xml_node.cpp
-        xml/xpath.cpp
-        xml/xpath_parser.cpp
         xml_text_writer.cpp
 )

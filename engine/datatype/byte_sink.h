@@ -24,6 +24,7 @@ public:
             std::memcpy(to, bytes.data(), size_t(bytes.size()));
         m_used += bytes.size();
     }
+    void append(const char *bytes, qsizetype size) { append(QByteArrayView(bytes, size)); }
     void append(char byte)
     {
         *reserveTail(1) = byte;

@@ -3,6 +3,7 @@ millrace_add_module(millrace_model
     DEPENDS
         millrace_base
         millrace_text
+        millrace_xml
     SOURCES
         alert.cpp
         channel_config.cpp

@@ -1,29 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/property_tree.h"
 
+#include "engine/xml/xml_escaping.h"
+
 namespace millrace {
 
 namespace {
 
-void appendEscaped(QByteArray &out, QByteArrayView text)
-{
-    for (const char c : text) {
-        switch (c) {
-        case '&': out += "&amp;"; break;
-        case '<': out += "&lt;"; break;
-        case '>': out += "&gt;"; break;
-        case '"': out += "&quot;"; break;
-        case '\'': out += "&apos;"; break;
-        case '\t':
-        case '\n': out += c; break;
-        default:
-            if (uchar(c) < 0x20)
-                out += "&#x" + QByteArray::number(uchar(c), 16) + ';';
-            else
-                out += c;
-        }
-    }
-}
+// Matches XStream, which OIE uses to write channels.
+constexpr XmlEscaper propertyEscaper("&<>\"'", XmlEscaper::Range::HexadecimalControls);
 
 void appendElement(QByteArray &out, const PropertyTree &tree, int depth)
 {
@@ -31,12 +16,12 @@ void appendElement(QByteArray &out, const PropertyTree &tree, int depth)
     out += indent + '<' + tree.name;
     for (const auto &[name, value] : tree.attributes) {
         out += ' ' + name + "=\"";
-        appendEscaped(out, value);
+        propertyEscaper.append(out, value);
         out += '"';
     }
     out += '>';
     if (tree.children.empty()) {
-        appendEscaped(out, tree.text);
+        propertyEscaper.append(out, tree.text);
     } else {
         out += '\n';
         for (const PropertyTree &child : tree.children)
@@ -145,7 +130,7 @@ QByteArray escapePropertyText(const QByteArray &text)
 {
     QByteArray out;
     out.reserve(text.size() + text.size() / 8);
-    appendEscaped(out, text);
+    propertyEscaper.append(out, text);
     return out;
 }
 

@@ -20,9 +20,6 @@ millrace_add_module(millrace_script UNITY_PER_FOLDER
         e4x/edit_list.cpp
         e4x/lexer.cpp
         e4x/parser.cpp
-        e4x/parser_e4x.cpp
-        e4x/parser_expressions.cpp
-        e4x/parser_literals.cpp
         e4x/qname_object.cpp
         e4x/rewriter.cpp
         e4x/xml_constructors.cpp

@@ -8,13 +8,13 @@ namespace millrace {
 namespace {
 
 // Returns the offset of the bracket that matches `open`, or -1.
-qsizetype closingBracket(Lexer &lexer, const Token &open)
+qsizetype closingBracket(e4x::Lexer &lexer, const e4x::Token &open)
 {
     int depth = 1;
-    Token token = open;
+    e4x::Token token = open;
     while (depth > 0) {
         token = lexer.next(token.end);
-        if (token.kind == TokenKind::End)
+        if (token.kind == e4x::TokenKind::End)
             return -1;
         if (token.is("[") || token.is("(") || token.is("{"))
             ++depth;
@@ -26,13 +26,13 @@ qsizetype closingBracket(Lexer &lexer, const Token &open)
 
 std::optional<MemberPath> parse(const QByteArray &expression)
 {
-    Lexer lexer(expression);
-    Token token = lexer.next(0);
-    if (token.kind != TokenKind::Name)
+    e4x::Lexer lexer(expression);
+    e4x::Token token = lexer.next(0);
+    if (token.kind != e4x::TokenKind::Name)
         return std::nullopt;
     MemberPath path;
     path.root = token.text.toByteArray();
-    for (token = lexer.next(token.end); token.kind != TokenKind::End;
+    for (token = lexer.next(token.end); token.kind != e4x::TokenKind::End;
          token = lexer.next(token.end)) {
         if (token.is("[")) {
             const qsizetype end = closingBracket(lexer, token);
@@ -45,7 +45,7 @@ std::optional<MemberPath> parse(const QByteArray &expression)
             const bool isAttribute = token.is("@");
             if (isAttribute)
                 token = lexer.next(token.end);
-            if (token.kind != TokenKind::Name)
+            if (token.kind != e4x::TokenKind::Name)
                 return std::nullopt;
             path.keys << (isAttribute ? "'@" : "'") + token.text.toByteArray() + "'";
         } else {
@@ -61,7 +61,7 @@ std::optional<MemberPath> memberPath(const QByteArray &expression)
 {
     try {
         return parse(expression);
-    } catch (const ScriptSyntaxError &) {
+    } catch (const e4x::ScriptSyntaxError &) {
         return std::nullopt;
     }
 }

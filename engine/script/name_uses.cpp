@@ -35,11 +35,11 @@ public:
     explicit Tokens(const QByteArray &script) : m_lexer(script)
     {
         for (qsizetype at = 0;;) {
-            Token token = m_lexer.next(at);
-            if (token.kind == TokenKind::End)
+            e4x::Token token = m_lexer.next(at);
+            if (token.kind == e4x::TokenKind::End)
                 break;
             if (const std::optional<qsizetype> end = literalEnd(token)) {
-                token.kind = TokenKind::String;
+                token.kind = e4x::TokenKind::String;
                 token.end = *end;
                 token.text = m_lexer.source().sliced(token.start, token.end - token.start);
             }
@@ -49,14 +49,17 @@ public:
     }
 
     size_t size() const { return m_tokens.size(); }
-    const Token &operator[](size_t i) const { return i < m_tokens.size() ? m_tokens[i] : m_end; }
+    const e4x::Token &operator[](size_t i) const
+    {
+        return i < m_tokens.size() ? m_tokens[i] : m_end;
+    }
     bool is(size_t i, const char *text) const { return (*this)[i].is(text); }
 
     // The text of a plain string literal.
     std::optional<QString> text(size_t i) const
     {
-        const Token &token = (*this)[i];
-        const bool isQuoted = token.kind == TokenKind::String
+        const e4x::Token &token = (*this)[i];
+        const bool isQuoted = token.kind == e4x::TokenKind::String
             && (token.text.front() == '\'' || token.text.front() == '"');
         if (!isQuoted || token.text.contains('\\'))
             return std::nullopt;
@@ -82,18 +85,18 @@ private:
     {
         if (m_tokens.empty())
             return true;
-        const Token &last = m_tokens.back();
-        if (last.kind == TokenKind::Name)
+        const e4x::Token &last = m_tokens.back();
+        if (last.kind == e4x::TokenKind::Name)
             return isKeyword(last.text);
-        if (last.kind != TokenKind::Punctuator)
+        if (last.kind != e4x::TokenKind::Punctuator)
             return false;
         return !(last.is(")") || last.is("]") || last.is("}") || last.is("++") || last.is("--"));
     }
 
-    std::optional<qsizetype> literalEnd(const Token &token) const
+    std::optional<qsizetype> literalEnd(const e4x::Token &token) const
     {
         const QByteArrayView source = m_lexer.source();
-        if (token.kind != TokenKind::Punctuator)
+        if (token.kind != e4x::TokenKind::Punctuator)
             return std::nullopt;
         if (token.text.front() == '`')
             return templateEnd(token.start);
@@ -103,7 +106,7 @@ private:
             return m_lexer.regularExpressionEnd(token.start);
         const char next = token.start + 1 < source.size() ? source[token.start + 1] : '\0';
         if (token.is("<")
-            && (isNameStart(next) || next == '>' || next == '!' || next == '?' || next == '{'))
+            && (e4x::isNameStart(next) || next == '>' || next == '!' || next == '?' || next == '{'))
             return xmlEnd(token.start);
         return std::nullopt;
     }
@@ -122,14 +125,14 @@ private:
             else if (source[i] == '`' && depth == 0)
                 return i + 1;
         }
-        throw ScriptSyntaxError{start, {}};
+        throw e4x::ScriptSyntaxError{start, {}};
     }
 
     qsizetype after(const char *text, qsizetype from) const
     {
         const qsizetype found = m_lexer.source().indexOf(QByteArrayView(text), from);
         if (found < 0)
-            throw ScriptSyntaxError{from, {}};
+            throw e4x::ScriptSyntaxError{from, {}};
         return found + qsizetype(qstrlen(text));
     }
 
@@ -143,7 +146,7 @@ private:
             else if (source[i] == '}' && --depth == 0)
                 return i + 1;
         }
-        throw ScriptSyntaxError{start, {}};
+        throw e4x::ScriptSyntaxError{start, {}};
     }
 
     qsizetype xmlEnd(qsizetype start) const
@@ -178,7 +181,7 @@ private:
             if (depth == 0)
                 return i;
         }
-        throw ScriptSyntaxError{start, {}};
+        throw e4x::ScriptSyntaxError{start, {}};
     }
 
     qsizetype tagEnd(qsizetype start) const
@@ -196,12 +199,12 @@ private:
             else if (c == '>')
                 return i + 1;
         }
-        throw ScriptSyntaxError{start, {}};
+        throw e4x::ScriptSyntaxError{start, {}};
     }
 
-    mutable Lexer m_lexer;
-    std::vector<Token> m_tokens;
-    const Token m_end;
+    mutable e4x::Lexer m_lexer;
+    std::vector<e4x::Token> m_tokens;
+    const e4x::Token m_end;
 };
 
 using In = NameUse::In;
@@ -248,10 +251,10 @@ public:
     NameUses find()
     {
         for (size_t i = 0; i < m_tokens.size(); ++i) {
-            const Token &token = m_tokens[i];
+            const e4x::Token &token = m_tokens[i];
             m_line += int(m_script.sliced(m_lineAt, token.start - m_lineAt).count('\n'));
             m_lineAt = token.start;
-            if (token.kind == TokenKind::Name)
+            if (token.kind == e4x::TokenKind::Name)
                 name(i);
         }
         return std::move(m_names);
@@ -299,7 +302,7 @@ private:
                 m_names.mayPutAnything = true;
             return;
         }
-        if (!m_tokens.is(next, ".") || m_tokens[next + 1].kind != TokenKind::Name) {
+        if (!m_tokens.is(next, ".") || m_tokens[next + 1].kind != e4x::TokenKind::Name) {
             m_names.mayPutAnything = true;
             return;
         }
@@ -435,7 +438,7 @@ NameUses namesIn(const QByteArray &script)
     try {
         const Tokens tokens(script);
         return NameFinder(script, tokens).find();
-    } catch (const ScriptSyntaxError &) {
+    } catch (const e4x::ScriptSyntaxError &) {
         NameUses unknown;
         unknown.mayPutAnything = unknown.mayDefineAnything = true;
         return unknown;

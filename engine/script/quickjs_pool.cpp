@@ -78,8 +78,8 @@ JSValue callFunction(ScriptRealm &realm, JSValueConst functions, int index)
 // Converts a script's result to text: XML as markup, null as "null".
 std::optional<QByteArray> resultText(JSContext *context, JSValueConst value)
 {
-    if (isXmlValue(value))
-        return xmlToText(context, value);
+    if (e4x::isXmlValue(value))
+        return e4x::xmlToText(context, value);
     QByteArray text;
     return js::toUtf8(context, value, text) ? std::optional(text) : std::nullopt;
 }
@@ -88,8 +88,8 @@ std::optional<QByteArray> resultText(JSContext *context, JSValueConst value)
 std::optional<QByteArray> outgoingText(ScriptRealm &realm, JSValueConst value)
 {
     JSContext *context = realm.context();
-    if (isXmlValue(value))
-        return xmlToText(context, value);
+    if (e4x::isXmlValue(value))
+        return e4x::xmlToText(context, value);
     JSValueConst arguments[] = {value};
     const js::Owned text(
         context,
@@ -101,7 +101,7 @@ std::optional<QByteArray> outgoingText(ScriptRealm &realm, JSValueConst value)
 JSValue messageToScript(JSContext *context, const QByteArray &message, MessageForm form)
 {
     switch (form) {
-    case MessageForm::Xml: return xmlFromText(context, message);
+    case MessageForm::Xml: return e4x::xmlFromText(context, message);
     case MessageForm::Json:
         return JS_ParseJSON(context, message.constData(), size_t(message.size()), "message");
     case MessageForm::Raw: {
@@ -131,7 +131,7 @@ void startNamespace(ScriptRealm &realm)
 {
     const js::Owned message(realm.context(), realm.host().global("msg"));
     if (!message.isException())
-        setDefaultNamespaceFrom(realm.context(), message);
+        e4x::setDefaultNamespaceFrom(realm.context(), message);
 }
 
 // Rules joined from left to right; AND binds tighter than OR, and both stop as soon as the answer
@@ -241,7 +241,7 @@ ScriptOutcome<T> QuickJsPool::run(ScriptId id, ScriptContext &context, ScriptSta
     realm->host().begin(run);
 
     if (script)
-        addFunctionSources(realm->context(), script->functions);
+        e4x::addFunctionSources(realm->context(), script->functions);
     if (script && script->usesLegacyRegExp)
         JS_FreeValue(realm->context(),
                      JS_Call(realm->context(), realm->host().helper(HostHelper::LegacyRegExp),

@@ -90,7 +90,7 @@ std::optional<ScriptProblem> compileProblem(const QByteArray &script)
 std::optional<ScriptProblem> checkScript(const QString &script)
 {
     const QByteArray source = script.toUtf8();
-    const RewrittenScript rewritten = rewriteScript(source, XmlValues::None);
+    const e4x::RewrittenScript rewritten = e4x::rewriteScript(source, e4x::XmlValues::None);
     if (rewritten.problem && rewritten.usesE4x)
         return ScriptProblem{rewritten.problem->line, rewritten.problem->column,
                              rewritten.problem->message};

@@ -110,17 +110,17 @@ Result<CompiledScript, CompileError> ScriptCompiler::link(CompiledScript script,
                                                           std::vector<Fragments> parts)
 {
     // The fragments run together, so an XML value from one can reach any other.
-    XmlValues values = XmlValues::None;
+    e4x::XmlValues values = e4x::XmlValues::None;
     std::vector<ScriptFragment *> fragments;
     for (Fragments &part : parts) {
         for (ScriptFragment &fragment : part) {
-            values = std::max(values, xmlValuesIn(fragment.source));
+            values = std::max(values, e4x::xmlValuesIn(fragment.source));
             fragments.push_back(&fragment);
         }
     }
 
     for (ScriptFragment *fragment : fragments) {
-        const RewrittenScript rewritten = rewriteScript(fragment->source, values);
+        const e4x::RewrittenScript rewritten = e4x::rewriteScript(fragment->source, values);
         fragment->source = rewritten.source;
         // Compile each fragment alone: an extra closing brace would end the enclosing function.
         ScriptProgram alone;

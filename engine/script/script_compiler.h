@@ -18,7 +18,7 @@ struct CompiledScript
     /// If set, the realm is discarded after each run, so that changes cannot leak into the next.
     bool mayChangeBuiltIns = false;
     bool usesLegacyRegExp = false; ///< Needs RegExp.$1, which also changes built-ins.
-    FunctionSources functions;
+    e4x::FunctionSources functions;
 };
 
 /// Compiles scripts and the code templates of their context to QuickJS bytecode, translating E4X on

@@ -39,7 +39,7 @@ std::unique_ptr<ScriptRealm> ScriptRealm::create(const ScriptLimits &limits,
         return nullptr;
     realm->m_xmlLimits.maxBytes = limits.memoryBytes;
     realm->m_xmlLimits.shouldStop = [raw = realm.get()] { return raw->shouldStop(); };
-    installE4x(realm->m_context, realm->m_xmlLimits);
+    e4x::installE4x(realm->m_context, realm->m_xmlLimits);
     realm->m_host = Host::install(realm->m_context, code);
     if (!realm->m_host)
         return nullptr;

@@ -73,7 +73,7 @@ private:
     ScriptHeap m_heap;
     JSRuntime *m_runtime = nullptr;
     JSContext *m_context = nullptr;
-    E4xLimits m_xmlLimits;
+    e4x::E4xLimits m_xmlLimits;
     std::unique_ptr<Host> m_host;
     std::vector<JSValue> m_functions; // by script number; undefined: not loaded
     JSValue m_functionsOfRun = JS_UNDEFINED;

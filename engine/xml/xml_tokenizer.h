@@ -147,11 +147,9 @@ struct XmlQualifiedName
         }
     }
 
+    bool hasColon() const { return local.size() != qualified.size(); }
     /// Returns false for a misplaced or repeated colon (Namespaces in XML 1.0, section 4).
-    bool isValid() const
-    {
-        return local.size() == qualified.size() || (!prefix.empty() && isXmlName(local));
-    }
+    bool isValid() const { return !hasColon() || (!prefix.empty() && isXmlName(local)); }
     /// Returns whether an attribute with this name declares a namespace.
     bool isDeclaration() const { return prefix == "xmlns" || qualified == "xmlns"; }
 

@@ -82,6 +82,27 @@ class tst_Batch : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    // Uses the batch tree and the E4X tree together. If their types shared a name, an unoptimized
+    // build would call the inline members of one on the other.
+    void xmlBatchRunsThroughAnE4xStep()
+    {
+        for (const char *splitType : {"Element_Name", "Level", "XPath_Query"}) {
+            BatchChannel b(splitType);
+            auto &source = b.h.config.source.transformer;
+            auto &destination = b.h.config.destinations[0].transformer;
+            source.inbound.name = source.outbound.name = u"XML"_s;
+            destination.inbound.name = destination.outbound.name = u"XML"_s;
+            source.inbound.properties.set("batchProperties/elementName", "p");
+            source.inbound.properties.set("batchProperties/query", "//p[n]");
+            source.steps = {PipelineHarness::script("msg.n = msg.n.text() + '-' + msg.@id;")};
+            QVERIFY(b.h.deploy());
+            QVERIFY(b.dispatch("<all><p id='1'><n>A</n></p><p id='2'><n>B &amp; C</n></p></all>"));
+            QCOMPARE(b.got(),
+                     QByteArrayList(
+                         {"<p id=\"1\"><n>A-1</n></p>", "<p id=\"2\"><n>B &amp; C-2</n></p>"}));
+        }
+    }
+
     void eachMessageEndsBeforeTheNext()
     {
         BatchChannel b;

@@ -207,17 +207,18 @@ void TestEr7::refusesXml_data()
     row("wrong end", "<HL7Message><PID></NTE></HL7Message>", "no matching start tag");
     row("end only", "</PID>", "no matching start tag");
     row("DOCTYPE", "<!DOCTYPE a [<!ENTITY b 'c'>]><a>&b;</a>", "DOCTYPE");
-    row("entity", "<a>&b;</a>", "a reference");
+    row("entity", "<a>&b;</a>", "column 4: the entity &b; is not known");
     row("open reference", "<a>&amp</a>", "a reference");
-    row("big reference", "<a>&#x110000;</a>", "a reference");
+    row("big reference", "<a>&#x110000;</a>", "column 4: malformed character reference");
     row("name", "<HL7Message><1AB></1AB></HL7Message>", "a name");
-    row("attribute", "<this is not HL7></this is not HL7>", "no value");
+    row("attribute", "<this is not HL7></this is not HL7>",
+        "column 10: = is expected after the attribute is");
     row("attribute twice", "<a b='1' b='2'/>", "twice");
-    row("attribute not quoted", "<a b=1/>", "quotes");
+    row("attribute not quoted", "<a b=1/>", "column 6: a quoted value is expected");
     row("second root", "<a/><b/>", "second root");
     row("text after", "<a/>b", "outside of the root");
     row("comment", "<a><!-- </a>", "not closed");
-    row("cut tag", "<a", "a start tag");
+    row("cut tag", "<a", "column 3: the tag is not closed");
     row("no number", message("<PID><PID.x>a</PID.x></PID>"), "<PID.x>");
     row("large number", message("<PID><PID.100000000>a</PID.100000000></PID>"), "<PID.100000000>");
 }

@@ -84,6 +84,21 @@ private Q_SLOTS:
              "<p:c/>\n</a>\n"});
         row("CRLF and CR", byLevel(1), "<r>\r\n<a>1\r\n2\r3</a>\r\n</r>\r\n", {"<a>1\n2\n3</a>\n"});
 
+        for (const Properties &rule : {byLevel(1), byName("a"), byQuery("//a[contains(., 'x')]")}) {
+            row(("control characters by " + rule.front().second).constData(), rule,
+                "<r>\x1c<a b='\x01'>\x0bx&#28;<![CDATA[\x1d]]></a></r>",
+                {"<a b=\"\x01\">\x0bx\x1c<![CDATA[\x1d]]></a>\n"});
+        }
+        row("byte order mark", byLevel(1), "\xef\xbb\xbf<r><a/></r>", {"<a/>\n"});
+        row("split CDATA stays well formed", byLevel(0), "<r><![CDATA[]]]]><![CDATA[>]]></r>",
+            {"<r><![CDATA[]]]]><![CDATA[>]]></r>\n"});
+        row("no-break space is text", byLevel(0), "<r><a/>&#160;</r>", {"<r><a/>\xc2\xa0</r>\n"});
+        row("query: namespace node", byQuery("//a/namespace::q"), "<r xmlns:q='urn:q'><a/></r>",
+            {"urn:q"});
+        row("query: document order", byQuery("//text() | //b | //@*"),
+            "<r><a y='2' x='1'><b/></a>t</r>", {"1", "2", "<b/>\n", "t"});
+        row("query: position in mixed content", byQuery("(//text() | //b)[1]"),
+            "<r><a><b/></a>t</r>", {"<b/>\n"});
         row("query: path", byQuery("/r/a"), "<r><a>1</a><b><a>2</a></b></r>", {"<a>1</a>\n"});
         row("query: anywhere", byQuery("//a"), "<r><a>1</a><b><a>2</a></b></r>",
             {"<a>1</a>\n", "<a>2</a>\n"});
@@ -143,6 +158,11 @@ private Q_SLOTS:
         row("self::node()/list", "l");
         row("//*[name() = 'q:other']", "o");
         row("//*[namespace-uri() = 'urn:q']", "o");
+        row("//item[@id = 2]/following::*[@id]", "g 3 o 4");
+        row("//item[@id = 3]/preceding::*[@id]", "1 2");
+        row("//item[@id = 4]/preceding::item[1]", "3");
+        row("//*[namespace::q = 'urn:q']", "o");
+        row("//item[name != '$a:b(' and (@id = 1 or(@id = 3))]", "1 3");
         row("//other", "");
         row("//div", "");
     }
@@ -189,8 +209,13 @@ private Q_SLOTS:
             "query: count() has the wrong number of arguments, at character 8 of \"count()\"");
         row(byQuery("$x"), "query: there are no variables, at character 1 of \"$x\"");
         row(byQuery("//a b"), "query: this was not expected, at character 5 of \"//a b\"");
-        row(byQuery("following::a"),
-            "query: the axis following is not known, at character 12 of \"following::a\"");
+        row(byQuery("sideways::a"),
+            "query: this was not expected, at character 10 of \"sideways::a\"");
+        row(byQuery("//a[b or typo(.)]"),
+            "query: the function typo() is not known, at character 14");
+        row(byQuery("//a[contains(concat(b, ','))]"),
+            "query: contains() has the wrong number of arguments");
+        row(byQuery("//a) | (//b"), "query: a ) is missing");
         row(byQuery(QByteArray(1000, '(')), "query: it is nested too deeply");
     }
     void whatIsWrongIsRefusedAtDeploy()
@@ -215,7 +240,8 @@ private Q_SLOTS:
 
         for (const QByteArray &text :
              {QByteArray("<r><a/>"), QByteArray("no xml"), QByteArray("<r/><r/>"),
-              QByteArray("<r><q:a/></r>"), QByteArray("<r>&nope;</r>")}) {
+              QByteArray("<r><q:a/></r>"), QByteArray("<r>&nope;</r>"), QByteArray("<a>x&#0;y</a>"),
+              QByteArray("<a>\xff</a>")}) {
             MemorySource source(text);
             messages = split(*formatOf(u"XML"_s, byQuery("//a")), source, BatchOrigin::Payload);
             QCOMPARE(messages.size(), 1);
@@ -234,8 +260,6 @@ private Q_SLOTS:
                  QByteArrayList({"<a/>\n", "<gone>"}));
     }
 
-    // Found by the fuzzer: Qt's reader takes the end of a piece behind the root for that of the
-    // document.
     void junkBehindTheRootFailsTheBatchWhereverPiecesEnd()
     {
         const auto format = formatOf(u"XML"_s, byLevel(1));

@@ -23,7 +23,7 @@ class Runtime
 public:
     Runtime() : m_runtime(JS_NewRuntime()), m_context(JS_NewContext(m_runtime))
     {
-        installE4x(m_context, m_limits);
+        e4x::installE4x(m_context, m_limits);
     }
     ~Runtime()
     {
@@ -45,21 +45,21 @@ public:
     // What was parsed is written as text that parses to the same.
     void parse(const QByteArray &text)
     {
-        resetE4xSettings(m_context);
-        const js::Owned xml(m_context, xmlFromText(m_context, text));
+        e4x::resetE4xSettings(m_context);
+        const js::Owned xml(m_context, e4x::xmlFromText(m_context, text));
         if (xml.isException()) {
             JS_FreeValue(m_context, JS_GetException(m_context));
             return;
         }
-        const QByteArray written = xmlToText(m_context, xml);
+        const QByteArray written = e4x::xmlToText(m_context, xml);
         if (!written.startsWith('<'))
             return;
-        const js::Owned again(m_context, xmlFromText(m_context, written));
-        require(!again.isException() && xmlToText(m_context, again) == written);
+        const js::Owned again(m_context, e4x::xmlFromText(m_context, written));
+        require(!again.isException() && e4x::xmlToText(m_context, again) == written);
     }
 
 private:
-    E4xLimits m_limits; // before the runtime
+    e4x::E4xLimits m_limits; // before the runtime
     JSRuntime *m_runtime;
     JSContext *m_context;
 };
@@ -70,8 +70,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static Runtime runtime;
     const QByteArray source(reinterpret_cast<const char *>(data), qsizetype(size));
-    for (const XmlValues values : {XmlValues::None, XmlValues::InMaps, XmlValues::Possible}) {
-        const RewrittenScript script = rewriteScript(source, values);
+    for (const e4x::XmlValues values :
+         {e4x::XmlValues::None, e4x::XmlValues::InMaps, e4x::XmlValues::Possible}) {
+        const e4x::RewrittenScript script = e4x::rewriteScript(source, values);
         require(script.source.count('\n') == source.count('\n')); // every line stays on its line
         require(!script.problem || script.source == source);
         runtime.compile(script.source);

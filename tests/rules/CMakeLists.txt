@@ -2,6 +2,7 @@
 millrace_add_module_tests(rules_tests
     SOURCES
         include_rules.cpp
+        type_rules.cpp
 )
 # These tests consist mostly of ASCII literals. The precompiled header was built with the macro.
 target_compile_options(rules_tests PRIVATE -UQT_NO_CAST_FROM_ASCII)

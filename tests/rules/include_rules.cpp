@@ -96,7 +96,8 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^spdlog/"), "engine/base/"},
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},
     {QRegularExpression("^poppler"), "ui/messages/viewer/pdf_file.cpp"},
-    {QRegularExpression("^(libxml|libxslt|libexslt)/"), "engine/script/"},
+    {QRegularExpression("^libxml/"), "engine/xml/"},
+    {QRegularExpression("^(libxslt|libexslt)/"), "engine/script/"},
 };
 
 // The engine's threads use std primitives only (ThreadSanitizer cannot see into Qt's).

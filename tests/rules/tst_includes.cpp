@@ -3,6 +3,7 @@
 // break it.
 
 #include "tests/rules/include_rules.h"
+#include "tests/rules/type_rules.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -64,6 +65,8 @@ class IncludesTest : public QObject
 
 private Q_SLOTS:
     void sourcesKeepTheRule();
+    void typesAreDefinedOnce();
+    void findsDuplicateTypes();
     void installedQtIsUnderstood();
     void checkerTellsBreaches_data();
     void checkerTellsBreaches();
@@ -77,6 +80,33 @@ void IncludesTest::sourcesKeepTheRule()
     QVERIFY2(files.size() > 30, "the sources were not found");
     const QStringList found = breaches(files, installedQtModule);
     QVERIFY2(found.isEmpty(), qPrintable('\n' + found.join('\n')));
+}
+
+void IncludesTest::typesAreDefinedOnce()
+{
+    const QStringList found = duplicateTypes(readTree(MILLRACE_SOURCE_DIR));
+    QVERIFY2(found.isEmpty(), qPrintable('\n' + found.join('\n')));
+}
+
+void IncludesTest::findsDuplicateTypes()
+{
+    const auto check = [](const QString &text) {
+        return duplicateTypes(
+            {{"a.h", "namespace m { struct N { struct I {}; }; }"}, {"b.cpp", text}});
+    };
+    for (const QString text : {"class N {};", "class [[nodiscard]] N final : public B<int> {};",
+                               "enum class N : int { A };", "template<class T> union N {};",
+                               "int i = 1'000; char c = '{'; struct N {};"}) {
+        QCOMPARE(check("namespace m {\n" + text + '}'),
+                 QStringList{"b.cpp:2: m::N is also defined at a.h:1"});
+    }
+    QCOMPARE(check("struct m::N::I {};").size(), 1);
+    for (const QString text :
+         {"class N;", "namespace { class N {}; }", "namespace a::b { class N {}; }",
+          "void f() { struct N {}; }", "struct O { struct N {}; };", "template<> struct N<int> {};",
+          "/* class N {}; */", "auto s = R\"(\" class N {)\";"}) {
+        QCOMPARE(check("namespace m {\n" + text + '}'), QStringList());
+    }
 }
 
 void IncludesTest::installedQtIsUnderstood()

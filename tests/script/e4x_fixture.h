@@ -20,8 +20,8 @@ public:
     {
         m_runtime = JS_NewRuntime();
         m_context = JS_NewContext(m_runtime);
-        installE4x(m_context, limits);
-        resetE4xSettings(m_context);
+        e4x::installE4x(m_context, limits);
+        e4x::resetE4xSettings(m_context);
         evaluate("var E = __e4x;");
     }
     ~E4xRuntime()
@@ -36,9 +36,9 @@ public:
     // Makes `msg` of the text, with the root's namespace as the default one.
     void setMessage(const QByteArray &xml)
     {
-        const JSValue value = xmlFromText(m_context, xml);
+        const JSValue value = e4x::xmlFromText(m_context, xml);
         QVERIFY2(!JS_IsException(value), "the test's own message does not parse");
-        setDefaultNamespaceFrom(m_context, value);
+        e4x::setDefaultNamespaceFrom(m_context, value);
         setGlobal("msg", value);
     }
 
@@ -63,7 +63,7 @@ public:
         return threw ? u"threw "_s + string : string;
     }
 
-    E4xLimits limits;
+    e4x::E4xLimits limits;
 
 private:
     JSRuntime *m_runtime = nullptr;

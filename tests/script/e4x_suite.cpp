@@ -59,11 +59,11 @@ public:
     {
         JS_SetMaxStackSize(m_runtime, 4u << 20);
         JS_SetContextOpaque(m_context, this);
-        installE4x(m_context, m_limits);
+        e4x::installE4x(m_context, m_limits);
         const js::Owned global(m_context, JS_GetGlobalObject(m_context));
         JS_SetPropertyStr(m_context, global, "print",
                           JS_NewCFunction(m_context, print, "print", 1));
-        useStandardLayoutRules(m_context);
+        e4x::useStandardLayoutRules(m_context);
         evaluate(shimSource, "shim.js");
     }
     ~TestRun()
@@ -78,8 +78,8 @@ public:
     QString run(const QString &path)
     {
         const QByteArray source = readFile(path);
-        const RewrittenScript script = rewriteScript(source, XmlValues::Possible);
-        addFunctionSources(m_context, script.functions);
+        const e4x::RewrittenScript script = e4x::rewriteScript(source, e4x::XmlValues::Possible);
+        e4x::addFunctionSources(m_context, script.functions);
         const QString error = evaluate(script.source, QFile::encodeName(path).constData());
         if (script.problem && !error.isEmpty()) // the rewriter knows better what is wrong
             return u"line %1: %2"_s.arg(script.problem->line).arg(script.problem->message);
@@ -110,9 +110,10 @@ private:
         return JS_UNDEFINED;
     }
 
-    E4xLimits m_limits{.maxBytes = size_t(2) << 30,
-                       .maxDepth = 1'000'000,
-                       .shouldStop = {}}; // before the runtime; wide, as the files build big things
+    e4x::E4xLimits m_limits{
+        .maxBytes = size_t(2) << 30,
+        .maxDepth = 1'000'000,
+        .shouldStop = {}}; // before the runtime; wide, as the files build big things
     JSRuntime *m_runtime;
     JSContext *m_context;
     QByteArray m_output;

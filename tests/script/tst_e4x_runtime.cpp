@@ -56,7 +56,7 @@ void TestE4xRuntime::malformed_data()
     row("character reference", "<a>&#xZZ;</a>", "line 1, column 4: malformed character reference");
     row("no quotes", "<a b=1/>", "line 1, column 6: a quoted value is expected");
     row("no value", "<a b/>", "line 1, column 5: = is expected after the attribute b");
-    row("twice", "<a b='1' b='2'/>", "line 1, column 9: the attribute b stands twice");
+    row("twice", "<a b='1' b='2'/>", "line 1, column 9: the attribute b appears twice");
     row("value not closed", "<a b='1", "line 1, column 7: attribute value is not closed");
     row("< in a value", "<a b='<'/>", "line 1, column 7: < is not allowed in an attribute value");
     row("no space between", "<a b='1'c='2'/>",
@@ -75,7 +75,7 @@ void TestE4xRuntime::malformed()
     QFETCH(QByteArray, xml);
     QFETCH(QString, message);
     E4xRuntime runtime;
-    QVERIFY(JS_IsException(xmlFromText(runtime.context(), xml)));
+    QVERIFY(JS_IsException(e4x::xmlFromText(runtime.context(), xml)));
     runtime.setGlobal("error", JS_GetException(runtime.context()));
     QCOMPARE(runtime.evaluate("error"), message);
     QCOMPARE(runtime.evaluate("new XML('<a/>').toXMLString()"), u"<a/>"_s);
@@ -84,11 +84,11 @@ void TestE4xRuntime::malformed()
 void TestE4xRuntime::text()
 {
     E4xRuntime runtime;
-    const JSValue xml = xmlFromText(runtime.context(), "<a b='1'>x &amp; y</a>");
-    QVERIFY(isXmlValue(xml));
-    QVERIFY(xmlHasSimpleContent(runtime.context(), xml));
-    QCOMPARE(xmlToText(runtime.context(), xml), QByteArray("<a b=\"1\">x &amp; y</a>"));
-    QCOMPARE(xmlToPlainText(runtime.context(), xml), QByteArray("x & y"));
+    const JSValue xml = e4x::xmlFromText(runtime.context(), "<a b='1'>x &amp; y</a>");
+    QVERIFY(e4x::isXmlValue(xml));
+    QVERIFY(e4x::xmlHasSimpleContent(runtime.context(), xml));
+    QCOMPARE(e4x::xmlToText(runtime.context(), xml), QByteArray("<a b=\"1\">x &amp; y</a>"));
+    QCOMPARE(e4x::xmlToPlainText(runtime.context(), xml), QByteArray("x & y"));
     JS_FreeValue(runtime.context(), xml);
 }
 
@@ -117,7 +117,7 @@ void TestE4xRuntime::tooMuchXmlEndsTheScript()
     QCOMPARE(result, u"threw InternalError: out of memory"_s);
     QCOMPARE(runtime.evaluate("caught"), u"false"_s);
     runtime.evaluate("x = null");
-    resetE4xSettings(runtime.context());
+    e4x::resetE4xSettings(runtime.context());
     QCOMPARE(runtime.evaluate("new XML('<a/>').toXMLString()"), u"<a/>"_s);
 }
 
@@ -130,7 +130,7 @@ void TestE4xRuntime::deepNesting()
     };
     runtime.setMessage(nested(depth));
     QCOMPARE(runtime.evaluate("msg.toXMLString()").toUtf8(), nested(depth));
-    QVERIFY(JS_IsException(xmlFromText(runtime.context(), nested(depth + 1))));
+    QVERIFY(JS_IsException(e4x::xmlFromText(runtime.context(), nested(depth + 1))));
     JS_FreeValue(runtime.context(), JS_GetException(runtime.context()));
     QCOMPARE(runtime.evaluate("var x = new XML('<a/>'); for (var i = 0; i < 5000; i++) { var y = "
                               "new XML('<a/>'); y.appendChild(x); x = y; }"),
@@ -148,7 +148,7 @@ void TestE4xRuntime::aStopEndsParsing()
     for (int i = 0; i < 10000; ++i)
         large += "<b/>";
     large += "</a>";
-    QVERIFY(JS_IsException(xmlFromText(runtime.context(), large)));
+    QVERIFY(JS_IsException(e4x::xmlFromText(runtime.context(), large)));
     JS_FreeValue(runtime.context(), JS_GetException(runtime.context()));
     JS_ResetUncatchableError(runtime.context());
     QCOMPARE(runtime.limits.bytes, size_t(0));
@@ -161,7 +161,7 @@ void TestE4xRuntime::manyAttributesAreRefused()
     for (int i = 0; i < 5000; ++i)
         xml += " b" + QByteArray::number(i) + "=''";
     xml += "/>";
-    QVERIFY(JS_IsException(xmlFromText(runtime.context(), xml)));
+    QVERIFY(JS_IsException(e4x::xmlFromText(runtime.context(), xml)));
     JS_FreeValue(runtime.context(), JS_GetException(runtime.context()));
 }
 
@@ -171,16 +171,16 @@ void TestE4xRuntime::objectsCrossRuntimesAsCopies()
     {
         E4xRuntime first;
         first.setMessage(testMessage("cda"));
-        const JSValue part = xmlFromText(
+        const JSValue part = e4x::xmlFromText(
             first.context(), "<a:x xmlns:a='urn:a' b='1'> <a:y/>text<!-- c --><![CDATA[d]]></a:x>");
-        object = xmlToScriptObject(first.context(), part);
+        object = e4x::xmlToScriptObject(first.context(), part);
         JS_FreeValue(first.context(), part);
     }
     QCOMPARE(object->text(),
              u"<a:x xmlns:a=\"urn:a\" b=\"1\"><a:y/>text<!-- c --><![CDATA[d]]></a:x>"_s);
     const auto readIt = [&object] {
         E4xRuntime second;
-        const JSValue value = xmlFromScriptObject(second.context(), *object);
+        const JSValue value = e4x::xmlFromScriptObject(second.context(), *object);
         second.setGlobal("x", value);
         QCOMPARE(second.evaluate("x.toXMLString()"), object->text());
         QCOMPARE(second.evaluate("x['@b'] = 2; x['@b'].toString() + E.typeOf(x)"), u"2xml"_s);
@@ -197,9 +197,9 @@ void TestE4xRuntime::aListCrossesAsAList()
     const auto roundTrip = [&](const char *script) {
         const JSValue value = JS_Eval(runtime.context(), script, strlen(script), "test",
                                       JS_EVAL_TYPE_GLOBAL);
-        const auto object = xmlToScriptObject(runtime.context(), value);
+        const auto object = e4x::xmlToScriptObject(runtime.context(), value);
         JS_FreeValue(runtime.context(), value);
-        runtime.setGlobal("x", xmlFromScriptObject(runtime.context(), *object));
+        runtime.setGlobal("x", e4x::xmlFromScriptObject(runtime.context(), *object));
         return object->text();
     };
     QCOMPARE(roundTrip("msg.num.children()"), u"<i>10</i><f>2.5</f><e/><z>0</z>"_s);
@@ -219,10 +219,10 @@ void TestE4xRuntime::otherValuesAreNotXml()
         QString text() const override { return u"<a/>"_s; }
     };
     E4xRuntime runtime;
-    QVERIFY(JS_IsUndefined(xmlFromScriptObject(runtime.context(), Other())));
-    QVERIFY(!isXmlValue(JS_UNDEFINED));
-    QVERIFY(!xmlToScriptObject(runtime.context(), JS_NewInt32(runtime.context(), 1)));
-    QCOMPARE(xmlToText(runtime.context(), JS_NULL), QByteArray());
+    QVERIFY(JS_IsUndefined(e4x::xmlFromScriptObject(runtime.context(), Other())));
+    QVERIFY(!e4x::isXmlValue(JS_UNDEFINED));
+    QVERIFY(!e4x::xmlToScriptObject(runtime.context(), JS_NewInt32(runtime.context(), 1)));
+    QCOMPARE(e4x::xmlToText(runtime.context(), JS_NULL), QByteArray());
 }
 
 void TestE4xRuntime::eachRunStartsAnew()
@@ -230,7 +230,7 @@ void TestE4xRuntime::eachRunStartsAnew()
     E4xRuntime runtime;
     runtime.evaluate("XML.ignoreWhitespace = false; XML.prettyPrinting = true; E.pushNamespace(); "
                      "E.setDefaultNamespace('urn:left')");
-    resetE4xSettings(runtime.context());
+    e4x::resetE4xSettings(runtime.context());
     QCOMPARE(runtime.evaluate(
                  "XML.ignoreWhitespace + ',' + XML.prettyPrinting + new XML('<a/>').toXMLString()"),
              u"true,false<a/>"_s);
@@ -238,7 +238,7 @@ void TestE4xRuntime::eachRunStartsAnew()
     // Many names, then a reset that forgets them: what is still in use keeps its name.
     runtime.evaluate(
         "var kept = new XML('<kept/>'); for (var i = 0; i < 10000; i++) kept['name' + i].length()");
-    resetE4xSettings(runtime.context());
+    e4x::resetE4xSettings(runtime.context());
     QCOMPARE(runtime.evaluate("kept.a = 1; kept.toXMLString()"), u"<kept><a>1</a></kept>"_s);
 }
 
@@ -256,9 +256,9 @@ void TestE4xRuntime::aLongChainOfMissingNames()
 void TestE4xRuntime::functionsShowTheirSource()
 {
     E4xRuntime runtime;
-    const RewrittenScript script = rewriteScript("var f = function () { return <a/>; };",
-                                                 XmlValues::Possible);
-    addFunctionSources(runtime.context(), script.functions);
+    const e4x::RewrittenScript script = e4x::rewriteScript("var f = function () { return <a/>; };",
+                                                           e4x::XmlValues::Possible);
+    e4x::addFunctionSources(runtime.context(), script.functions);
     runtime.evaluate(script.source);
     QCOMPARE(runtime.evaluate("f + ''"), u"function () { return <a/>; }"_s);
     QCOMPARE(runtime.evaluate("String(E.script(1)) + E.script('x.@a')"), u"1x[\"@a\"]"_s);
@@ -271,7 +271,7 @@ void TestE4xRuntime::functionsShowTheirSource()
     QCOMPARE(runtime.evaluate("E.script('<a>')"),
              u"threw SyntaxError: line 1: the XML literal is not closed"_s);
     QCOMPARE(runtime.evaluate("E.nameAlone('@a')"), u"threw ReferenceError: @a is not defined"_s);
-    resetE4xSettings(runtime.context());
+    e4x::resetE4xSettings(runtime.context());
     QVERIFY(runtime.evaluate("f + ''").contains(
         QLatin1String("__e4x"))); // the script that it was of is over
 }
@@ -299,9 +299,9 @@ void TestE4xRuntime::standardLayoutRules()
 {
     QFETCH(QByteArray, script);
     E4xRuntime runtime;
-    useStandardLayoutRules(runtime.context());
+    e4x::useStandardLayoutRules(runtime.context());
     QTEST(runtime.evaluate(script), "expected");
-    resetE4xSettings(runtime.context());
+    e4x::resetE4xSettings(runtime.context());
     QCOMPARE(runtime.evaluate("new XML('<a> x </a>').toXMLString()"), u"<a> x </a>"_s);
 }
 

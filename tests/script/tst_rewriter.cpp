@@ -135,7 +135,7 @@ private Q_SLOTS:
     void rewrites()
     {
         QFETCH(QByteArray, source);
-        const RewrittenScript result = rewriteScript(source, xmlValuesIn(source));
+        const e4x::RewrittenScript result = e4x::rewriteScript(source, e4x::xmlValuesIn(source));
         QVERIFY2(!result.problem, result.problem ? qPrintable(result.problem->message) : "");
         QTEST(result.source, "expected");
         QCOMPARE(result.source.count('\n'), source.count('\n'));
@@ -185,8 +185,8 @@ private Q_SLOTS:
     void leavesJavaScriptAlone()
     {
         QFETCH(QByteArray, source);
-        QCOMPARE(xmlValuesIn(source), XmlValues::None);
-        const RewrittenScript result = rewriteScript(source, XmlValues::None);
+        QCOMPARE(e4x::xmlValuesIn(source), e4x::XmlValues::None);
+        const e4x::RewrittenScript result = e4x::rewriteScript(source, e4x::XmlValues::None);
         QVERIFY(!result.problem);
         QVERIFY(!result.usesE4x);
         QCOMPARE(result.source, source);
@@ -204,7 +204,7 @@ private Q_SLOTS:
     void problems()
     {
         QFETCH(QByteArray, source);
-        const RewrittenScript result = rewriteScript(source, XmlValues::None);
+        const e4x::RewrittenScript result = e4x::rewriteScript(source, e4x::XmlValues::None);
         QVERIFY(result.problem);
         QCOMPARE(result.source, source);
         QTEST(result.problem->line, "line");
@@ -231,7 +231,7 @@ private Q_SLOTS:
     void functionSources()
     {
         QFETCH(QByteArray, source);
-        const RewrittenScript script = rewriteScript(source, XmlValues::Possible);
+        const e4x::RewrittenScript script = e4x::rewriteScript(source, e4x::XmlValues::Possible);
         QVERIFY(!script.problem);
         QByteArrayList originals = script.functions.values();
         std::sort(originals.begin(), originals.end());
@@ -249,31 +249,34 @@ private Q_SLOTS:
             "{ `${i}`; /[j\\/]\\k/g; l\\u0041 = m\\u{41}; [n for (o in p) if (q)]; }"
             "try {} catch (r if s) {} default xml namespace = 't'; u = async (v) => w.@x += "
             "function y() z; eval(\"a\\\\\"); 0x1f..toString() /* b */";
-        QVERIFY(!rewriteScript(script, XmlValues::Possible).problem);
+        QVERIFY(!e4x::rewriteScript(script, e4x::XmlValues::Possible).problem);
         for (qsizetype length = 0; length < script.size(); ++length) {
-            const RewrittenScript result = rewriteScript(script.first(length), XmlValues::Possible);
+            const e4x::RewrittenScript result = e4x::rewriteScript(script.first(length),
+                                                                   e4x::XmlValues::Possible);
             QVERIFY(!result.problem || result.source == script.first(length));
         }
-        QVERIFY(!rewriteScript("a\\", XmlValues::None).problem);
+        QVERIFY(!e4x::rewriteScript("a\\", e4x::XmlValues::None).problem);
         for (const QByteArray broken : {"\\\n+=<a/>", "\\u{4\n}+=<a/>"})
-            QCOMPARE(rewriteScript(broken, XmlValues::Possible).source.count('\n'), 1);
+            QCOMPARE(e4x::rewriteScript(broken, e4x::XmlValues::Possible).source.count('\n'), 1);
         const QByteArray joined("a = b---\xEF\xBB\xBF--c"); // two signs that are others without the
                                                             // character between them
-        QVERIFY(rewriteScript(joined, XmlValues::None).problem);
-        QCOMPARE(rewriteScript(joined, XmlValues::None).source, joined);
-        QVERIFY(!rewriteScript("a\\u{4", XmlValues::None).problem);
+        QVERIFY(e4x::rewriteScript(joined, e4x::XmlValues::None).problem);
+        QCOMPARE(e4x::rewriteScript(joined, e4x::XmlValues::None).source, joined);
+        QVERIFY(!e4x::rewriteScript("a\\u{4", e4x::XmlValues::None).problem);
     }
 
     void deepNesting()
     {
-        QVERIFY(rewriteScript("x.@y;" + QByteArray(100000, '('), XmlValues::None).problem);
         QVERIFY(
-            rewriteScript("x = " + QByteArray("<a>").repeated(100000), XmlValues::None).problem);
-        QVERIFY(rewriteScript("x.@y;" + QByteArray("if (a) b(); else ").repeated(100000),
-                              XmlValues::None)
+            e4x::rewriteScript("x.@y;" + QByteArray(100000, '('), e4x::XmlValues::None).problem);
+        QVERIFY(
+            e4x::rewriteScript("x = " + QByteArray("<a>").repeated(100000), e4x::XmlValues::None)
+                .problem);
+        QVERIFY(e4x::rewriteScript("x.@y;" + QByteArray("if (a) b(); else ").repeated(100000),
+                                   e4x::XmlValues::None)
                     .problem);
-        QVERIFY(!rewriteScript("x.@y;" + QByteArray("if (a) b(); else ").repeated(200) + ";",
-                               XmlValues::None)
+        QVERIFY(!e4x::rewriteScript("x.@y;" + QByteArray("if (a) b(); else ").repeated(200) + ";",
+                                    e4x::XmlValues::None)
                      .problem);
     }
 
@@ -314,7 +317,7 @@ private Q_SLOTS:
     void builtInUse()
     {
         QFETCH(QByteArray, source);
-        QTEST(rewriteScript(source, XmlValues::None).mayChangeBuiltIns, "expected");
+        QTEST(e4x::rewriteScript(source, e4x::XmlValues::None).mayChangeBuiltIns, "expected");
     }
 };
 

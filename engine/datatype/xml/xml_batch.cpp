@@ -2,125 +2,267 @@
 #include "engine/datatype/xml/xml_batch.h"
 
 #include "engine/base/literals.h"
+#include "engine/datatype/xml/xml_batch_reader.h"
+#include "engine/xml/xpath_query.h"
+
+#include <deque>
 
 namespace millrace {
 
 namespace {
 
-Error propertyError(const char *key, const QString &problem)
+struct XmlBatchRule
+{
+    enum class Kind { ElementName, Level, Query };
+    Kind kind = Kind::ElementName;
+    QByteArray elementName; // Matches in any namespace.
+    int level = 1; // The root element is level 0.
+    std::optional<XPathQuery> query;
+};
+
+Error xmlPropertyError(const char *key, const QString &problem)
 {
     return Error{ErrorCode::Invalid,
                  u"XML property batchProperties/%1: %2"_s.arg(QLatin1String(key), problem)};
 }
 
-Result<XmlBatchRule> ruleFrom(const PropertyTree &properties, const QString &splitType)
+Result<XmlBatchRule> xmlBatchRuleFrom(const PropertyTree &properties, const QString &splitType)
 {
     XmlBatchRule rule;
     if (splitType == QLatin1String("Element_Name")) {
-        rule.elementName = properties.trimmed("batchProperties/elementName");
+        rule.elementName = properties.trimmed("batchProperties/elementName").toUtf8();
         if (rule.elementName.isEmpty())
-            return propertyError("elementName", u"no element name was set"_s);
+            return xmlPropertyError("elementName", u"no element name was set"_s);
         return rule;
     }
     if (splitType == QLatin1String("Level")) {
         rule.kind = XmlBatchRule::Kind::Level;
         rule.level = int(properties.number("batchProperties/level", 1));
-        if (rule.level < 0 || rule.level >= XmlTreeReader::maxDepth)
-            return propertyError("level",
-                                 u"it must be from 0 to %1"_s.arg(XmlTreeReader::maxDepth - 1));
+        if (rule.level < 0 || rule.level >= XmlBatchReader::maxDepth)
+            return xmlPropertyError("level",
+                                    u"it must be from 0 to %1"_s.arg(XmlBatchReader::maxDepth - 1));
         return rule;
     }
     if (splitType == QLatin1String("XPath_Query")) {
         rule.kind = XmlBatchRule::Kind::Query;
         auto query = XPathQuery::parse(properties.string("batchProperties/query"));
         if (!query)
-            return propertyError("query", query.error().message);
-        rule.query = std::make_shared<const XPathQuery>(std::move(*query));
+            return xmlPropertyError("query", query.error().message);
+        rule.query = std::move(*query);
         return rule;
     }
-    return propertyError("splitType", u"\"%1\" is not known"_s.arg(splitType));
+    return xmlPropertyError("splitType", u"\"%1\" is not known"_s.arg(splitType));
 }
+
+// Writes one node in the layout that xmlBatchFormat() documents.
+class XmlMessageWriter
+{
+public:
+    QByteArray message(const xmlNode *node)
+    {
+        write(node, 0);
+        if (node->type == XML_ELEMENT_NODE || node->type == XML_DOCUMENT_NODE)
+            m_out += '\n';
+        return std::move(m_out);
+    }
+
+private:
+    static bool isBlank(const xmlNode *node)
+    {
+        return node->type == XML_TEXT_NODE && xmlIsBlankNode(node);
+    }
+
+    static bool indentsChildren(const xmlNode *element)
+    {
+        bool hasMarkup = false;
+        for (const xmlNode *child = element->children; child; child = child->next) {
+            if (child->type != XML_TEXT_NODE && child->type != XML_CDATA_SECTION_NODE)
+                hasMarkup = true;
+            else if (!isBlank(child))
+                return false;
+        }
+        return hasMarkup;
+    }
+
+    void write(const xmlNode *node, int depth)
+    {
+        switch (node->type) {
+        case XML_ELEMENT_NODE: writeElement(node, depth); break;
+        case XML_TEXT_NODE: xmlTextEscaper.append(m_out, libxml::view(node->content)); break;
+        case XML_NAMESPACE_DECL:
+            xmlTextEscaper.append(m_out, libxml::view(reinterpret_cast<const xmlNs *>(node)->href));
+            break;
+        case XML_CDATA_SECTION_NODE: m_out += xmlCDataSection(libxml::view(node->content)); break;
+        case XML_COMMENT_NODE:
+            m_out.append("<!--").append(libxml::view(node->content)).append("-->");
+            break;
+        case XML_PI_NODE:
+            m_out.append("<?").append(libxml::view(node->name));
+            if (const QByteArrayView data = libxml::view(node->content); !data.isEmpty())
+                m_out.append(' ').append(data);
+            m_out += "?>";
+            break;
+        default: // The document or an attribute.
+            for (const xmlNode *child = node->children; child; child = child->next)
+                write(child, depth);
+        }
+    }
+
+    void writeElement(const xmlNode *element, int depth)
+    {
+        const size_t outerScopeSize = m_scope.size();
+        const QByteArray name = libxml::qualifiedName(element->ns, element->name);
+        m_out.append('<').append(name);
+        for (const xmlNs *ns = element->nsDef; ns; ns = ns->next)
+            declare(ns);
+        for (const xmlAttr *attribute = element->properties; attribute;
+             attribute = attribute->next) {
+            if (attribute->ns)
+                declare(attribute->ns);
+            writeAttribute(
+                libxml::qualifiedName(attribute->ns, attribute->name),
+                libxml::view(attribute->children ? attribute->children->content : nullptr));
+        }
+        if (element->ns)
+            declare(element->ns);
+        if (element->children) {
+            m_out += '>';
+            writeChildren(element, depth);
+            m_out.append("</").append(name).append('>');
+        } else {
+            m_out += "/>";
+        }
+        m_scope.resize(outerScopeSize);
+    }
+
+    void writeChildren(const xmlNode *element, int depth)
+    {
+        const bool indents = indentsChildren(element);
+        for (const xmlNode *child = element->children; child; child = child->next) {
+            if (indents && isBlank(child))
+                continue;
+            if (indents)
+                startLine(depth + 1);
+            write(child, depth + 1);
+        }
+        if (indents)
+            startLine(depth);
+    }
+
+    void writeAttribute(const QByteArray &name, QByteArrayView value)
+    {
+        m_out.append(' ').append(name).append("=\"");
+        xmlAttributeEscaper.append(m_out, value);
+        m_out += '"';
+    }
+
+    // Writes a namespace declaration unless it is already in effect in the output.
+    void declare(const xmlNs *ns)
+    {
+        const auto found = std::find_if(m_scope.rbegin(), m_scope.rend(), [ns](const xmlNs *other) {
+            return xmlStrEqual(other->prefix, ns->prefix);
+        });
+        const QByteArray prefix = libxml::view(ns->prefix).toByteArray();
+        const QByteArrayView uri = libxml::view(ns->href);
+        if (prefix == "xml"
+            || uri == libxml::view(found == m_scope.rend() ? nullptr : (*found)->href))
+            return;
+        m_scope.push_back(ns);
+        writeAttribute((prefix.isEmpty() ? "xmlns" : "xmlns:") + prefix, uri);
+    }
+
+    void startLine(int depth) { m_out.append('\n').append(qsizetype(depth) * 4, ' '); }
+
+    QByteArray m_out;
+    std::vector<const xmlNs *> m_scope; // Innermost last.
+};
+
+class XmlSplitter final : public BatchSplitter
+{
+public:
+    XmlSplitter(const SplitterInput &input, XmlBatchRule rule)
+        : m_rule(std::move(rule)), m_reader(input.payload)
+    {}
+
+    Result<std::optional<QByteArray>> next() override
+    {
+        while (m_pending.empty()) {
+            const Result<bool> found = m_reader.nextElement();
+            if (!found)
+                return found.error();
+            if (!*found)
+                return std::optional<QByteArray>();
+            if (const Result<void> read = readMessages(); !read)
+                return read.error();
+        }
+        const xmlNode *node = m_pending.front();
+        m_pending.pop_front();
+        return std::optional(XmlMessageWriter().message(node));
+    }
+
+private:
+    using Kind = XmlBatchRule::Kind;
+
+    bool isMessageName(QByteArrayView name) const { return name.compare(m_rule.elementName) == 0; }
+
+    // Reads the current element if the rule selects it.
+    Result<void> readMessages()
+    {
+        if ((m_rule.kind == Kind::ElementName && !isMessageName(m_reader.localName()))
+            || (m_rule.kind == Kind::Level && m_reader.level() != m_rule.level)) {
+            return {};
+        }
+        const Result<xmlDoc *> document = m_reader.readElement();
+        if (!document)
+            return document.error();
+        if (m_rule.kind == Kind::Query)
+            return collectByQuery(**document);
+        if (m_rule.kind == Kind::Level)
+            m_pending.push_back(xmlDocGetRootElement(*document));
+        else
+            collectByName(xmlDocGetRootElement(*document));
+        return {};
+    }
+
+    Result<void> collectByQuery(xmlDoc &document)
+    {
+        // Check the text after the root element before returning any message.
+        if (const Result<bool> end = m_reader.nextElement(); !end)
+            return end.error();
+        auto selection = m_rule.query->select(document);
+        if (!selection)
+            return selection.error();
+        m_selection = std::move(*selection);
+        if (const xmlNodeSet *nodes = m_selection->nodesetval)
+            m_pending.assign(nodes->nodeTab, nodes->nodeTab + nodes->nodeNr);
+        return {};
+    }
+
+    // A matching element inside another is also a message of its own.
+    void collectByName(const xmlNode *element)
+    {
+        if (isMessageName(libxml::view(element->name)))
+            m_pending.push_back(element);
+        for (const xmlNode *child = element->children; child; child = child->next) {
+            if (child->type == XML_ELEMENT_NODE)
+                collectByName(child);
+        }
+    }
+
+    const XmlBatchRule m_rule;
+    XmlBatchReader m_reader;
+    libxml::Ptr<xmlXPathObject> m_selection; // Owns the namespace nodes in m_pending.
+    std::deque<const xmlNode *> m_pending;
+};
 
 } // namespace
-
-Result<std::optional<QByteArray>> XmlSplitter::next()
-{
-    while (m_parts.empty()) {
-        const auto found = findParts();
-        if (!found)
-            return found.error();
-        if (!*found)
-            return std::optional<QByteArray>();
-    }
-    const XmlNode *part = m_parts.front();
-    m_parts.pop_front();
-    return std::optional(writeXmlPart(*part));
-}
-
-// Reads on to the next outermost part. False: the document has ended.
-Result<bool> XmlSplitter::findParts()
-{
-    for (;;) {
-        const auto token = m_reader.next();
-        if (!token)
-            return token.error();
-        if (*token == QXmlStreamReader::EndDocument)
-            return false;
-        if (*token == QXmlStreamReader::EndElement) {
-            --m_depth;
-            continue;
-        }
-        if (m_rule.kind != XmlBatchRule::Kind::Query && !isPart(m_reader.elementName(), m_depth)) {
-            ++m_depth;
-            continue;
-        }
-        auto element = m_reader.takeElement();
-        if (!element)
-            return element.error();
-        if (m_rule.kind != XmlBatchRule::Kind::Query) {
-            m_tree = std::move(*element);
-            collect(*m_tree);
-            return true;
-        }
-        // What stands behind the root must be well formed too before a part of it is handed out.
-        if (const auto end = m_reader.next(); !end)
-            return end.error();
-        m_tree = std::make_unique<XmlNode>();
-        m_tree->kind = XmlNode::Kind::Document;
-        m_tree->append(std::move(*element));
-        auto nodes = m_rule.query->select(*m_tree);
-        if (!nodes)
-            return nodes.error();
-        m_parts.assign(nodes->begin(), nodes->end());
-        return !m_parts.empty();
-    }
-}
-
-bool XmlSplitter::isPart(QStringView localName, int depth) const
-{
-    return m_rule.kind == XmlBatchRule::Kind::Level ? depth == m_rule.level
-                                                    : localName == m_rule.elementName;
-}
-
-// An element of the name within another is a part of its own as well.
-void XmlSplitter::collect(const XmlNode &element)
-{
-    if (m_rule.kind == XmlBatchRule::Kind::Level || element.localName() == m_rule.elementName)
-        m_parts.push_back(&element);
-    if (m_rule.kind == XmlBatchRule::Kind::Level)
-        return;
-    for (const auto &child : element.children) {
-        if (child->isElement())
-            collect(*child);
-    }
-}
 
 Result<BatchFormat> xmlBatchFormat(const PropertyTree &properties)
 {
     const QString splitType = properties.trimmed("batchProperties/splitType", u"Element_Name"_s);
     if (splitType == QLatin1String("JavaScript"))
         return scriptBatchFormat(properties);
-    auto rule = ruleFrom(properties, splitType);
+    auto rule = xmlBatchRuleFrom(properties, splitType);
     if (!rule)
         return rule.error();
     BatchFormat format;

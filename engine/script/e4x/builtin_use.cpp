@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -116,4 +116,4 @@ void BuiltInUse::assigned(const BuiltInPath &path)
     m_mayChange |= path.names.size() > 1;
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

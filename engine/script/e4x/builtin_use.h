@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// The dotted names at the start of an expression, such as Array.prototype.slice. Empty unless the
 /// expression starts with a built-in object.
@@ -38,4 +38,4 @@ private:
     bool m_mayChange = false;
 };
 
-} // namespace millrace
+} // namespace millrace::e4x

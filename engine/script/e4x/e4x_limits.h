@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <functional>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// The resource limits and current memory use of the XML in one script runtime.
 ///
@@ -19,4 +19,4 @@ struct E4xLimits
     size_t bytes = 0; ///< The current use, maintained by XmlPool.
 };
 
-} // namespace millrace
+} // namespace millrace::e4x

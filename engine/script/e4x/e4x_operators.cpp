@@ -7,7 +7,7 @@
 #include "engine/script/e4x/xml_object.h"
 #include "engine/script/e4x/xml_writer.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -492,4 +492,4 @@ void defineOperators(JSContext *ctx, JSValueConst global)
     JS_FreeValue(ctx, functions);
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -8,7 +8,7 @@
 
 #include "engine/script/e4x/e4x_state.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Defines `__e4x` and isXMLName() on `global`.
 void defineOperators(JSContext *ctx, JSValueConst global);
@@ -17,4 +17,4 @@ void defineOperators(JSContext *ctx, JSValueConst global);
 /// counts as unequal.
 bool xmlEquals(JSContext *ctx, JSValueConst a, JSValueConst b);
 
-} // namespace millrace
+} // namespace millrace::e4x

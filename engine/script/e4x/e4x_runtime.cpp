@@ -8,7 +8,7 @@
 #include "engine/script/e4x/xml_object.h"
 #include "engine/script/e4x/xml_writer.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -219,4 +219,4 @@ JSValue xmlFromScriptObject(JSContext *ctx, const ScriptObject &object)
     return checkLimits(ctx, state.pool(), value);
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -20,7 +20,7 @@
 
 #include <memory>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Defines XML, XMLList, QName, Namespace, isXMLName and `__e4x` on the global object. Call it once
 /// per context. `limits` must outlive the runtime.
@@ -72,4 +72,4 @@ std::shared_ptr<const ScriptObject> xmlToScriptObject(JSContext *ctx, JSValueCon
 /// Copies XML into the runtime. Returns JS_UNDEFINED unless `object` came from xmlToScriptObject().
 JSValue xmlFromScriptObject(JSContext *ctx, const ScriptObject &object);
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -3,7 +3,7 @@
 
 #include "engine/script/e4x/xml_methods.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -214,4 +214,4 @@ JSValue checkLimits(JSContext *ctx, const XmlPool &pool, JSValue value)
     return throwLimit(ctx, pool);
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// The QuickJS class IDs of E4X, which are the same in every runtime.
 struct E4xClasses
@@ -106,4 +106,4 @@ JSValue throwLimit(JSContext *ctx, const XmlPool &pool);
 /// Returns `value`, or frees it and calls throwLimit() if the pool has hit a limit.
 JSValue checkLimits(JSContext *ctx, const XmlPool &pool, JSValue value);
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace millrace {
+namespace millrace::e4x {
 
 void EditList::replace(qsizetype start, qsizetype end, QByteArray text)
 {
@@ -63,4 +63,4 @@ QByteArray EditList::render(qsizetype start, qsizetype end, size_t first) const
     return result;
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

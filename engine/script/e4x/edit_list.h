@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Collects edits to a script during parsing and applies them afterward, preserving every line
 /// break.
@@ -65,4 +65,4 @@ private:
     int m_nextNumber = 0;
 };
 
-} // namespace millrace
+} // namespace millrace::e4x

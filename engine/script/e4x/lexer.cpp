@@ -7,7 +7,7 @@
 #include <array>
 #include <string_view>
 
-namespace millrace {
+namespace millrace::e4x {
 
 bool isNameStart(char c)
 {
@@ -269,4 +269,4 @@ qsizetype Lexer::regularExpressionEnd(qsizetype start) const
     throw ScriptSyntaxError{start, u"unterminated regular expression"_s};
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -6,7 +6,7 @@
 
 #include <vector>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// The kinds of JavaScript tokens. Keywords are names.
 enum class TokenKind { End, Name, PrivateName, Number, String, Punctuator };
@@ -85,4 +85,4 @@ bool isNameStart(char c);
 /// Returns whether the byte `c` can continue an identifier.
 bool isNamePart(char c);
 
-} // namespace millrace
+} // namespace millrace::e4x

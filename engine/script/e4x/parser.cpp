@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-
 #include "engine/script/e4x/parser.h"
 
 #include "engine/base/literals.h"
+#include "engine/script/e4x/xml_methods.h"
 
-namespace millrace {
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace millrace::e4x {
+
+// --- Tokens and statements ---
 
 void ScriptParser::parse()
 {
@@ -469,4 +475,1103 @@ bool ScriptParser::defaultNamespace()
     return true;
 }
 
-} // namespace millrace
+// --- Expressions ---
+
+namespace {
+
+struct BinaryOperator
+{
+    const char *text;
+    int precedence;
+};
+
+constexpr std::array<BinaryOperator, 25> binaryOperators{{
+    {"\?\?", 1},       {"||", 2},  {"&&", 3},  {"|", 4},   {"^", 5},   {"&", 6},  {"==", 7},
+    {"!=", 7},         {"===", 7}, {"!==", 7}, {"<", 8},   {">", 8},   {"<=", 8}, {">=", 8},
+    {"instanceof", 8}, {"in", 8},  {"<<", 9},  {">>", 9},  {">>>", 9}, {"+", 10}, {"-", 10},
+    {"*", 11},         {"/", 11},  {"%", 11},  {"**", 12},
+}};
+
+int precedenceOf(const Token &token)
+{
+    for (const BinaryOperator &op : binaryOperators) {
+        if (token.is(op.text))
+            return op.precedence;
+    }
+    return 0;
+}
+
+bool isAssignmentOperator(const Token &token)
+{
+    static constexpr std::array operators{"=",   "+=",   "-=", "*=", "/=", "%=",  "**=", "<<=",
+                                          ">>=", ">>>=", "&=", "|=", "^=", "&&=", "||=", "\?\?="};
+    return token.kind == TokenKind::Punctuator
+        && std::any_of(operators.begin(), operators.end(),
+                       [&](const char *op) { return token.is(op); });
+}
+
+// Calls that give back something other than XML.
+bool returnsNoXml(QByteArrayView function)
+{
+    static constexpr std::array names{
+        QByteArrayView("toString"),    QByteArrayView("toXMLString"), QByteArrayView("String"),
+        QByteArrayView("Number"),      QByteArrayView("parseInt"),    QByteArrayView("parseFloat"),
+        QByteArrayView("Boolean"),     QByteArrayView("isNaN"),       QByteArrayView("indexOf"),
+        QByteArrayView("toUpperCase"), QByteArrayView("toLowerCase"), QByteArrayView("trim"),
+        QByteArrayView("substring"),   QByteArrayView("substr"),      QByteArrayView("charAt"),
+        QByteArrayView("join"),        QByteArrayView("split"),       QByteArrayView("localName"),
+        QByteArrayView("childIndex"),  QByteArrayView("toFixed"),     QByteArrayView("padStart"),
+        QByteArrayView("slice"),       QByteArrayView("getTime"),     QByteArrayView("stringify"),
+    };
+    return std::find(names.begin(), names.end(), function) != names.end();
+}
+
+// RegExp.$1 …
+bool isLegacyRegExp(QByteArrayView name)
+{
+    static constexpr std::array names{QByteArrayView("lastMatch"), QByteArrayView("lastParen"),
+                                      QByteArrayView("leftContext"), QByteArrayView("rightContext"),
+                                      QByteArrayView("input")};
+    return name.startsWith('$') || std::find(names.begin(), names.end(), name) != names.end();
+}
+
+// Methods that call a built-in they are given, and do nothing else with it: list.map(String).
+bool onlyCallsItsArgument(QByteArrayView method)
+{
+    static constexpr std::array names{QByteArrayView("map"),     QByteArrayView("filter"),
+                                      QByteArrayView("some"),    QByteArrayView("every"),
+                                      QByteArrayView("find"),    QByteArrayView("findIndex"),
+                                      QByteArrayView("flatMap"), QByteArrayView("forEach")};
+    return std::find(names.begin(), names.end(), method) != names.end();
+}
+
+} // namespace
+
+ScriptParser::Expression ScriptParser::expression(In in)
+{
+    Expression result = assignment(in);
+    while (take(",")) {
+        const qsizetype start = result.start;
+        result = assignment(in);
+        result.start = start;
+        result.form = Form::Other;
+    }
+    return result;
+}
+
+ScriptParser::Expression ScriptParser::assignment(In in)
+{
+    checkStack(m_token.start);
+    if (at("yield") && !peek().is("=>") && !peek().is("=")) {
+        Expression result;
+        result.start = m_token.start;
+        advance();
+        take("*");
+        if (!m_token.newlineBefore && !at(")") && !at("]") && !at("}") && !at(",") && !at(";")
+            && !at(":") && m_token.kind != TokenKind::End)
+            assignment(in);
+        result.end = m_lastEnd;
+        return result;
+    }
+    const size_t firstEdit = m_edits.count();
+    Expression left = conditional(in);
+    if (at("=>") && !m_token.newlineBefore) {
+        left = arrowBody(left.start);
+        recordFunctionSource(left.start, firstEdit);
+        return left;
+    }
+    if (!isAssignmentOperator(m_token)) {
+        m_builtIns.usedAsValue(left.path);
+        return left;
+    }
+    const Token operatorToken = m_token;
+    m_builtIns.assigned(left.path);
+    advance();
+    const Expression right = assignment(in);
+    if (operatorToken.is("+=") && mayMeetXml())
+        rewriteAddAssign(left, operatorToken, right);
+    Expression result;
+    result.start = left.start;
+    result.end = right.end;
+    result.mayBeXml = right.mayBeXml;
+    return result;
+}
+
+ScriptParser::Expression ScriptParser::arrowBody(qsizetype start)
+{
+    expect("=>");
+    if (at("{"))
+        functionBody();
+    else
+        assignment();
+    Expression result;
+    result.start = start;
+    result.end = m_lastEnd;
+    result.mayBeXml = false;
+    return result;
+}
+
+ScriptParser::Expression ScriptParser::conditional(In in)
+{
+    Expression test = binary(1, in);
+    if (!at("?"))
+        return test;
+    advance();
+    const Expression first = assignment();
+    expect(":");
+    const Expression second = assignment(in);
+    Expression result;
+    result.start = test.start;
+    result.end = second.end;
+    result.mayBeXml = first.mayBeXml || second.mayBeXml;
+    return result;
+}
+
+ScriptParser::Expression ScriptParser::binary(int minimum, In in)
+{
+    Expression left = unary();
+    while (true) {
+        const Token op = m_token;
+        const int precedence = precedenceOf(op);
+        if (precedence < minimum || precedence == 0 || (op.is("in") && in == In::Forbidden))
+            return left;
+        advance();
+        const Expression right = binary(op.is("**") ? precedence : precedence + 1, in);
+        if (op.is("==") || op.is("!="))
+            rewriteEquality(left, op, right);
+        else if (op.is("+"))
+            rewriteAddition(left, op, right);
+        const bool passesOn = op.is("||") || op.is("&&") || op.is("\?\?");
+        if (passesOn) {
+            m_builtIns.usedAsValue(left.path);
+            m_builtIns.usedAsValue(right.path);
+        }
+        Expression result;
+        result.start = left.start;
+        result.end = right.end;
+        result.mayBeXml = passesOn ? left.mayBeXml || right.mayBeXml
+                                   : op.is("+") && left.mayBeXml && right.mayBeXml;
+        left = result;
+    }
+}
+
+ScriptParser::Expression ScriptParser::unary()
+{
+    Expression result;
+    result.start = m_token.start;
+    result.mayBeXml = false;
+    checkStack(m_token.start);
+    const Token op = m_token;
+    const bool isUpdate = op.is("++") || op.is("--");
+    const bool isWord = op.is("typeof") || op.is("delete") || op.is("void")
+        || (op.is("await") && !peek().is("=>") && !peek().is("="));
+    if (isUpdate || isWord || op.is("!") || op.is("-") || op.is("+") || op.is("~")) {
+        advance();
+        const Expression operand = unary();
+        result.end = operand.end;
+        if (isUpdate || op.is("delete"))
+            m_builtIns.assigned(operand.path);
+        if (op.is("await"))
+            result.mayBeXml = true;
+        if (op.is("delete") && operand.form == Form::Descendants) {
+            m_edits.replace(op.start, op.end, {});
+            m_edits.setText(operand.openEdit, "__e4x.deleteDescendants(");
+        }
+        if (op.is("typeof") && operand.mayBeXml
+            && (mayMeetXml() || m_values == XmlValues::InMaps)) {
+            if (operand.name.isEmpty()) {
+                m_edits.replace(op.start, op.end, "__e4x.typeOf(");
+                m_edits.close(operand.end, ")");
+            } else { // typeof must not throw for an undeclared name.
+                m_edits.replace(op.start, op.end,
+                                "(typeof " + operand.name.toByteArray()
+                                    + " === 'undefined' ? 'undefined' : __e4x.typeOf(");
+                m_edits.close(operand.end, "))");
+            }
+        }
+        return result;
+    }
+    result = postfix();
+    if ((at("++") || at("--")) && !m_token.newlineBefore) {
+        m_builtIns.assigned(result.path);
+        result.end = m_token.end;
+        result.form = Form::Other;
+        result.name = {};
+        result.path = {};
+        result.mayBeXml = false;
+        advance();
+    }
+    return result;
+}
+
+ScriptParser::Expression ScriptParser::postfix()
+{
+    Expression left = at("new") ? newExpression() : primary();
+    while (true) {
+        if (e4xMember(left)) {
+            left.path = {};
+        } else if (at(".") || (at("?.") && !peek().is("[") && !peek().is("("))) {
+            advance();
+            member(left);
+        } else if (at("[") || at("?.")) {
+            const bool isOptional = take("?.");
+            if (isOptional && at("(")) {
+                arguments(Arguments::Values);
+                left.end = m_lastEnd;
+                left.form = Form::Other;
+                continue;
+            }
+            computedMember(left);
+        } else if (at("(")) {
+            const QByteArrayView callee = left.form == Form::Member ? left.memberName : left.name;
+            const bool isIterator = left.form == Form::Name && left.name == "Iterator";
+            const bool noXml = returnsNoXml(callee);
+            if (!left.path.names.empty() && left.path.names.back() == "prototype")
+                m_builtIns.usedAsValue(left.path);
+            if (m_inPredicate && left.form == Form::Name
+                && left.end - left.start == left.name.size()
+                && xmlMethodNumber({left.name.data(), size_t(left.name.size())}) >= 0)
+                methodOfScope(left);
+            arguments(argumentsOf(left));
+            left.end = m_lastEnd;
+            left.form = Form::Other;
+            left.name = {};
+            left.path = {};
+            left.isIterator = isIterator;
+            left.mayBeXml = !noXml;
+            if (at("=>")) // async (a) => …
+                return left;
+        } else if (at("`")) {
+            templateLiteral();
+            left.end = m_lastEnd;
+            left.form = Form::Other;
+            left.path = {};
+        } else {
+            return left;
+        }
+    }
+}
+
+// x.name, from the name on.
+void ScriptParser::member(Expression &left)
+{
+    if (m_token.kind != TokenKind::Name && m_token.kind != TokenKind::PrivateName)
+        unexpected();
+    const QByteArrayView name = m_token.text;
+    m_builtIns.sawName(name);
+    const bool onPlainName = left.form == Form::Name && left.path.names.empty();
+    if (left.path.isBuiltIn())
+        left.path.names.push_back(name);
+    else if (left.name == "this" && BuiltInUse::isBuiltIn(name))
+        left.path.names = {name};
+    else if (name == "prototype" && !onPlainName)
+        left.path.names = {QByteArrayView("?"), name}; // The object is unknown.
+    m_usesLegacyRegExp |= left.path.names.size() == 2 && left.path.names.front() == "RegExp"
+        && isLegacyRegExp(name);
+    left.objectEnd = left.end;
+    left.form = m_token.kind == TokenKind::Name ? Form::Member : Form::Other;
+    left.key = "\"" + name.toByteArray() + "\"";
+    left.memberName = name;
+    left.isComputed = false;
+    left.isReplaced = false;
+    left.name = {};
+    left.isIterator = false;
+    left.mayBeXml = true;
+    left.end = m_token.end;
+    advance();
+}
+
+// x[key], from the bracket on.
+void ScriptParser::computedMember(Expression &left)
+{
+    m_usesLegacyRegExp |= left.name == "RegExp";
+    m_builtIns.usedAsValue(left.path);
+    left.objectEnd = left.end;
+    expect("[");
+    left.keyStart = m_token.start;
+    const Expression key = expression();
+    left.keyEnd = key.end;
+    left.end = m_token.end;
+    expect("]");
+    left.form = Form::Member;
+    left.isComputed = true;
+    left.isReplaced = false;
+    left.key = {};
+    left.memberName = {};
+    left.name = {};
+    left.path = {};
+    left.isIterator = false;
+    left.mayBeXml = true;
+}
+
+ScriptParser::Expression ScriptParser::newExpression()
+{
+    Expression result;
+    result.start = m_token.start;
+    advance();
+    if (take(".")) { // new.target
+        advance();
+        result.end = m_lastEnd;
+        return result;
+    }
+    Expression callee = at("new") ? newExpression() : primary();
+    while (true) {
+        const bool isE4x = at("..") || (at(".") && !peek().is("("));
+        if (isE4x && e4xMember(callee)) {
+            continue;
+        } else if (at(".")) {
+            advance();
+            member(callee);
+        } else if (at("[")) {
+            computedMember(callee);
+        } else {
+            break;
+        }
+    }
+    if (at("("))
+        arguments(argumentsOf(callee));
+    result.end = m_lastEnd;
+    result.mayBeXml = callee.form != Form::Name || callee.name == "XML" || callee.name == "XMLList"
+        || !BuiltInUse::isBuiltIn(callee.name);
+    return result;
+}
+
+ScriptParser::Arguments ScriptParser::argumentsOf(const Expression &callee)
+{
+    if (callee.form == Form::Name && callee.name == "eval")
+        return Arguments::FirstIsScript;
+    if (callee.form == Form::Name && callee.name == "Function")
+        return Arguments::LastIsScript;
+    return callee.form == Form::Member && onlyCallsItsArgument(callee.memberName)
+        ? Arguments::BuiltIns
+        : Arguments::Values;
+}
+
+// From the parenthesis on. A script among them is rewritten when it runs.
+void ScriptParser::arguments(Arguments kind)
+{
+    expect("(");
+    Expression script;
+    while (!at(")")) {
+        const bool isSpread = take("...");
+        if (kind == Arguments::BuiltIns && atName() && BuiltInUse::isBuiltIn(m_token.text)
+            && (peek().is(")") || peek().is(","))) {
+            advance();
+        } else {
+            const Expression argument = assignment();
+            if (isSpread)
+                kind = Arguments::Values; // The position of the script is unknown.
+            if (script.end == 0 || kind == Arguments::LastIsScript)
+                script = argument;
+        }
+        if (!take(","))
+            break;
+    }
+    expect(")");
+    if (script.end > 0 && (kind == Arguments::FirstIsScript || kind == Arguments::LastIsScript)) {
+        m_edits.open(script.start, "__e4x.script(");
+        m_edits.close(script.end, ")");
+    }
+}
+
+ScriptParser::Expression ScriptParser::primary()
+{
+    Expression result;
+    result.start = m_token.start;
+    result.mayBeXml = false;
+    switch (m_token.kind) {
+    case TokenKind::Name: return identifier();
+    case TokenKind::PrivateName: // #x in object
+    case TokenKind::Number:
+        result.form = Form::Literal;
+        advance();
+        break;
+    case TokenKind::String:
+        result.form = Form::Literal;
+        result.isTextLiteral = m_token.text.size() > 2 && !m_token.text.contains('<');
+        m_builtIns.sawName(m_token.text.sliced(1, m_token.text.size() - 2));
+        if (m_token.text.sliced(1, m_token.text.size() - 2) == "prototype")
+            m_builtIns.sawName("__proto__");
+        advance();
+        break;
+    case TokenKind::Punctuator:
+        if (at("("))
+            return parenthesized();
+        if (at("<"))
+            return xmlLiteral();
+        if (at("["))
+            arrayLiteral();
+        else if (at("{"))
+            objectLiteral();
+        else if (at("`"))
+            templateLiteral();
+        else if (at("/") || at("/="))
+            regularExpression();
+        else if (at("@"))
+            return bareQualified(result);
+        else if (at("*"))
+            return bareQualified(result);
+        else
+            unexpected();
+        break;
+    case TokenKind::End: unexpected();
+    }
+    result.end = m_lastEnd;
+    return result;
+}
+
+ScriptParser::Expression ScriptParser::identifier()
+{
+    Expression result;
+    result.start = m_token.start;
+    if (at("function") && peek().is("::") && m_lexer.next(peek().end).kind == TokenKind::Name) {
+        const qsizetype start = m_token.start;
+        const size_t firstEdit = m_edits.count();
+        skipFunctionQualifier();
+        result.start = m_token.start;
+        if (m_inPredicate) { // the item's method
+            m_edits.dropReplacements(start, result.start, firstEdit);
+            m_edits.replace(start, result.start, "__scope.");
+            m_usesScope = true;
+            result.start = start;
+            advance();
+            result.end = m_lastEnd;
+            return result;
+        }
+    }
+    const Token name = m_token;
+    if (name.is("function") && !peek().is("::")) {
+        functionDefinition(name.start);
+        result.mayBeXml = false;
+    } else if (name.is("async") && peek().is("function") && !peek().newlineBefore) {
+        advance();
+        functionDefinition(name.start);
+        result.mayBeXml = false;
+    } else if (name.is("class")) {
+        classDefinition();
+        result.mayBeXml = false;
+    } else {
+        static constexpr std::array reserved{
+            "else",     "catch", "finally", "case",   "in",      "instanceof", "of_",    "if",
+            "for",      "while", "do",      "return", "throw",   "try",        "switch", "break",
+            "continue", "var",   "const",   "with",   "extends", "default"};
+        if (std::any_of(reserved.begin(), reserved.end(),
+                        [&](const char *word) { return name.is(word); }))
+            unexpected();
+        advance();
+        if (at("::"))
+            return bareQualified(result);
+        if (name.is("async") && atName() && peek().is("=>") && !m_token.newlineBefore)
+            advance(); // async x => …
+        result.form = Form::Name;
+        result.name = name.text;
+        m_builtIns.sawName(name.text);
+        if (BuiltInUse::isBuiltIn(name.text))
+            result.path.names = {name.text};
+        static constexpr std::array simple{"null", "true", "false", "undefined", "NaN", "Infinity"};
+        if (std::any_of(simple.begin(), simple.end(),
+                        [&](const char *word) { return name.is(word); })) {
+            result.mayBeXml = false;
+            result.form = Form::Literal;
+            result.name = {};
+        }
+    }
+    result.end = m_lastEnd;
+    return result;
+}
+
+// (a, b), and the parameters of an arrow function, which look like it.
+ScriptParser::Expression ScriptParser::parenthesized()
+{
+    Expression result;
+    result.start = m_token.start;
+    expect("(");
+    Expression inner;
+    bool isList = at(")");
+    while (!at(")")) {
+        isList |= take("...");
+        inner = assignment();
+        if (!take(","))
+            break;
+        isList = true;
+    }
+    expect(")");
+    result.end = m_lastEnd;
+    if (!isList) {
+        result.mayBeXml = inner.mayBeXml;
+        result.isTextLiteral = inner.isTextLiteral;
+        result.name = inner.name;
+    } else {
+        result.mayBeXml = inner.mayBeXml;
+    }
+    return result;
+}
+
+// --- Array, object, template and regular expression literals ---
+
+void ScriptParser::arrayLiteral()
+{
+    const Token open = m_token;
+    expect("[");
+    if (at("for") && peek().is("(")) // [for (x of list) x * x]
+        return comprehension(open, {});
+    bool isFirst = true;
+    const size_t firstEdit = m_edits.count();
+    while (!at("]")) {
+        if (take(","))
+            continue;
+        take("...");
+        const Expression item = assignment();
+        if (isFirst && at("for")) { // [x * x for (x of list)]
+            const QByteArray text = m_edits.render(item.start, item.end, firstEdit);
+            m_edits.drop(item.start, item.end, firstEdit);
+            m_edits.replace(item.start, item.end, {});
+            return comprehension(open, text);
+        }
+        isFirst = false;
+        if (!take(","))
+            break;
+    }
+    expect("]");
+}
+
+// Rewrites a Rhino array comprehension, from its first `for`, as a function that fills an array.
+// `item` is the element expression if it came first.
+void ScriptParser::comprehension(const Token &open, const QByteArray &item)
+{
+    m_edits.replace(open.start, open.end, "(()=>{const __list=[];");
+    while (at("for") || at("if")) {
+        if (take("if")) {
+            expect("(");
+            expression();
+            expect(")");
+            continue;
+        }
+        advance();
+        Token each;
+        if (at("each")) {
+            each = m_token;
+            advance();
+        }
+        expect("(");
+        if (atName() && !at("var") && !at("let") && !at("const"))
+            m_edits.open(m_token.start, "let ");
+        forHead(each);
+        expect(")");
+    }
+    if (item.isEmpty()) {
+        const Expression last = assignment();
+        m_edits.open(last.start, "__list.push(");
+        m_edits.close(last.end, ")");
+    }
+    const qsizetype end = m_token.start;
+    expect("]");
+    m_edits.replace(end, end + 1,
+                    (item.isEmpty() ? QByteArray() : "__list.push(" + item + ")")
+                        + ";return __list;})()");
+}
+
+void ScriptParser::objectLiteral()
+{
+    expect("{");
+    while (!at("}")) {
+        propertyDefinition();
+        if (!take(","))
+            break;
+    }
+    expect("}");
+}
+
+void ScriptParser::propertyDefinition()
+{
+    if (take("...")) {
+        assignment();
+        return;
+    }
+    const auto isModifier = [this](const char *word) {
+        const Token after = peek();
+        return at(word) && !after.is(":") && !after.is(",") && !after.is("}") && !after.is("(")
+            && !after.is("=");
+    };
+    if (isModifier("async"))
+        advance();
+    take("*");
+    if (isModifier("get") || isModifier("set"))
+        advance();
+    const QByteArrayView name = m_token.text;
+    const bool isName = atName();
+    if (!propertyName())
+        unexpected();
+    if (take(":")) {
+        if (name == "__proto__")
+            m_builtIns.sawName(name);
+        assignment();
+    } else if (at("(")) {
+        functionRest();
+    } else if (isName) { // shorthand; with a default in a pattern
+        if (BuiltInUse::isBuiltIn(name))
+            m_builtIns.usedAsValue({{name}});
+        if (take("="))
+            assignment();
+    } else {
+        unexpected();
+    }
+}
+
+bool ScriptParser::propertyName()
+{
+    if (at("[")) {
+        advance();
+        assignment();
+        expect("]");
+        return true;
+    }
+    if (m_token.kind == TokenKind::End || m_token.kind == TokenKind::Punctuator)
+        return false;
+    advance();
+    return true;
+}
+
+void ScriptParser::templateLiteral()
+{
+    qsizetype position = m_token.start + 1;
+    while (position < m_source.size() && m_source[position] != '`') {
+        if (m_source[position] == '\\') {
+            position += 2;
+        } else if (m_source.sliced(position).startsWith("${")) {
+            moveTo(position + 2);
+            expression();
+            if (!at("}"))
+                unexpected();
+            position = m_token.end;
+        } else {
+            ++position;
+        }
+    }
+    if (position >= m_source.size())
+        throw ScriptSyntaxError{m_token.start, u"unterminated template"_s};
+    m_token.end = position + 1;
+    advance();
+}
+
+void ScriptParser::regularExpression()
+{
+    m_token.end = m_lexer.regularExpressionEnd(m_token.start);
+    advance();
+}
+
+// --- E4X members, predicates, literals and operators ---
+
+namespace {
+
+QByteArray quoted(QByteArrayView text)
+{
+    QByteArray result = "\"";
+    for (const char c : text) {
+        switch (c) {
+        case '\\': result += "\\\\"; break;
+        case '"': result += "\\\""; break;
+        case '\n': result += "\\n"; break;
+        case '\r': result += "\\r"; break;
+        default: result += c;
+        }
+    }
+    return result + '"';
+}
+
+} // namespace
+
+// Splits an XML literal such as <a b={x}>{y}</a> into text and embedded expressions (holes).
+class XmlLiteralScanner
+{
+public:
+    XmlLiteralScanner(ScriptParser &parser, qsizetype start)
+        : m_parser(parser), m_source(parser.m_source), m_position(start)
+    {}
+
+    // Advances past the literal.
+    void scan()
+    {
+        if (starts("<>")) {
+            m_isList = true;
+            m_position += 2;
+            m_textStart = m_position;
+            while (!starts("</>"))
+                contentItem();
+            endText();
+            m_position += 3;
+            return;
+        }
+        m_textStart = m_position;
+        if (!markup())
+            element();
+        endText();
+    }
+
+    qsizetype position() const { return m_position; }
+
+    QByteArray call() const
+    {
+        QByteArray texts, holes, kinds;
+        for (size_t i = 0; i < m_texts.size(); ++i) {
+            texts += (i > 0 ? "," : "") + quoted(m_texts[i]);
+            holes += QByteArray(m_texts[i].count('\n'), '\n');
+            if (i >= m_holes.size())
+                continue;
+            holes += (i > 0 ? "," : "") + m_holes[i];
+            kinds += (i > 0 ? ",\"" : "\"") + m_kinds[i] + '"';
+        }
+        return (m_isList ? "__e4x.list([" : "__e4x.xml([") + texts + "],[" + holes + "],[" + kinds
+            + "])";
+    }
+
+private:
+    bool starts(const char *text) const { return m_source.sliced(m_position).startsWith(text); }
+    char here() const { return m_position < m_source.size() ? m_source[m_position] : '\0'; }
+
+    [[noreturn]] void fail(const char *message) const
+    {
+        throw ScriptSyntaxError{m_position, QString::fromLatin1(message)};
+    }
+
+    void skipPast(const char *text, qsizetype from)
+    {
+        m_position = from;
+        while (m_position < m_source.size() && !starts(text))
+            ++m_position;
+        if (m_position >= m_source.size())
+            fail("the XML literal is not closed");
+        m_position += qsizetype(qstrlen(text));
+    }
+
+    void skipBlanks()
+    {
+        while (here() == ' ' || here() == '\t' || here() == '\n' || here() == '\r')
+            ++m_position;
+    }
+
+    void endText()
+    {
+        m_texts.push_back(m_source.sliced(m_textStart, m_position - m_textStart).toByteArray());
+    }
+
+    // {expression}
+    void hole(const char *kind)
+    {
+        endText();
+        const qsizetype start = m_position + 1;
+        const size_t firstEdit = m_parser.m_edits.count();
+        m_parser.moveTo(start);
+        m_parser.expression();
+        if (!m_parser.at("}"))
+            m_parser.unexpected();
+        const qsizetype end = m_parser.m_token.start;
+        m_holes.push_back(m_parser.m_edits.render(start, end, firstEdit));
+        m_kinds.emplace_back(kind);
+        m_parser.m_edits.drop(start, end, firstEdit);
+        m_position = m_parser.m_token.end;
+        m_textStart = m_position;
+    }
+
+    // A comment, CDATA section or processing instruction.
+    bool markup()
+    {
+        if (starts("<!--"))
+            skipPast("-->", m_position + 4);
+        else if (starts("<![CDATA["))
+            skipPast("]]>", m_position + 9);
+        else if (starts("<?"))
+            skipPast("?>", m_position + 2);
+        else
+            return false;
+        return true;
+    }
+
+    void contentItem()
+    {
+        if (m_position >= m_source.size())
+            fail("the XML literal is not closed");
+        if (here() == '{')
+            hole("text");
+        else if (here() != '<')
+            ++m_position;
+        else if (!markup())
+            element();
+    }
+
+    void name()
+    {
+        const qsizetype start = m_position;
+        while (true) {
+            if (here() == '{') // a part of it, or all: <p:{name}>
+                hole("name");
+            else if (isNamePart(here()) || here() == ':' || here() == '-' || here() == '.')
+                ++m_position;
+            else
+                break;
+        }
+        if (m_position == start)
+            fail("expected a name in the XML literal");
+    }
+
+    void attributes()
+    {
+        while (true) {
+            skipBlanks();
+            if (here() == '>' || starts("/>"))
+                return;
+            name();
+            skipBlanks();
+            if (here() != '=')
+                fail("expected '=' in the XML literal");
+            ++m_position;
+            skipBlanks();
+            if (here() == '{') {
+                hole("attribute");
+            } else if (here() == '"' || here() == '\'') {
+                const char quote[] = {here(), '\0'};
+                skipPast(quote, m_position + 1);
+            } else {
+                fail("expected an attribute's value in the XML literal");
+            }
+        }
+    }
+
+    void element()
+    {
+        m_parser.checkStack(m_position);
+        ++m_position; // <
+        name();
+        attributes();
+        if (starts("/>")) {
+            m_position += 2;
+            return;
+        }
+        ++m_position; // >
+        while (!starts("</"))
+            contentItem();
+        m_position += 2;
+        name();
+        skipBlanks();
+        if (here() != '>')
+            fail("expected '>' in the XML literal");
+        ++m_position;
+    }
+
+    ScriptParser &m_parser;
+    QByteArrayView m_source;
+    qsizetype m_position;
+    qsizetype m_textStart = 0;
+    bool m_isList = false;
+    std::vector<QByteArray> m_texts; // one more than holes
+    std::vector<QByteArray> m_holes;
+    std::vector<QByteArray> m_kinds;
+};
+
+ScriptParser::Expression ScriptParser::xmlLiteral()
+{
+    m_usesE4x = true;
+    Expression result;
+    result.start = m_token.start;
+    XmlLiteralScanner scanner(*this, m_token.start);
+    scanner.scan();
+    m_edits.replace(result.start, scanner.position(), scanner.call());
+    m_token.end = scanner.position();
+    advance();
+    result.end = m_lastEnd;
+    return result;
+}
+
+// x.@a, x..a, x.*, x.(p), x.ns::a. False where none of them follows.
+bool ScriptParser::e4xMember(Expression &left)
+{
+    const Token dot = m_token;
+    if (at("..")) {
+        advance();
+        const NameKind kind = take("@") ? NameKind::Attribute : NameKind::Element;
+        const QByteArray key = memberName(kind);
+        left.openEdit = m_edits.open(left.start, "__e4x.descendants(");
+        m_edits.replace(dot.start, m_lastEnd, ", " + key + ")");
+        left.form = Form::Descendants;
+    } else if (at(".") && peek().is("(")) {
+        predicate(left);
+        left.form = Form::Other;
+    } else if (at(".")) {
+        const Token name = peek();
+        const bool isQualified = name.kind == TokenKind::Name && m_lexer.next(name.end).is("::");
+        if (isQualified && name.is("function")
+            && m_lexer.next(m_lexer.next(name.end).end).kind == TokenKind::Name) {
+            advance(); // x.function::name is the method, which x.name is here as well
+            skipFunctionQualifier();
+            member(left);
+            m_usesE4x = true;
+            return true;
+        }
+        if (!name.is("@") && !name.is("*") && !isQualified)
+            return false;
+        advance();
+        const NameKind kind = take("@") ? NameKind::Attribute : NameKind::Element;
+        const QByteArray key = memberName(kind);
+        left.memberEdit = m_edits.count();
+        m_edits.replace(dot.start, m_lastEnd, "[" + key + "]");
+        left.form = Form::Member;
+        left.objectEnd = left.end;
+        left.key = key;
+        left.memberName = {};
+        left.isComputed = false;
+        left.isReplaced = true;
+    } else {
+        return false;
+    }
+    m_usesE4x = true;
+    left.end = m_lastEnd;
+    left.mayBeXml = true;
+    left.name = {};
+    left.isIterator = false;
+    return true;
+}
+
+// [expression] as a name: the expression, with its changes.
+QByteArray ScriptParser::bracketedName()
+{
+    expect("[");
+    const qsizetype start = m_token.start;
+    const size_t firstEdit = m_edits.count();
+    const Expression name = expression();
+    const QByteArray text = m_edits.render(start, name.end, firstEdit);
+    m_edits.drop(start, name.end, firstEdit);
+    expect("]");
+    return "(" + text + ")";
+}
+
+QByteArray ScriptParser::memberName(NameKind kind)
+{
+    const bool isAttribute = kind == NameKind::Attribute;
+    const QByteArray keyFunction = isAttribute ? "__e4x.attributeKey(" : "__e4x.key(";
+    if (isAttribute && at("["))
+        return keyFunction + bracketedName() + ")";
+    if (!atName() && !at("*"))
+        unexpected();
+    const QByteArray name = m_token.text.toByteArray();
+    advance();
+    if (!take("::"))
+        return quoted(isAttribute ? "@" + name : name);
+    const QByteArray space = name == "*" ? QByteArray("null") : name;
+    if (at("["))
+        return keyFunction + space + ", " + bracketedName() + ")";
+    if (!atName() && !at("*"))
+        unexpected();
+    const QByteArray local = m_token.text.toByteArray();
+    advance();
+    return keyFunction + space + ", " + quoted(local) + ")";
+}
+
+// Skips `function::`, which selects a method instead of a child.
+void ScriptParser::skipFunctionQualifier()
+{
+    const qsizetype start = m_token.start;
+    advance();
+    m_edits.replace(start, m_token.end, {});
+    expect("::");
+}
+
+// In a predicate, name() calls the item's method unless the script has a function of that name
+// (ECMA-357).
+void ScriptParser::methodOfScope(const Expression &name)
+{
+    static constexpr std::array ofEveryObject{"hasOwnProperty", "propertyIsEnumerable",
+                                              "toLocaleString", "toString", "valueOf"};
+    const QByteArray own = name.name.toByteArray();
+    if (std::any_of(ofEveryObject.begin(), ofEveryObject.end(),
+                    [&](const char *other) { return own == other; }))
+        m_edits.replace(name.start, name.end, "__scope." + own);
+    else
+        m_edits.replace(name.start, name.end,
+                        "(typeof " + own + " === 'function' ? " + own + " : __scope." + own + ")");
+    m_usesScope = true;
+}
+
+// x.(condition): the condition sees the names of each item.
+void ScriptParser::predicate(Expression &left)
+{
+    const Token dot = m_token;
+    advance();
+    m_edits.open(left.start, "__e4x.filter(");
+    m_edits.replace(dot.start, m_token.end, ", (__scope) => { with (__scope) { return (");
+    m_usesE4x = true;
+    expect("(");
+    const bool outer = std::exchange(m_inPredicate, true);
+    ++m_predicates;
+    expression();
+    --m_predicates;
+    m_inPredicate = outer;
+    const Token closing = m_token;
+    expect(")");
+    m_edits.replace(closing.start, closing.end, "); } })");
+}
+
+// Parses @a, *, ns::a or *::a without an object. In a predicate it refers to the current item;
+// elsewhere it throws at run time.
+ScriptParser::Expression ScriptParser::bareQualified(Expression left)
+{
+    moveTo(left.start);
+    const NameKind kind = take("@") ? NameKind::Attribute : NameKind::Element;
+    const QByteArray key = memberName(kind);
+    m_edits.replace(left.start, m_lastEnd,
+                    m_predicates > 0 ? "__scope[" + key + "]" : "__e4x.nameAlone(" + key + ")");
+    left.end = m_lastEnd;
+    left.mayBeXml = true;
+    m_usesE4x = true;
+    m_usesScope |= m_predicates > 0;
+    return left;
+}
+
+void ScriptParser::rewriteEquality(const Expression &left, const Token &operatorToken,
+                                   const Expression &right)
+{
+    // A non-empty string literal needs no special comparison unless it could be markup. Java
+    // strings from maps do, because equal ones can be distinct objects.
+    const bool bothMayBeJava = m_values == XmlValues::InMaps && left.mayBeXml && right.mayBeXml;
+    if ((!mayMeetXml() && !bothMayBeJava) || left.isTextLiteral || right.isTextLiteral
+        || !(left.mayBeXml || right.mayBeXml))
+        return;
+    m_edits.open(left.start, operatorToken.is("!=") ? "!__e4x.equals(" : "__e4x.equals(");
+    m_edits.replace(operatorToken.start, operatorToken.end, ",");
+    m_edits.close(right.end, ")");
+}
+
+void ScriptParser::rewriteAddition(const Expression &left, const Token &operatorToken,
+                                   const Expression &right)
+{
+    if (!mayMeetXml() || !left.mayBeXml || !right.mayBeXml)
+        return;
+    m_edits.open(left.start, "__e4x.add(");
+    m_edits.replace(operatorToken.start, operatorToken.end, ",");
+    m_edits.close(right.end, ")");
+}
+
+// Rewrites x += y to x = add(x, y), evaluating the object and key of a member only once.
+void ScriptParser::rewriteAddAssign(const Expression &left, const Token &operatorToken,
+                                    const Expression &right)
+{
+    if (!right.mayBeXml)
+        return;
+    if (left.form == Form::Name) {
+        m_edits.replace(operatorToken.start, operatorToken.end,
+                        "= __e4x.add(" + left.name.toByteArray() + ",");
+        m_edits.close(right.end, ")");
+    } else if (left.form == Form::Member) {
+        m_edits.open(left.start, "__rhino.addTo(");
+        if (left.isComputed) {
+            m_edits.replace(left.objectEnd, left.keyStart, ", (");
+            m_edits.replace(left.keyEnd, operatorToken.end, "), ");
+        } else {
+            m_edits.dropReplacements(left.objectEnd, left.end,
+                                     left.isReplaced ? left.memberEdit : m_edits.count());
+            m_edits.replace(left.objectEnd, operatorToken.end, ", " + left.key + ", ");
+        }
+        m_edits.close(right.end, ")");
+    }
+}
+
+} // namespace millrace::e4x

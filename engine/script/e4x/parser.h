@@ -7,7 +7,7 @@
 #include "engine/script/e4x/lexer.h"
 #include "engine/script/e4x/rewriter.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Parses JavaScript with E4X in one pass and records the edits that make it valid for QuickJS. It
 /// builds no syntax tree and is lenient, because QuickJS rejects any invalid code that remains.
@@ -172,4 +172,4 @@ private:
     const quintptr m_stackStart = reinterpret_cast<quintptr>(__builtin_frame_address(0));
 };
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -2,8 +2,9 @@
 #include "engine/script/e4x/qname_object.h"
 
 #include "engine/script/e4x/xml_object.h"
+#include "engine/xml/xml_tokenizer.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -229,4 +230,4 @@ bool isXmlNameValue(JSContext *ctx, JSValueConst value)
     return text && isXmlName(*text);
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -7,7 +7,7 @@
 
 #include "engine/script/e4x/e4x_state.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Defines both constructors on `global`.
 void defineQNameClasses(JSContext *ctx, JSValueConst global);
@@ -32,4 +32,4 @@ std::optional<XmlKey> toKey(JSContext *ctx, JSValueConst value);
 /// Implements isXMLName(). Never throws.
 bool isXmlNameValue(JSContext *ctx, JSValueConst value);
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -81,4 +81,4 @@ RewrittenScript rewriteScript(const QByteArray &source, XmlValues values)
     return result;
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -6,9 +6,6 @@
 /// becomes calls of `__e4x`. Rhino extensions (for each, conditional catch, format characters)
 /// become standard code, and `throw` records its location. All other text and all line numbers are
 /// preserved. The functions are thread-safe.
-// namespace) becomes calls of `__e4x`, and what only Rhino has (for each, conditional catch, format
-// characters) its modern form. `throw` of what may be no Error notes its place. Everything else
-// stays as it is, byte for byte, and every line stays on its line. design.md section 8. Any thread.
 
 #include <QByteArray>
 #include <QHash>
@@ -16,7 +13,7 @@
 
 #include <optional>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// A syntax error in a script.
 struct SyntaxProblem
@@ -53,4 +50,4 @@ XmlValues xmlValuesIn(const QByteArray &source);
 /// reported in RewrittenScript::problem.
 RewrittenScript rewriteScript(const QByteArray &source, XmlValues values);
 
-} // namespace millrace
+} // namespace millrace::e4x

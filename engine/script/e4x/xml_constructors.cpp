@@ -3,7 +3,7 @@
 
 #include "engine/script/e4x/xml_object.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -264,4 +264,4 @@ void defineXmlConstructors(JSContext *ctx, JSValueConst global, JSValueConst xml
     JS_DefinePropertyValueStr(ctx, global, "XMLList", list, flags);
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -7,7 +7,7 @@
 
 #include "engine/script/e4x/e4x_state.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Defines both constructors on `global`.
 void defineXmlConstructors(JSContext *ctx, JSValueConst global, JSValueConst xmlPrototype,
@@ -19,4 +19,4 @@ JSValue parseXmlObject(JSContext *ctx, std::string_view text);
 /// Implements `new XMLList(text)`. Fails like parseXmlObject().
 JSValue parseXmlListObject(JSContext *ctx, std::string_view text);
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -3,7 +3,7 @@
 
 #include "engine/script/e4x/xml_writer.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -362,4 +362,4 @@ std::string listMarkup(XmlList &list, const XmlSettings &settings)
     return text;
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -18,7 +18,7 @@
 #include <string>
 #include <variant>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// A name test for child nodes or attributes.
 struct XmlKey
@@ -156,4 +156,4 @@ std::string listText(XmlList &list, const XmlSettings &settings);
 std::string listMarkup(XmlList &list, const XmlSettings &settings);
 bool listHasSimpleContent(XmlList &list);
 
-} // namespace millrace
+} // namespace millrace::e4x

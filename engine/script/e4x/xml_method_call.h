@@ -5,7 +5,7 @@
 
 #include <span>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// The receiver and arguments of one call of an XML or XMLList method. Internal to the E4X runtime
 /// and valid only during the call.
@@ -58,4 +58,4 @@ std::span<const XmlMethod> xmlChangingMethods();
 /// Returns the methods that read and change namespaces.
 std::span<const XmlMethod> xmlNamespaceMethods();
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -6,7 +6,7 @@
 
 #include <unordered_map>
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -109,4 +109,4 @@ void defineXmlMethods(JSContext *ctx, JSValueConst prototype)
     }
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -9,7 +9,7 @@
 
 #include <string_view>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Returns the number of the method `name`, or -1 if there is none.
 int xmlMethodNumber(std::string_view name);
@@ -22,4 +22,4 @@ JSValue callXmlMethod(JSContext *ctx, int number, const XmlTarget &target, int a
 /// Defines all methods on `prototype`.
 void defineXmlMethods(JSContext *ctx, JSValueConst prototype);
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -6,8 +6,9 @@
 #include "engine/script/e4x/qname_object.h"
 #include "engine/script/e4x/xml_method_call.h"
 #include "engine/script/e4x/xml_object.h"
+#include "engine/xml/xml_tokenizer.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -186,4 +187,4 @@ std::span<const XmlMethod> xmlChangingMethods()
     return changingMethods;
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -162,4 +162,4 @@ std::span<const XmlMethod> xmlNamespaceMethods()
     return namespaceMethods;
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

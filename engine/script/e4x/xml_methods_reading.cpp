@@ -8,7 +8,7 @@
 #include "engine/script/e4x/xml_object.h"
 #include "engine/script/e4x/xml_writer.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -304,4 +304,4 @@ std::span<const XmlMethod> xmlReadingMethods()
     return readingMethods;
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -5,7 +5,7 @@
 #include <cassert>
 #include <cstring>
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -459,4 +459,4 @@ void XmlPool::reset()
     rehash(m_symbols.size()); // a hole would end a search too early
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -18,7 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace millrace {
+namespace millrace::e4x {
 
 class XmlPool;
 
@@ -266,4 +266,4 @@ private:
     XmlPool *m_pool;
 };
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
@@ -441,4 +441,4 @@ void defineXmlClasses(JSContext *ctx, JSValueConst global)
     JS_FreeValue(ctx, xml);
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -8,7 +8,7 @@
 
 #include "engine/script/e4x/e4x_state.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Registers the classes for XML, XMLList and predicate scopes.
 void defineXmlClasses(JSContext *ctx, JSValueConst global);
@@ -39,4 +39,4 @@ void setScopeItem(JSValueConst scope, XmlNode &item);
 /// Returns false if there is no such name.
 bool admitMissingName(JSValueConst scope);
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -1,214 +1,124 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/xml_parser.h"
 
-#include <algorithm>
-#include <array>
-#include <charconv>
+#include "engine/xml/xml_escaping.h"
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
-constexpr size_t maxAttributes =
-    4096; // of one element; checking and sorting them takes quadratic time
+constexpr size_t maxAttributes = 4096; // Per element. Keeping them sorted takes quadratic time.
 
-// Classes of bytes; everything from 0x80 up counts as a letter.
-enum ByteClass : uint8_t { NameStart = 1, NameRest = 2, Blank = 4, EndsText = 8, EndsValue = 16 };
-
-constexpr std::array<uint8_t, 256> byteClasses = [] {
-    std::array<uint8_t, 256> table{};
-    for (int c = 0; c < 256; ++c) {
-        if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c >= 0x80)
-            table[size_t(c)] = NameStart | NameRest;
-        else if ((c >= '0' && c <= '9') || c == '-' || c == '.')
-            table[size_t(c)] = NameRest;
-    }
-    for (const char c : {' ', '\t', '\n', '\r'})
-        table[uint8_t(c)] |= Blank;
-    for (const char c : {'<', '&', '\r'})
-        table[uint8_t(c)] |= EndsText;
-    for (const char c : {'<', '&', '\r', '\n', '\t', '"', '\''})
-        table[uint8_t(c)] |= EndsValue;
-    return table;
-}();
-
-bool is(char c, uint8_t classes)
-{
-    return byteClasses[uint8_t(c)] & classes;
-}
-
-bool isBlank(std::string_view text)
-{
-    return std::all_of(text.begin(), text.end(), [](char c) { return is(c, Blank); });
-}
-
-void appendUtf8(std::string &out, unsigned c)
-{
-    if (c < 0x80) {
-        out.push_back(char(c));
-    } else if (c < 0x800) {
-        out.push_back(char(0xc0 | c >> 6));
-        out.push_back(char(0x80 | (c & 0x3f)));
-    } else if (c < 0x10000) {
-        out.push_back(char(0xe0 | c >> 12));
-        out.push_back(char(0x80 | (c >> 6 & 0x3f)));
-        out.push_back(char(0x80 | (c & 0x3f)));
-    } else {
-        out.push_back(char(0xf0 | c >> 18));
-        out.push_back(char(0x80 | (c >> 12 & 0x3f)));
-        out.push_back(char(0x80 | (c >> 6 & 0x3f)));
-        out.push_back(char(0x80 | (c & 0x3f)));
-    }
-}
-
-std::string_view trimmed(std::string_view text)
-{
-    size_t start = 0;
-    while (start < text.size() && is(text[start], Blank))
-        ++start;
-    size_t end = text.size();
-    while (end > start && is(text[end - 1], Blank))
-        --end;
-    return text.substr(start, end - start);
-}
-
-bool isHighSurrogate(unsigned c)
-{
-    return c >= 0xd800 && c <= 0xdbff;
-}
-bool isLowSurrogate(unsigned c)
-{
-    return c >= 0xdc00 && c <= 0xdfff;
-}
-
-struct RawName // as written
-{
-    std::string_view qualified;
-    std::string_view prefix;
-    std::string_view local;
-};
-
-struct RawAttribute
-{
-    RawName name;
-    std::string value;
-};
-
-class Parser
+class TreeBuilder
 {
 public:
-    Parser(XmlPool &pool, std::string_view text, const XmlSettings &settings,
-           const XmlSymbolRef &defaultUri)
-        : m_pool(pool), m_settings(settings), m_text(text), m_scope{{pool.empty(), defaultUri}},
+    TreeBuilder(XmlPool &pool, std::string_view text, qsizetype offset, const XmlSettings &settings,
+                const XmlSymbolRef &defaultUri)
+        : m_pool(pool), m_settings(settings), m_text(text), m_tokenizer(text, offset),
           m_defaultUri(defaultUri)
     {}
 
-    XmlParseResult parse(XmlSource source);
+    XmlParseResult build();
 
 private:
-    struct Open // an element whose end tag is yet to come
+    using Token = XmlTokenizer::Token;
+
+    struct OpenElement
     {
         XmlNode *node;
-        std::string_view qualified;
-        size_t outerScope;
-        XmlSymbolRef outerDefault; // where the element declares a namespace
+        std::string_view name;
+        size_t outerScopeSize;
+        XmlSymbolRef outerDefaultUri; // Set only if the element has attributes.
     };
 
-    std::string_view plainText() // up to what ends a text or stands for another character
-    {
-        const size_t start = m_at;
-        while (m_at < m_text.size() && !is(m_text[m_at], EndsText))
-            ++m_at;
-        return m_text.substr(start, m_at - start);
-    }
-    bool parseText();
-    bool parseMarked();
-    bool parseCData();
-    bool parseComment();
-    bool parseInstruction();
-    bool parseStartTag();
-    bool parseEndTag();
-    bool failEndTag(size_t start);
-    bool parseAttributes();
-    bool parseValue(std::string &out);
-    bool parseReference(std::string &out);
-    bool parseCharacterReference(unsigned &codePoint);
-    bool parseName(RawName &name);
-    bool skipNamePart();
-    bool resolve(const RawName &raw, bool isAttribute, XmlName &name);
-    bool declareNamespaces(size_t start);
-    bool addAttributes(XmlNode &element, size_t start);
-    void leave(size_t outerScope,
-               XmlSymbolRef &&outerDefault) // an element: its namespaces are declared no more
-    {
-        if (m_scope.size() == outerScope)
-            return;
-        m_scope.resize(outerScope);
-        m_defaultUri = std::move(outerDefault);
-    }
+    bool process(Token token);
+    bool addText();
+    void addCData();
+    bool addInstruction();
+    bool openElement();
+    bool checkEndTag();
+    void closeElement();
+    bool declareNamespaces();
+    bool addAttributes(XmlNode &element);
+    bool resolvePrefix(const XmlQualifiedName &raw, XmlName &name);
+    bool decode(QByteArrayView raw, XmlContent kind);
     void add(XmlNode *node);
 
-    bool atEnd() const { return m_at >= m_text.size(); }
-    bool at(std::string_view what) const { return m_text.compare(m_at, what.size(), what) == 0; }
-    void skipBlanks()
+    std::string_view content() const
     {
-        while (!atEnd() && is(m_text[m_at], Blank))
-            ++m_at;
+        return {m_tokenizer.content().data(), size_t(m_tokenizer.content().size())};
     }
-    bool fail(std::string message) { return failAt(m_at, std::move(message)); }
-    bool failAt(size_t offset, std::string message);
+    bool trimsText() const
+    {
+        return m_settings.rules == XmlLayoutRules::Standard && m_settings.ignoreWhitespace;
+    }
+    bool fail(const std::string &message) { return failAt(m_tokenizer.begin(), message); }
+    bool failAt(qsizetype offset, const std::string &message);
 
     XmlPool &m_pool;
     const XmlSettings &m_settings;
     std::string_view m_text;
-    size_t m_at = 0;
-    std::vector<Open> m_open;
+    XmlTokenizer m_tokenizer;
+    std::vector<OpenElement> m_open;
     std::vector<XmlNamespace> m_scope;
     XmlSymbolRef m_defaultUri;
-    std::vector<RawAttribute> m_attributes; // of the tag being read; kept for its memory
-    size_t m_attributeCount = 0;
-    std::string m_chunk;
+    std::string m_decoded;
     XmlParseResult m_result;
 };
 
-bool Parser::failAt(size_t offset, std::string message)
+XmlParseResult TreeBuilder::build()
 {
-    const std::string_view before = m_text.substr(0, offset);
-    const size_t lineStart = before.rfind('\n') + 1; // npos + 1 is 0
-    const auto line = 1 + std::count(before.begin(), before.end(), '\n');
-    const auto column = 1
-        + std::count_if(before.begin() + ptrdiff_t(lineStart), before.end(),
-                        [](char c) { return (uint8_t(c) & 0xc0) != 0x80; });
-    m_result.error = "line " + std::to_string(line) + ", column " + std::to_string(column) + ": "
-        + message;
-    return false;
-}
-
-XmlParseResult Parser::parse(XmlSource source)
-{
-    if (at("\xef\xbb\xbf"))
-        m_at += 3;
-    if (source == XmlSource::Document)
-        skipBlanks();
-    bool ok = true;
-    while (ok && !atEnd() && m_pool.state() == XmlPool::State::Ok) {
-        if (m_text[m_at] != '<') {
-            ok = parseText();
-            continue;
-        }
-        switch (m_at + 1 < m_text.size() ? m_text[m_at + 1] : '\0') {
-        case '/': ok = parseEndTag(); break;
-        case '?': ok = parseInstruction(); break;
-        case '!': ok = parseMarked(); break;
-        default: ok = parseStartTag();
-        }
+    while (m_pool.state() == XmlPool::State::Ok) {
+        if (!m_open.empty() && m_tokenizer.readEndTag(m_open.back().name))
+            closeElement();
+        else if (!process(m_tokenizer.next()))
+            break;
     }
-    if (ok && !m_open.empty() && m_pool.state() == XmlPool::State::Ok)
-        fail("<" + std::string(m_open.back().qualified) + "> is not closed");
     return std::move(m_result);
 }
 
-void Parser::add(XmlNode *node)
+// Returns false at the end of the input or after an error.
+bool TreeBuilder::process(Token token)
+{
+    switch (token) {
+    case Token::Text: return addText();
+    case Token::StartTag:
+    case Token::EmptyTag:
+        if (!openElement())
+            return false;
+        if (token == Token::EmptyTag)
+            closeElement();
+        return true;
+    case Token::EndTag:
+        if (!checkEndTag())
+            return false;
+        closeElement();
+        return true;
+    case Token::CData: addCData(); return true;
+    case Token::Comment:
+        if (m_settings.rules == XmlLayoutRules::Oie || !m_settings.ignoreComments)
+            add(m_pool.newNode(XmlKind::Comment, {}, std::string(content())));
+        return true;
+    case Token::Instruction: return addInstruction();
+    case Token::Doctype: return fail("a DOCTYPE is not allowed");
+    case Token::Error: return failAt(m_tokenizer.error().offset, m_tokenizer.error().message);
+    case Token::EndOfInput:
+        if (!m_open.empty())
+            fail("<" + std::string(m_open.back().name) + "> is not closed");
+    }
+    return false;
+}
+
+bool TreeBuilder::failAt(qsizetype offset, const std::string &message)
+{
+    XmlPosition position;
+    position.advance(m_text.substr(0, size_t(offset)));
+    m_result.error = "line " + std::to_string(position.line) + ", column "
+        + std::to_string(position.column) + ": " + message;
+    return false;
+}
+
+inline void TreeBuilder::add(XmlNode *node)
 {
     if (m_open.empty())
         m_result.nodes.emplace_back(node);
@@ -216,188 +126,57 @@ void Parser::add(XmlNode *node)
         m_open.back().node->insert(node, nullptr);
 }
 
-bool Parser::parseText()
+bool TreeBuilder::decode(QByteArrayView raw, XmlContent kind)
 {
-    std::string_view text = plainText();
-    if (!atEnd() && m_text[m_at] != '<') {
-        m_chunk = text;
-        while (!atEnd() && m_text[m_at] != '<') {
-            if (m_text[m_at] == '\r') { // line ends are line feeds
-                m_chunk.push_back('\n');
-                m_at += at("\r\n") ? 2 : 1;
-            } else if (!parseReference(m_chunk)) {
-                return false;
-            }
-            m_chunk.append(plainText());
-        }
-        text = m_chunk;
+    m_decoded.clear();
+    const auto error = appendDecodedXml(m_decoded, raw, kind, UnpairedSurrogates::Keep);
+    return !error || failAt(m_tokenizer.offsetOf(raw) + error->offset, error->message);
+}
+
+bool TreeBuilder::addText()
+{
+    std::string_view text = content();
+    if (m_tokenizer.needsDecoding()) {
+        if (!decode(text, XmlContent::Text))
+            return false;
+        text = m_decoded;
     }
-    const bool isLeaf = !m_open.empty() && !m_open.back().node->firstChild() && at("</");
-    if (m_settings.ignoreWhitespace && !isLeaf && isBlank(text))
+    const bool isLeaf = !m_open.empty() && !m_open.back().node->firstChild()
+        && m_text.substr(size_t(m_tokenizer.end())).starts_with("</");
+    if (m_settings.ignoreWhitespace && !isLeaf && trimmedXml(text).empty())
         return true;
-    if (m_settings.rules == XmlLayoutRules::Standard && m_settings.ignoreWhitespace)
-        text = trimmed(text);
+    if (trimsText())
+        text = trimmedXml(text);
     if (!text.empty())
         add(m_pool.newNode(XmlKind::Text, {}, std::string(text)));
     return true;
 }
 
-bool Parser::parseReference(std::string &out)
+void TreeBuilder::addCData()
 {
-    const size_t start = m_at;
-    if (at("&#")) {
-        unsigned c = 0;
-        if (!parseCharacterReference(c))
-            return false;
-        if (isHighSurrogate(c) && at("&#")) { // a pair, as two references
-            const size_t second = m_at;
-            unsigned low = 0;
-            if (!parseCharacterReference(low))
-                return false;
-            if (isLowSurrogate(low))
-                c = 0x10000 + ((c & 0x3ff) << 10 | (low & 0x3ff));
-            else
-                m_at = second;
-        }
-        appendUtf8(out, c);
-        return true;
-    }
-    const size_t end = m_text.find(';', m_at);
-    const std::string_view name = end == std::string_view::npos
-        ? std::string_view()
-        : m_text.substr(m_at + 1, end - m_at - 1);
-    constexpr std::array<std::pair<std::string_view, char>, 5> known{
-        {{"lt", '<'}, {"gt", '>'}, {"amp", '&'}, {"quot", '"'}, {"apos", '\''}}};
-    for (const auto &[entity, c] : known) {
-        if (entity == name) {
-            out.push_back(c);
-            m_at = end + 1;
-            return true;
-        }
-    }
-    if (isXmlName(name) && name.size() < 40)
-        return failAt(start, "the entity &" + std::string(name) + "; is not known");
-    return failAt(start, "& is not followed by a reference");
+    decode(content(), XmlContent::CData);
+    add(m_pool.newNode(XmlKind::CData, {},
+                       std::string(trimsText() ? trimmedXml(m_decoded) : m_decoded)));
 }
 
-bool Parser::parseCharacterReference(unsigned &codePoint)
+bool TreeBuilder::addInstruction()
 {
-    const size_t start = m_at;
-    m_at += 2;
-    const bool isHex = !atEnd() && m_text[m_at] == 'x';
-    m_at += isHex;
-    const char *begin = m_text.data() + m_at;
-    const char *end = m_text.data() + m_text.size();
-    const auto [rest, error] = std::from_chars(begin, end, codePoint, isHex ? 16 : 10);
-    if (error != std::errc() || rest == end || *rest != ';' || codePoint > 0x10ffff)
-        return failAt(start, "malformed character reference");
-    m_at = size_t(rest - m_text.data()) + 1;
-    return true;
-}
-
-bool Parser::parseMarked() // what starts with "<!"
-{
-    if (at("<!--"))
-        return parseComment();
-    if (at("<![CDATA["))
-        return parseCData();
-    return fail(at("<!DOCTYPE") ? "a DOCTYPE is not allowed"
-                                : "a tag, a comment or CDATA is expected");
-}
-
-bool Parser::parseCData()
-{
-    const size_t start = m_at + 9;
-    const size_t end = m_text.find("]]>", start);
-    if (end == std::string_view::npos)
-        return fail("CDATA is not closed");
-    std::string text(m_text.substr(start, end - start));
-    if (text.find('\r') != std::string::npos) {
-        for (size_t cr = 0; (cr = text.find('\r', cr)) != std::string::npos;)
-            text.replace(cr, text.compare(cr, 2, "\r\n") == 0 ? 2 : 1, "\n");
-    }
-    if (m_settings.rules == XmlLayoutRules::Standard && m_settings.ignoreWhitespace)
-        text = std::string(trimmed(text));
-    add(m_pool.newNode(XmlKind::CData, {}, std::move(text)));
-    m_at = end + 3;
-    return true;
-}
-
-bool Parser::parseComment()
-{
-    const size_t start = m_at + 4;
-    const size_t end = m_text.find("-->", start);
-    if (end == std::string_view::npos)
-        return fail("comment is not closed");
-    if (m_settings.rules == XmlLayoutRules::Oie || !m_settings.ignoreComments)
-        add(m_pool.newNode(XmlKind::Comment, {}, std::string(m_text.substr(start, end - start))));
-    m_at = end + 3;
-    return true;
-}
-
-bool Parser::parseInstruction()
-{
-    const size_t start = m_at;
-    const size_t end = m_text.find("?>", m_at + 2);
-    if (end == std::string_view::npos)
-        return fail("processing instruction is not closed");
-    m_at += 2;
-    RawName target;
-    if (!parseName(target))
-        return failAt(start, "processing instruction without a name");
-    if (target.qualified.size() == 3 && qstrnicmp(target.qualified.data(), "xml", 3) == 0
-        && !(m_open.empty() && m_result.nodes.empty()))
-        return failAt(start, "an XML declaration is only allowed at the start");
-    skipBlanks();
+    const XmlQualifiedName target(m_tokenizer.name());
+    if (target.qualified.empty() || !target.isValid())
+        return fail("processing instruction without a name");
+    if (m_tokenizer.name().compare("xml", Qt::CaseInsensitive) == 0 && !m_result.nodes.empty())
+        return fail("an XML declaration must be at the start");
     if (target.qualified != "xml" && !m_settings.ignoreInstructions) {
-        const std::string_view data = m_at < end ? m_text.substr(m_at, end - m_at)
-                                                 : std::string_view();
         XmlName name{m_pool.intern(target.qualified), m_pool.empty(), m_pool.empty()};
-        add(m_pool.newNode(XmlKind::Instruction, std::move(name), std::string(data)));
-    }
-    m_at = end + 2;
-    return true;
-}
-
-bool Parser::parseName(RawName &name)
-{
-    const size_t start = m_at;
-    if (!skipNamePart())
-        return fail("a name is expected");
-    name.local = name.qualified = m_text.substr(start, m_at - start);
-    name.prefix = {};
-    if (!atEnd() && m_text[m_at] == ':') {
-        name.prefix = name.qualified;
-        const size_t local = ++m_at;
-        if (!skipNamePart())
-            return fail("a name is expected");
-        name.local = m_text.substr(local, m_at - local);
-        name.qualified = m_text.substr(start, m_at - start);
+        add(m_pool.newNode(XmlKind::Instruction, std::move(name), std::string(content())));
     }
     return true;
 }
 
-bool Parser::skipNamePart()
+bool TreeBuilder::resolvePrefix(const XmlQualifiedName &raw, XmlName &name)
 {
-    if (atEnd() || !is(m_text[m_at], NameStart))
-        return false;
-    const char *const end = m_text.data() + m_text.size();
-    const char *at = m_text.data() + m_at;
-    do
-        ++at;
-    while (at < end && is(*at, NameRest));
-    m_at = size_t(at - m_text.data());
-    return true;
-}
-
-bool Parser::resolve(const RawName &raw, bool isAttribute, XmlName &name)
-{
-    if (raw.prefix.empty()) {
-        name = {m_pool.intern(raw.local), isAttribute ? m_pool.empty() : m_defaultUri,
-                m_pool.empty()};
-        return true;
-    }
-    name.local = m_pool.intern(raw.local);
+    if (!raw.isValid())
+        return failAt(m_tokenizer.offsetOf(raw.local), "a name is expected");
     name.prefix = m_pool.intern(raw.prefix);
     if (raw.prefix == "xml") {
         name.uri = m_pool.xmlUri();
@@ -409,184 +188,93 @@ bool Parser::resolve(const RawName &raw, bool isAttribute, XmlName &name)
             return true;
         }
     }
-    return failAt(size_t(raw.qualified.data() - m_text.data()),
+    return failAt(m_tokenizer.offsetOf(raw.qualified),
                   "the prefix \"" + std::string(raw.prefix) + "\" is not declared");
 }
 
-bool Parser::parseValue(std::string &out)
+bool TreeBuilder::declareNamespaces()
 {
-    if (atEnd() || (m_text[m_at] != '"' && m_text[m_at] != '\''))
-        return fail("a quoted value is expected");
-    const char quote = m_text[m_at++];
-    out.clear();
-    for (;;) {
-        const size_t start = m_at;
-        while (m_at < m_text.size() && !is(m_text[m_at], EndsValue))
-            ++m_at;
-        out.append(m_text, start, m_at - start);
-        if (atEnd())
-            return failAt(start, "attribute value is not closed");
-        const char c = m_text[m_at];
-        if (c == quote) {
-            ++m_at;
-            return true;
-        }
-        if (c == '<')
-            return fail("< is not allowed in an attribute value");
-        if (c == '&') {
-            if (!parseReference(out))
-                return false;
+    if (m_tokenizer.attributes().size() > maxAttributes)
+        return fail("more than " + std::to_string(maxAttributes) + " attributes");
+    for (const XmlTokenizer::Attribute &attribute : m_tokenizer.attributes()) {
+        if (attribute.name.front() != 'x') // Avoids splitting most names twice.
             continue;
-        }
-        m_at += at("\r\n") ? 2 : 1;
-        out.push_back(c == '"' || c == '\'' ? c : ' ');
-    }
-}
-
-bool Parser::parseAttributes()
-{
-    m_attributeCount = 0;
-    for (;;) {
-        const size_t before = m_at;
-        skipBlanks();
-        if (atEnd())
-            return fail("the tag is not closed");
-        if (m_text[m_at] == '>' || m_text[m_at] == '/')
-            return true;
-        if (m_at == before)
-            return fail("white space is expected between attributes");
-        if (m_attributeCount == m_attributes.size())
-            m_attributes.emplace_back();
-        RawAttribute &attribute = m_attributes[m_attributeCount];
-        if (!parseName(attribute.name))
-            return false;
-        for (size_t i = 0; i < m_attributeCount; ++i) {
-            if (m_attributes[i].name.qualified == attribute.name.qualified)
-                return failAt(before,
-                              "the attribute " + std::string(attribute.name.qualified)
-                                  + " stands twice");
-        }
-        if (m_attributeCount == maxAttributes)
-            return failAt(before, "more than " + std::to_string(maxAttributes) + " attributes");
-        skipBlanks();
-        if (atEnd() || m_text[m_at] != '=')
-            return fail("= is expected after the attribute "
-                        + std::string(attribute.name.qualified));
-        ++m_at;
-        skipBlanks();
-        if (!parseValue(attribute.value))
-            return false;
-        ++m_attributeCount;
-    }
-}
-
-bool isDeclaration(const RawName &name)
-{
-    return name.prefix == "xmlns" || name.qualified == "xmlns";
-}
-
-bool Parser::declareNamespaces(size_t start)
-{
-    for (size_t i = 0; i < m_attributeCount; ++i) {
-        const auto &[name, value] = m_attributes[i];
-        if (!isDeclaration(name))
+        const XmlQualifiedName name(attribute.name);
+        if (!name.isDeclaration())
             continue;
+        if (!name.isValid())
+            return failAt(m_tokenizer.offsetOf(name.local), "a name is expected");
+        if (!decode(attribute.value, XmlContent::Attribute))
+            return false;
         const bool isDefault = name.prefix.empty();
-        if (!isDefault && value.empty())
-            return failAt(start, "a prefix can't be bound to the empty namespace");
+        if (!isDefault && m_decoded.empty())
+            return fail("a prefix cannot be bound to an empty namespace");
         m_scope.push_back(
-            {isDefault ? m_pool.empty() : m_pool.intern(name.local), m_pool.intern(value)});
+            {isDefault ? m_pool.empty() : m_pool.intern(name.local), m_pool.intern(m_decoded)});
         if (isDefault)
             m_defaultUri = m_scope.back().uri;
     }
     return true;
 }
 
-bool Parser::addAttributes(XmlNode &element, size_t start)
+bool TreeBuilder::addAttributes(XmlNode &element)
 {
-    for (size_t i = 0; i < m_attributeCount; ++i) {
-        const auto &[raw, value] = m_attributes[i];
-        if (isDeclaration(raw))
+    for (const XmlTokenizer::Attribute &attribute : m_tokenizer.attributes()) {
+        const XmlQualifiedName raw(attribute.name);
+        if (raw.isDeclaration())
             continue;
-        XmlName name;
-        if (!resolve(raw, true, name))
+        XmlName name{m_pool.intern(raw.local), m_pool.empty(), m_pool.empty()};
+        if (!decode(attribute.value, XmlContent::Attribute)
+            || (raw.hasColon() && !resolvePrefix(raw, name)))
             return false;
         if (!raw.prefix.empty() && element.attribute(name))
-            return failAt(start,
-                          "the attribute " + std::string(raw.qualified)
-                              + " occurs twice, with different prefixes");
+            return fail("the attribute " + std::string(raw.qualified)
+                        + " appears twice, with another prefix");
         element.insertAttribute(
-            m_pool.newNode(XmlKind::Attribute, std::move(name), std::string(value)));
+            m_pool.newNode(XmlKind::Attribute, std::move(name), std::string(m_decoded)));
     }
     return true;
 }
 
-bool Parser::parseStartTag()
+bool TreeBuilder::openElement()
 {
-    const size_t start = m_at++;
-    RawName raw;
-    if (!parseName(raw))
-        return false;
-    m_attributeCount = 0;
-    if ((atEnd() || m_text[m_at] != '>') && !parseAttributes())
-        return false;
     if (int(m_open.size()) >= m_pool.limits().maxDepth)
-        return failAt(
-            start, "nested deeper than " + std::to_string(m_pool.limits().maxDepth) + " elements");
-
-    const size_t outerScope = m_scope.size();
-    XmlSymbolRef outerDefault = m_attributeCount ? m_defaultUri : XmlSymbolRef();
-    XmlName name;
-    if ((m_attributeCount && !declareNamespaces(start)) || !resolve(raw, false, name))
+        return fail("nested deeper than " + std::to_string(m_pool.limits().maxDepth) + " elements");
+    const bool hasAttributes = !m_tokenizer.attributes().empty();
+    const size_t outerScopeSize = m_scope.size();
+    XmlSymbolRef outerDefaultUri = hasAttributes ? m_defaultUri : XmlSymbolRef();
+    const XmlQualifiedName raw(m_tokenizer.name());
+    if (hasAttributes && !declareNamespaces())
+        return false;
+    XmlName name{m_pool.intern(raw.local), m_defaultUri, m_pool.empty()};
+    if (raw.hasColon() && !resolvePrefix(raw, name))
         return false;
     XmlNode *element = m_pool.newNode(XmlKind::Element, std::move(name));
     add(element);
-    for (size_t i = outerScope; i < m_scope.size(); ++i)
+    for (size_t i = outerScopeSize; i < m_scope.size(); ++i)
         element->declare(m_scope[i]);
-    if (m_attributeCount && !addAttributes(*element, start))
-        return false;
+    m_open.push_back({element, raw.qualified, outerScopeSize, std::move(outerDefaultUri)});
+    return !hasAttributes || addAttributes(*element);
+}
 
-    const bool isEmpty = m_text[m_at] == '/';
-    m_at += isEmpty;
-    if (atEnd() || m_text[m_at] != '>')
-        return fail("> is expected");
-    ++m_at;
-    if (isEmpty)
-        leave(outerScope, std::move(outerDefault));
-    else
-        m_open.push_back({element, raw.qualified, outerScope, std::move(outerDefault)});
+bool TreeBuilder::checkEndTag()
+{
+    const std::string name(m_tokenizer.name().begin(), m_tokenizer.name().end());
+    if (m_open.empty())
+        return fail("</" + name + "> without a start tag");
+    if (m_open.back().name != name)
+        return fail("<" + std::string(m_open.back().name) + "> is closed by </" + name + ">");
     return true;
 }
 
-bool Parser::parseEndTag()
+inline void TreeBuilder::closeElement()
 {
-    const size_t start = m_at;
-    m_at += 2;
-    if (m_open.empty() || !at(m_open.back().qualified))
-        return failEndTag(start);
-    Open &open = m_open.back();
-    m_at += open.qualified.size();
-    if (!atEnd() && (is(m_text[m_at], NameRest) || m_text[m_at] == ':'))
-        return failEndTag(start);
-    skipBlanks();
-    if (atEnd() || m_text[m_at] != '>')
-        return fail("> is expected");
-    ++m_at;
-    leave(open.outerScope, std::move(open.outerDefault));
+    OpenElement &open = m_open.back();
+    if (m_scope.size() != open.outerScopeSize) {
+        m_scope.resize(open.outerScopeSize);
+        m_defaultUri = std::move(open.outerDefaultUri);
+    }
     m_open.pop_back();
-    return true;
-}
-
-bool Parser::failEndTag(size_t start)
-{
-    m_at = start + 2;
-    RawName raw;
-    if (!parseName(raw))
-        return false;
-    const std::string tag = "</" + std::string(raw.qualified) + ">";
-    return m_open.empty()
-        ? failAt(start, tag + " without a start tag")
-        : failAt(start, "<" + std::string(m_open.back().qualified) + "> is closed by " + tag);
 }
 
 } // namespace
@@ -594,13 +282,11 @@ bool Parser::failEndTag(size_t start)
 XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source,
                         const XmlSettings &settings, const XmlSymbolRef &defaultUri)
 {
-    return Parser(pool, text, settings, defaultUri).parse(source);
+    qsizetype offset = QByteArrayView(text).startsWith(xmlByteOrderMark) ? xmlByteOrderMark.size()
+                                                                         : 0;
+    if (source == XmlSource::Document)
+        offset = trimmedXml(text.substr(size_t(offset))).data() - text.data();
+    return TreeBuilder(pool, text, offset, settings, defaultUri).build();
 }
 
-bool isXmlName(std::string_view name)
-{
-    return !name.empty() && is(name[0], NameStart)
-        && std::all_of(name.begin(), name.end(), [](char c) { return is(c, NameRest); });
-}
-
-} // namespace millrace
+} // namespace millrace::e4x

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// The result of parseXml().
 struct XmlParseResult
@@ -37,6 +37,4 @@ enum class XmlSource {
 XmlParseResult parseXml(XmlPool &pool, std::string_view text, XmlSource source,
                         const XmlSettings &settings, const XmlSymbolRef &defaultUri);
 
-bool isXmlName(std::string_view name);
-
-} // namespace millrace
+} // namespace millrace::e4x

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Selects how white space is parsed and written. Channels use OIE's rules. Those of ECMA-357,
 /// which trim text and indent children, are for conformance suites.
@@ -19,4 +19,4 @@ struct XmlSettings
     int prettyIndent = 2;
 };
 
-} // namespace millrace
+} // namespace millrace::e4x

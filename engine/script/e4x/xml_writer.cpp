@@ -1,29 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/e4x/xml_writer.h"
 
+#include "engine/xml/xml_escaping.h"
+
 #include <algorithm>
-#include <array>
 #include <optional>
 
-namespace millrace {
+namespace millrace::e4x {
 
 namespace {
 
-enum class EscapeFor : uint8_t { Text = 1, Attribute = 2 };
-
-// Bit 1: needs a look in text, bit 2: in an attribute.
-constexpr std::array<uint8_t, 256> special = [] {
-    std::array<uint8_t, 256> table{};
-    for (const char c : {'&', '<', '>', '\r'})
-        table[uint8_t(c)] = 3;
-    for (const char c : {'"', '\n', '\t'})
-        table[uint8_t(c)] = 2;
-    for (int c = 0xf0; c <= 0xf4; ++c) // above U+FFFF
-        table[size_t(c)] = 3;
-    table[0xed] =
-        3; // may be half a surrogate pair, which JavaScript strings can hold and UTF-8 cannot
-    return table;
-}();
+constexpr XmlEscaper textEscaper("&<>\r", XmlEscaper::Range::Supplementary);
+constexpr XmlEscaper attributeEscaper("&<>\"\t\n\r", XmlEscaper::Range::Supplementary);
 
 // Appends many small pieces to a string with less overhead than std::string::append().
 class Sink
@@ -41,6 +29,7 @@ public:
         need(text.size());
         m_at += text.copy(m_at, text.size());
     }
+    void append(const char *text, qsizetype length) { append({text, size_t(length)}); }
     void append(size_t count, char c)
     {
         need(count);
@@ -71,101 +60,6 @@ private:
     char *m_at;
     char *m_end;
 };
-
-template<typename Out>
-void appendReference(Out &out, unsigned codePoint)
-{
-    out.append("&#");
-    out.append(std::to_string(codePoint));
-    out.push_back(';');
-}
-
-// A sequence of two or more bytes that starts at `text`; returns its length. Only those that need a
-// reference get one.
-template<typename Out>
-size_t appendSequence(std::string_view text, Out &out)
-{
-    const auto byte = [&](size_t i) { return unsigned(uint8_t(text[i])); };
-    if (byte(0) == 0xed) {
-        if (text.size() >= 3 && byte(1) >= 0xa0) {
-            appendReference(out, 0xd000 | (byte(1) & 0x3f) << 6 | (byte(2) & 0x3f));
-            return 3;
-        }
-    } else if (text.size() >= 4) {
-        appendReference(out,
-                        (byte(0) & 7) << 18 | (byte(1) & 0x3f) << 12 | (byte(2) & 0x3f) << 6
-                            | (byte(3) & 0x3f));
-        return 4;
-    }
-    out.push_back(text[0]);
-    return 1;
-}
-
-template<typename Out>
-void escape(std::string_view text, Out &out, EscapeFor use)
-{
-    size_t plain = 0; // start of what needs no change
-    for (size_t i = 0; i < text.size();) {
-        if (!(special[uint8_t(text[i])] & uint8_t(use))) {
-            ++i;
-            continue;
-        }
-        out.append(text.substr(plain, i - plain));
-        switch (text[i]) {
-        case '&':
-            out.append("&amp;");
-            ++i;
-            break;
-        case '<':
-            out.append("&lt;");
-            ++i;
-            break;
-        case '>':
-            out.append("&gt;");
-            ++i;
-            break;
-        case '"':
-            out.append("&quot;");
-            ++i;
-            break;
-        case '\r':
-            out.append("&#13;");
-            ++i;
-            break;
-        case '\n':
-            out.append("&#10;");
-            ++i;
-            break;
-        case '\t':
-            out.append("&#9;");
-            ++i;
-            break;
-        default: i += appendSequence(text.substr(i), out);
-        }
-        plain = i;
-    }
-    out.append(text.substr(plain));
-}
-
-std::string_view trimmedForOutput(std::string_view text)
-{
-    const size_t start = text.find_first_not_of(" \t\r\n");
-    return start == std::string_view::npos
-        ? std::string_view()
-        : text.substr(start, text.find_last_not_of(" \t\r\n") - start + 1);
-}
-
-void appendCData(std::string_view text, Sink &out)
-{
-    out.append("<![CDATA[");
-    for (size_t end; (end = text.find("]]>")) != std::string_view::npos;
-         text.remove_prefix(end + 2)) {
-        out.append(text.substr(0, end + 2));
-        out.append("]]><![CDATA[");
-    }
-    out.append(text);
-    out.append("]]>");
-}
 
 class Writer
 {
@@ -253,7 +147,7 @@ void Writer::writeDeclaration(const XmlNamespace &ns)
         m_out.append(ns.prefix.text());
     }
     m_out.append("=\"");
-    escape(ns.uri.text(), m_out, EscapeFor::Attribute);
+    attributeEscaper.append(m_out, ns.uri.text());
     m_out.push_back('"');
 }
 
@@ -276,7 +170,7 @@ void Writer::writeAttribute(const XmlNode &attribute)
     m_out.push_back(' ');
     writeName(prefix, attribute.name().local);
     m_out.append("=\"");
-    escape(attribute.text(), m_out, EscapeFor::Attribute);
+    attributeEscaper.append(m_out, attribute.text());
     m_out.push_back('"');
 }
 
@@ -404,10 +298,10 @@ void Writer::writeLeaf(const XmlNode &node)
     switch (node.kind()) {
     case XmlKind::Element: break;
     case XmlKind::Text:
-        escape(m_indent ? trimmedForOutput(node.text()) : node.text(), m_out, EscapeFor::Text);
+        textEscaper.append(m_out, m_indent ? trimmedXml(node.text()) : node.text());
         break;
-    case XmlKind::CData: appendCData(node.text(), m_out); break;
-    case XmlKind::Attribute: escape(node.text(), m_out, EscapeFor::Attribute); break;
+    case XmlKind::CData: m_out.append(xmlCDataSection(node.text()).toStdString()); break;
+    case XmlKind::Attribute: attributeEscaper.append(m_out, node.text()); break;
     case XmlKind::Comment:
         m_out.append("<!--");
         m_out.append(node.text());
@@ -475,12 +369,12 @@ void appendPlainText(const XmlNode &node, std::string &out, const XmlSettings &s
 
 void escapeText(std::string_view text, std::string &out)
 {
-    escape(text, out, EscapeFor::Text);
+    textEscaper.append(out, text);
 }
 
 void escapeAttribute(std::string_view text, std::string &out)
 {
-    escape(text, out, EscapeFor::Attribute);
+    attributeEscaper.append(out, text);
 }
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -10,7 +10,7 @@
 
 #include <string>
 
-namespace millrace {
+namespace millrace::e4x {
 
 /// Appends the markup of `node` without indentation or an XML declaration. Attributes are sorted,
 /// and inherited namespaces are declared where they are used. An attribute node gives its escaped
@@ -32,4 +32,4 @@ void escapeText(std::string_view text, std::string &out);
 /// Appends `text`, escaped as an attribute value in double quotes.
 void escapeAttribute(std::string_view text, std::string &out);
 
-} // namespace millrace
+} // namespace millrace::e4x

@@ -223,7 +223,7 @@ void Host::begin(HostRun &run)
 {
     m_run = &run;
     ++m_runNumber;
-    resetE4xSettings(m_context);
+    e4x::resetE4xSettings(m_context);
     const ScriptContext &c = *run.context;
     for (int i = 0; i < mapKindCount; ++i) {
         if (mapExists(c.maps, MapKind(i)))

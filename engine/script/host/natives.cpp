@@ -13,6 +13,7 @@
 #include "engine/script/java/java_box.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/script_program.h"
+#include "engine/xml/xml_escaping.h"
 
 #include <QUuid>
 
@@ -26,7 +27,7 @@ namespace {
 
 JSValue isXml(JSContext *, JSValueConst, int argc, JSValueConst *argv)
 {
-    return argc > 0 && isXmlValue(argv[0]) ? JS_TRUE : JS_FALSE;
+    return argc > 0 && e4x::isXmlValue(argv[0]) ? JS_TRUE : JS_FALSE;
 }
 
 JSValue isJava(JSContext *, JSValueConst, int argc, JSValueConst *argv)
@@ -88,6 +89,16 @@ JSValue loggerName(JSContext *context, JSValueConst, int, JSValueConst *)
 JSValue uuid(JSContext *context, JSValueConst, int, JSValueConst *)
 {
     return js::newString(context, QUuid::createUuid().toString(QUuid::WithoutBraces));
+}
+
+// escapeXml(text, characters) replaces the given ASCII characters with XML references.
+JSValue escapeXml(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    QByteArray text;
+    QByteArray characters;
+    if (!js::toUtf8(context, argv[0], text) || !js::toUtf8(context, argv[1], characters))
+        return JS_EXCEPTION;
+    return js::newUtf8(context, XmlEscaper(characters.constData()).escaped(text));
 }
 
 JSValue isBytes(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
@@ -270,6 +281,7 @@ const std::vector<NativeFunction> functions = {
     {"loggerName", loggerName, 0},
     {"uuid", uuid, 0},
     {"isBytes", isBytes, 1},
+    {"escapeXml", escapeXml, 2},
     {"part", part, 1},
     {"environment", environment, 1},
     {"sleep", sleep, 1},

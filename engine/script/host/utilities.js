@@ -117,9 +117,7 @@ const mediaType = (header) => {
         parameters[name.toLowerCase()] = quoted === undefined ? plain : quoted;
     return {type: String(header).split(';')[0].trim().toLowerCase(), parameters};
 };
-const escapeXml = (part) => part.replace(
-    /[&<>"\r]/g,
-    (c) => ({'&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', '\r': '&#13;'}[c]));
+const escapeXml = (part) => native.escapeXml(part, '&<>"\r');
 const xmlElement = (name, content) => '<' + name + '>' + escapeXml(content) + '</' + name + '>';
 // Splits a multipart body into its preamble and parts.
 const multipart = (body, boundary) => {

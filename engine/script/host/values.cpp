@@ -89,7 +89,7 @@ JSValue scriptObjectToScript(Host &host, const ScriptObject &object)
         return listToArray(host, *array->items().list());
     if (const auto *record = dynamic_cast<const ScriptRecord *>(&object))
         return valueToScript(host, record->members());
-    const JSValue xml = xmlFromScriptObject(context, object);
+    const JSValue xml = e4x::xmlFromScriptObject(context, object);
     if (!JS_IsUndefined(xml))
         return xml;
     return newJavaBox(context, JavaKind::String, js::newString(context, object.text()));
@@ -149,8 +149,8 @@ private:
             return convertBox(kind, primitive);
         if (const Response *response = responseOf(value))
             return Value(*response);
-        if (isXmlValue(value))
-            return Value(xmlToScriptObject(m_context, value));
+        if (e4x::isXmlValue(value))
+            return Value(e4x::xmlToScriptObject(m_context, value));
         if (depth >= maxDepth || JS_IsFunction(m_context, value))
             return text(value);
         const int isArray = JS_IsArray(m_context, value);

@@ -1,21 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/xml_output.h"
 
+#include "engine/xml/xml_escaping.h"
+
 namespace millrace {
 
 namespace {
 
 constexpr int indentWidth = 4;
 
-QByteArrayView toByteView(const xmlChar *text)
-{
-    return text ? QByteArrayView(reinterpret_cast<const char *>(text)) : QByteArrayView();
-}
-
 bool isBlank(const xmlNode *node)
 {
     return (node->type == XML_TEXT_NODE || node->type == XML_CDATA_SECTION_NODE)
-        && toByteView(node->content).trimmed().isEmpty();
+        && libxml::view(node->content).trimmed().isEmpty();
 }
 
 bool isText(const xmlNode *node)
@@ -33,29 +30,29 @@ public:
     {
         switch (node->type) {
         case XML_ELEMENT_NODE: return element(node, depth);
-        case XML_TEXT_NODE: return text(toByteView(node->content));
+        case XML_TEXT_NODE: return text(libxml::view(node->content));
         case XML_CDATA_SECTION_NODE:
             out += "<![CDATA[";
-            out += toByteView(node->content);
+            out += libxml::view(node->content);
             out += "]]>";
             return;
         case XML_COMMENT_NODE:
             out += "<!--";
-            out += toByteView(node->content);
+            out += libxml::view(node->content);
             out += "-->";
             return;
         case XML_PI_NODE:
             out += "<?";
-            out += toByteView(node->name);
+            out += libxml::view(node->name);
             if (node->content) {
                 out += ' ';
-                out += toByteView(node->content);
+                out += libxml::view(node->content);
             }
             out += "?>";
             return;
         case XML_ENTITY_REF_NODE:
             out += '&';
-            out += toByteView(node->name);
+            out += libxml::view(node->name);
             out += ';';
             return;
         default: return;
@@ -68,10 +65,10 @@ private:
     void name(const xmlNs *space, const xmlChar *local)
     {
         if (space && space->prefix) {
-            out += toByteView(space->prefix);
+            out += libxml::view(space->prefix);
             out += ':';
         }
-        out += toByteView(local);
+        out += libxml::view(local);
     }
 
     void element(const xmlNode *node, int depth)
@@ -80,9 +77,9 @@ private:
         name(node->ns, node->name);
         for (const xmlNs *space = node->nsDef; space; space = space->next) {
             out += space->prefix ? " xmlns:" : " xmlns";
-            out += toByteView(space->prefix);
+            out += libxml::view(space->prefix);
             out += "=\"";
-            attributeText(toByteView(space->href));
+            attributeText(libxml::view(space->href));
             out += '"';
         }
         for (const xmlAttr *attribute = node->properties; attribute; attribute = attribute->next) {
@@ -91,7 +88,7 @@ private:
             out += "=\"";
             for (const xmlNode *part = attribute->children; part; part = part->next) {
                 if (part->type == XML_TEXT_NODE)
-                    attributeText(toByteView(part->content));
+                    attributeText(libxml::view(part->content));
                 else
                     this->node(part, depth);
             }
@@ -124,7 +121,7 @@ private:
                 continue;
             line(depth + 1);
             if (child->type == XML_TEXT_NODE)
-                text(toByteView(child->content).trimmed());
+                text(libxml::view(child->content).trimmed());
             else
                 node(child, depth + 1);
         }
@@ -137,34 +134,8 @@ private:
         out += QByteArray(qsizetype(depth) * indentWidth, ' ');
     }
 
-    void text(QByteArrayView content)
-    {
-        for (const char c : content) {
-            switch (c) {
-            case '&': out += "&amp;"; break;
-            case '<': out += "&lt;"; break;
-            case '>': out += "&gt;"; break;
-            case '\r': out += "&#13;"; break;
-            default: out += c;
-            }
-        }
-    }
-
-    void attributeText(QByteArrayView content)
-    {
-        for (const char c : content) {
-            switch (c) {
-            case '&': out += "&amp;"; break;
-            case '<': out += "&lt;"; break;
-            case '>': out += "&gt;"; break;
-            case '"': out += "&quot;"; break;
-            case '\n': out += "&#10;"; break;
-            case '\r': out += "&#13;"; break;
-            case '\t': out += "&#9;"; break;
-            default: out += c;
-            }
-        }
-    }
+    void text(QByteArrayView content) { xmlTextEscaper.append(out, content); }
+    void attributeText(QByteArrayView content) { xmlAttributeEscaper.append(out, content); }
 
     const bool m_indents;
 };

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QByteArray>
+#include "engine/xml/libxml.h"
 
-#include <libxml/tree.h>
+#include <QByteArray>
 
 namespace millrace {
 

@@ -3,19 +3,17 @@
 
 #include "engine/base/literals.h"
 #include "engine/script/host/xml_output.h"
+#include "engine/xml/libxml.h"
 
 #include <QString>
 
 #include <libexslt/exslt.h>
-#include <libxml/parser.h>
-#include <libxml/xpath.h>
 #include <libxslt/imports.h>
 #include <libxslt/security.h>
 #include <libxslt/transform.h>
 #include <libxslt/variables.h>
 #include <libxslt/xsltutils.h>
 
-#include <cstdarg>
 #include <memory>
 #include <mutex>
 
@@ -28,8 +26,6 @@ constexpr unsigned long maxOperations = 200'000'000;
 
 struct Free
 {
-    void operator()(xmlDoc *document) const { xmlFreeDoc(document); }
-    void operator()(xmlParserCtxt *context) const { xmlFreeParserCtxt(context); }
     void operator()(xsltStylesheet *stylesheet) const { xsltFreeStylesheet(stylesheet); }
     void operator()(xsltTransformContext *context) const { xsltFreeTransformContext(context); }
     void operator()(xsltSecurityPrefs *preferences) const { xsltFreeSecurityPrefs(preferences); }
@@ -37,89 +33,20 @@ struct Free
 template<typename T>
 using Owned = std::unique_ptr<T, Free>;
 
-// libxslt has process-wide error handlers, so errors are forwarded to a per-thread listener.
-class ErrorListener
-{
-public:
-    ErrorListener()
-    {
-        current = this;
-        xmlSetGenericErrorFunc(nullptr, takeXsltError);
-        xmlSetStructuredErrorFunc(this, [](void *self, auto error) {
-            static_cast<ErrorListener *>(self)->takeXmlError(error);
-        });
-    }
-    ~ErrorListener()
-    {
-        current = nullptr;
-        xmlSetStructuredErrorFunc(nullptr, nullptr);
-        xmlSetGenericErrorFunc(nullptr, nullptr);
-    }
-    ErrorListener(const ErrorListener &) = delete;
-    ErrorListener &operator=(const ErrorListener &) = delete;
-
-    QString text() const { return QString::fromUtf8(m_text.simplified()); }
-
-    static void takeXsltError(void *, const char *format, ...)
-    {
-        if (!current || current->m_text.size() > 2000)
-            return;
-        char buffer[500];
-        va_list arguments;
-        va_start(arguments, format);
-        vsnprintf(buffer, sizeof buffer, format, arguments);
-        va_end(arguments);
-        current->m_text += buffer;
-    }
-
-private:
-    template<typename ErrorPointer>
-    void takeXmlError(ErrorPointer error)
-    {
-        if (!error || error->level < XML_ERR_ERROR || m_text.size() > 2000)
-            return;
-        m_text += QByteArray("line ") + QByteArray::number(error->line) + ": " + error->message;
-    }
-
-    static thread_local ErrorListener *current;
-    QByteArray m_text;
-};
-
-thread_local ErrorListener *ErrorListener::current = nullptr;
-
 void initialize()
 {
     static std::once_flag once;
     std::call_once(once, [] {
-        xmlInitParser();
+        libxml::initialize();
         exsltRegisterAll();
-        xsltSetGenericErrorFunc(nullptr, ErrorListener::takeXsltError);
+        xsltSetGenericErrorFunc(nullptr, libxml::ErrorCapture::print);
     });
 }
 
-Error invalid(const QString &what, const ErrorListener &errors)
+Error invalid(const QString &what, const libxml::ErrorCapture &errors)
 {
     return {ErrorCode::Invalid,
             errors.text().isEmpty() ? what : u"%1: %2"_s.arg(what, errors.text())};
-}
-
-// Drops external entity declarations so that they are never loaded.
-void declareEntity(void *context, const xmlChar *name, int type, const xmlChar *publicId,
-                   const xmlChar *systemId, xmlChar *content)
-{
-    if (type == XML_INTERNAL_GENERAL_ENTITY || type == XML_INTERNAL_PARAMETER_ENTITY)
-        xmlSAX2EntityDecl(context, name, type, publicId, systemId, content);
-}
-
-Owned<xmlDoc> parseXml(const QByteArray &text)
-{
-    const Owned<xmlParserCtxt> context(xmlNewParserCtxt());
-    if (!context)
-        return nullptr;
-    context->sax->entityDecl = declareEntity;
-    return Owned<xmlDoc>(xmlCtxtReadMemory(
-        context.get(), text.constData(), int(text.size()), nullptr, nullptr,
-        XML_PARSE_NONET | XML_PARSE_NOENT | XML_PARSE_NOCDATA | XML_PARSE_NOWARNING));
 }
 
 Owned<xsltSecurityPrefs> preferences(XsltFiles files)
@@ -145,9 +72,9 @@ bool includesFiles(const xmlNode *element)
 }
 
 Result<Owned<xsltStylesheet>> parseStylesheet(const QByteArray &text, XsltFiles files,
-                                              const ErrorListener &errors)
+                                              const libxml::ErrorCapture &errors)
 {
-    Owned<xmlDoc> document = parseXml(text);
+    libxml::Ptr<xmlDoc> document = libxml::parse(text, libxml::CData::AsText);
     if (!document)
         return invalid(u"The stylesheet is not valid XML"_s, errors);
     if (files == XsltFiles::Refused && includesFiles(xmlDocGetRootElement(document.get())))
@@ -215,7 +142,7 @@ Result<QByteArray> written(const XsltRequest &request, xmlDoc *result, xsltStyle
 }
 
 Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,
-                                   const ErrorListener &errors)
+                                   const libxml::ErrorCapture &errors)
 {
     Result<Owned<xsltStylesheet>> parsed = parseStylesheet(*request.stylesheet, request.files,
                                                            errors);
@@ -229,8 +156,8 @@ Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,
     context->opLimit = maxOperations;
     for (const auto &[name, value] : request.parameters)
         xsltQuoteOneUserParam(context.get(), BAD_CAST name.constData(), BAD_CAST value.constData());
-    const Owned<xmlDoc> result(xsltApplyStylesheetUser(stylesheet.get(), source, nullptr, nullptr,
-                                                       nullptr, context.get()));
+    const libxml::Ptr<xmlDoc> result(xsltApplyStylesheetUser(stylesheet.get(), source, nullptr,
+                                                             nullptr, nullptr, context.get()));
     if (!result || context->state != XSLT_STATE_OK)
         return invalid(u"The transformation failed"_s, errors);
     return written(request, result.get(), stylesheet.get());
@@ -241,8 +168,8 @@ Result<QByteArray> applyStylesheet(const XsltRequest &request, xmlDoc *source,
 Result<QByteArray> transformXml(const XsltRequest &request)
 {
     initialize();
-    const ErrorListener errors;
-    const Owned<xmlDoc> source = parseXml(request.source);
+    const libxml::ErrorCapture errors;
+    const libxml::Ptr<xmlDoc> source = libxml::parse(request.source, libxml::CData::AsText);
     if (!source)
         return invalid(u"The source is not valid XML"_s, errors);
     if (request.stylesheet)
@@ -253,7 +180,7 @@ Result<QByteArray> transformXml(const XsltRequest &request)
 Result<void> checkStylesheet(const QByteArray &stylesheet, XsltFiles files)
 {
     initialize();
-    const ErrorListener errors;
+    const libxml::ErrorCapture errors;
     const Result<Owned<xsltStylesheet>> parsed = parseStylesheet(stylesheet, files, errors);
     return parsed ? Result<void>() : Result<void>(parsed.error());
 }

@@ -424,8 +424,7 @@ const unescaped = (value) =>
                                                     : hex ? String.fromCodePoint(Number('0x' + hex))
                                                     : Object.hasOwn(entities, name) ? entities[name]
                                                                                     : all));
-const xmlEscaped = (value) => value.replace(
-    /[&<>"']/g, (c) => ({'&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&apos;'}[c]));
+const xmlEscaped = (value) => native.escapeXml(value, '&<>"\'');
 const names =
     Object.fromEntries(Object.entries(entities).map(([name, c]) => [c, '&' + name + ';']));
 const unicode = (value) => value.replace(

@@ -29,17 +29,8 @@ const types = {
     DOCUMENT: 9,
     DOCUMENT_FRAGMENT: 11
 };
-const escapeText = (text) =>
-    text.replace(/[&<>\r]/g, (c) => ({'&': '&amp;', '<': '&lt;', '>': '&gt;', '\r': '&#13;'}[c]));
-const escapeValue = (text) => text.replace(/[&<>"\n\t\r]/g, (c) => ({
-                                                                '&': '&amp;',
-                                                                '<': '&lt;',
-                                                                '>': '&gt;',
-                                                                '"': '&quot;',
-                                                                '\n': '&#10;',
-                                                                '\t': '&#9;',
-                                                                '\r': '&#13;'
-                                                            }[c]));
+const escapeText = (text) => native.escapeXml(text, '&<>\r');
+const escapeValue = (text) => native.escapeXml(text, '&<>"\t\n\r');
 
 class Nodes {
     static implements = ['org.w3c.dom.NodeList', 'org.w3c.dom.NamedNodeMap'];

@@ -5,15 +5,11 @@
 #include "engine/script/host/xslt.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/java/native_arguments.h"
+#include "engine/xml/libxml.h"
 
 #include <algorithm>
 #include <cctype>
 #include <cstring>
-#include <libxml/parser.h>
-#include <libxml/xmlschemas.h>
-#include <libxml/xpath.h>
-#include <libxml/xpathInternals.h>
-#include <memory>
 #include <vector>
 
 namespace millrace {
@@ -23,86 +19,12 @@ namespace {
 constexpr unsigned long maxXPathSteps = 50'000'000; // an expression that takes more is ended
 constexpr size_t treeFactor = 8; // Estimated tree size per byte of XML.
 
-struct Free
-{
-    void operator()(xmlDoc *document) const { xmlFreeDoc(document); }
-    void operator()(xmlParserCtxt *context) const { xmlFreeParserCtxt(context); }
-    void operator()(xmlXPathContext *context) const { xmlXPathFreeContext(context); }
-    void operator()(xmlXPathObject *object) const { xmlXPathFreeObject(object); }
-    void operator()(xmlSchemaParserCtxt *context) const { xmlSchemaFreeParserCtxt(context); }
-    void operator()(xmlSchema *schema) const { xmlSchemaFree(schema); }
-    void operator()(xmlSchemaValidCtxt *context) const { xmlSchemaFreeValidCtxt(context); }
-    void operator()(xmlChar *text) const { xmlFree(text); }
-};
-template<typename T>
-using Owned = std::unique_ptr<T, Free>;
-
-struct Problem
-{
-    int line = 0;
-    QByteArray message;
-};
-using Problems = std::vector<Problem>;
-constexpr size_t maxProblems = 1000;
-
-template<typename ErrorPointer>
-void addProblem(void *problems, ErrorPointer error)
-{
-    auto *list = static_cast<Problems *>(problems);
-    if (error && error->message && error->level >= XML_ERR_ERROR && list->size() < maxProblems)
-        list->push_back({error->line, QByteArray(error->message).trimmed()});
-}
-
-// libxml2's error handler is per thread.
-class ErrorScope
-{
-public:
-    explicit ErrorScope(Problems &problems)
-    {
-        xmlSetStructuredErrorFunc(&problems,
-                                  [](void *list, auto error) { addProblem(list, error); });
-    }
-    ErrorScope(const ErrorScope &) = delete;
-    ErrorScope &operator=(const ErrorScope &) = delete;
-    ~ErrorScope() { xmlSetStructuredErrorFunc(nullptr, nullptr); }
-};
-
-QByteArray textOf(const xmlChar *text)
-{
-    return text ? QByteArray(reinterpret_cast<const char *>(text)) : QByteArray();
-}
-
-const xmlChar *xml(const QByteArray &text)
-{
-    return reinterpret_cast<const xmlChar *>(text.constData());
-}
-
-// Drops external entity declarations so that they are never loaded.
-void declareEntity(void *context, const xmlChar *name, int type, const xmlChar *publicId,
-                   const xmlChar *systemId, xmlChar *content)
-{
-    if (type == XML_INTERNAL_GENERAL_ENTITY || type == XML_INTERNAL_PARAMETER_ENTITY)
-        xmlSAX2EntityDecl(context, name, type, publicId, systemId, content);
-}
-
-Owned<xmlDoc> parse(const QByteArray &text, const char *path, Problems &problems)
-{
-    const ErrorScope errors(problems);
-    const Owned<xmlParserCtxt> context(xmlNewParserCtxt());
-    if (!context)
-        return nullptr;
-    context->sax->entityDecl = declareEntity;
-    // The text is UTF-8 whatever its declaration says.
-    return Owned<xmlDoc>(
-        xmlCtxtReadMemory(context.get(), text.constData(), int(text.size()), path, "UTF-8",
-                          XML_PARSE_NONET | XML_PARSE_NOENT | XML_PARSE_NOWARNING));
-}
-
 // Throws org.xml.sax.SAXParseException with the first of them.
-JSValue throwParseError(JSContext *context, const Problems &problems)
+JSValue throwParseError(JSContext *context, const libxml::ErrorCapture &errors)
 {
-    const Problem first = problems.empty() ? Problem{0, "The text is not valid XML"}
-                                           : problems.front();
+    const auto first = errors.entries().empty()
+        ? libxml::ErrorCapture::Entry{.message = "The text is not valid XML"}
+        : errors.entries().front();
     return throwJava(context, "org.xml.sax.SAXParseException",
                      u"lineNumber: %1; %2"_s.arg(first.line).arg(QString::fromUtf8(first.message)));
 }
@@ -126,21 +48,16 @@ void put(JSContext *context, JSValueConst array, uint32_t index, JSValue value)
     JS_DefinePropertyValueUint32(context, array, index, value, JS_PROP_C_W_E);
 }
 
-QByteArray qualifiedName(const xmlNs *ns, const xmlChar *name)
-{
-    return ns && ns->prefix ? textOf(ns->prefix) + ':' + textOf(name) : textOf(name);
-}
-
 JSValue uriOf(JSContext *context, const xmlNs *ns)
 {
-    return ns && ns->href && *ns->href ? js::newUtf8(context, textOf(ns->href)) : JS_NULL;
+    return ns && ns->href && *ns->href ? js::newUtf8(context, libxml::view(ns->href)) : JS_NULL;
 }
 
 JSValue attributesOf(JSContext *context, const xmlNode *element)
 {
     const JSValue array = JS_NewArray(context);
     uint32_t index = 0;
-    const auto add = [&](const QByteArray &name, const QByteArray &value, JSValue uri) {
+    const auto add = [&](const QByteArray &name, QByteArrayView value, JSValue uri) {
         const JSValue attribute = JS_NewArray(context);
         put(context, attribute, 0, js::newUtf8(context, name));
         put(context, attribute, 1, js::newUtf8(context, value));
@@ -148,11 +65,12 @@ JSValue attributesOf(JSContext *context, const xmlNode *element)
         put(context, array, index++, attribute);
     };
     for (const xmlNs *ns = element->nsDef; ns; ns = ns->next)
-        add(ns->prefix ? "xmlns:" + textOf(ns->prefix) : QByteArray("xmlns"), textOf(ns->href),
-            JS_NewString(context, "http://www.w3.org/2000/xmlns/"));
+        add(ns->prefix ? "xmlns:" + libxml::view(ns->prefix).toByteArray() : QByteArray("xmlns"),
+            libxml::view(ns->href), JS_NewString(context, "http://www.w3.org/2000/xmlns/"));
     for (xmlAttr *attribute = element->properties; attribute; attribute = attribute->next) {
-        const Owned<xmlChar> value(xmlNodeListGetString(element->doc, attribute->children, 1));
-        add(qualifiedName(attribute->ns, attribute->name), textOf(value.get()),
+        const libxml::Ptr<xmlChar> value(
+            xmlNodeListGetString(element->doc, attribute->children, 1));
+        add(libxml::qualifiedName(attribute->ns, attribute->name), libxml::view(value.get()),
             uriOf(context, attribute->ns));
     }
     return array;
@@ -169,12 +87,12 @@ JSValue treeOf(JSContext *context, const xmlNode *node)
     put(context, array, 0,
         JS_NewInt32(context, node->type)); // libxml2 numbers them as the DOM does
     if (node->type == XML_PI_NODE) {
-        put(context, array, 1, js::newUtf8(context, textOf(node->name)));
-        put(context, array, 2, js::newUtf8(context, textOf(node->content)));
+        put(context, array, 1, js::newUtf8(context, libxml::view(node->name)));
+        put(context, array, 2, js::newUtf8(context, libxml::view(node->content)));
     } else if (node->type != XML_ELEMENT_NODE) {
-        put(context, array, 1, js::newUtf8(context, textOf(node->content)));
+        put(context, array, 1, js::newUtf8(context, libxml::view(node->content)));
     } else {
-        put(context, array, 1, js::newUtf8(context, qualifiedName(node->ns, node->name)));
+        put(context, array, 1, js::newUtf8(context, libxml::qualifiedName(node->ns, node->name)));
         put(context, array, 2, attributesOf(context, node));
         const JSValue children = JS_NewArray(context);
         uint32_t index = 0;
@@ -196,10 +114,10 @@ JSValue parseXml(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto text = xmlArgument(context, NativeArguments(context, argc, argv), 0);
     if (!text)
         return JS_EXCEPTION;
-    Problems problems;
-    const Owned<xmlDoc> document = parse(*text, nullptr, problems);
+    const libxml::ErrorCapture errors;
+    const libxml::Ptr<xmlDoc> document = libxml::parse(*text);
     if (!document)
-        return throwParseError(context, problems);
+        return throwParseError(context, errors);
     const JSValue array = JS_NewArray(context);
     uint32_t index = 0;
     for (const xmlNode *node = document->children; node; node = node->next) {
@@ -244,7 +162,7 @@ JSValue placeOf(JSContext *context, xmlNode *node, const std::vector<xmlNode *> 
     put(context, place, 1,
         JS_NewInt64(context, found == elements.end() ? -1 : found - elements.begin()));
     if (node->type == XML_ATTRIBUTE_NODE) {
-        put(context, place, 2, js::newUtf8(context, qualifiedName(node->ns, node->name)));
+        put(context, place, 2, js::newUtf8(context, libxml::qualifiedName(node->ns, node->name)));
     } else if (qstrcmp(kind, "child") == 0) {
         int number = 0;
         for (const xmlNode *before = node->prev; before; before = before->prev)
@@ -281,7 +199,7 @@ JSValue resultOf(JSContext *context, const xmlXPathObject &result,
     }
     default:
         put(context, array, 0, JS_NewString(context, "string"));
-        put(context, array, 1, js::newUtf8(context, textOf(result.stringval)));
+        put(context, array, 1, js::newUtf8(context, libxml::view(result.stringval)));
     }
     return array;
 }
@@ -296,12 +214,12 @@ JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto expression = number ? arguments.utf8(2) : std::nullopt;
     if (!expression)
         return JS_EXCEPTION;
-    Problems problems;
-    const Owned<xmlDoc> document = parse(*text, nullptr, problems);
+    const libxml::ErrorCapture errors;
+    const libxml::Ptr<xmlDoc> document = libxml::parse(*text);
     if (!document)
-        return throwParseError(context, problems);
+        return throwParseError(context, errors);
     const std::vector<xmlNode *> elements = elementsOf(document.get());
-    const Owned<xmlXPathContext> evaluation(xmlXPathNewContext(document.get()));
+    const libxml::Ptr<xmlXPathContext> evaluation(xmlXPathNewContext(document.get()));
     evaluation->opLimit = maxXPathSteps;
     evaluation->node = *number >= 0 && size_t(*number) < elements.size()
         ? elements[size_t(*number)]
@@ -313,15 +231,15 @@ JSValue xpath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         if (JS_IsUndefined(prefix) || JS_IsException(prefix)
             || !js::toUtf8(context, prefix, prefixText) || !js::toUtf8(context, uri, uriText))
             break;
-        xmlXPathRegisterNs(evaluation.get(), xml(prefixText), xml(uriText));
+        xmlXPathRegisterNs(evaluation.get(), libxml::chars(prefixText), libxml::chars(uriText));
     }
-    const ErrorScope errors(problems);
-    const Owned<xmlXPathObject> result(xmlXPathEvalExpression(xml(*expression), evaluation.get()));
+    const libxml::Ptr<xmlXPathObject> result(
+        xmlXPathEvalExpression(libxml::chars(*expression), evaluation.get()));
     if (!result)
         return throwJava(context, "javax.xml.xpath.XPathExpressionException",
-                         problems.empty()
+                         errors.entries().empty()
                              ? u"Wrong expression: %1"_s.arg(QString::fromUtf8(*expression))
-                             : QString::fromUtf8(problems.front().message));
+                             : QString::fromUtf8(errors.entries().front().message));
     return resultOf(context, *result, elements);
 }
 
@@ -340,30 +258,26 @@ bool reads(const xmlNode *schema)
 }
 
 // Null with the exception pending.
-Owned<xmlSchema> schemaFrom(JSContext *context, const NativeArguments &arguments)
+libxml::Ptr<xmlSchema> schemaFrom(JSContext *context, const NativeArguments &arguments)
 {
     const auto text = xmlArgument(context, arguments, 0);
     const auto path = text && !arguments.isAbsent(1) ? arguments.utf8(1)
                                                      : std::optional(QByteArray());
     if (!text || !path)
         return nullptr;
-    Problems problems;
-    const Owned<xmlDoc> document = parse(*text, path->isEmpty() ? nullptr : path->constData(),
-                                         problems);
+    const libxml::ErrorCapture errors;
+    const libxml::Ptr<xmlDoc> document = libxml::parse(*text, libxml::CData::Keep, *path);
     if (!document) {
-        throwParseError(context, problems);
+        throwParseError(context, errors);
         return nullptr;
     }
     if (reads(xmlDocGetRootElement(document.get()))
         && !checkAccess(context, AccessKind::Files, u"a schema that includes others"_s))
         return nullptr;
-    const ErrorScope errors(problems);
-    const Owned<xmlSchemaParserCtxt> parser(xmlSchemaNewDocParserCtxt(document.get()));
-    xmlSchemaSetParserStructuredErrors(
-        parser.get(), [](void *list, auto error) { addProblem(list, error); }, &problems);
-    Owned<xmlSchema> schema(xmlSchemaParse(parser.get()));
+    const libxml::Ptr<xmlSchemaParserCtxt> parser(xmlSchemaNewDocParserCtxt(document.get()));
+    libxml::Ptr<xmlSchema> schema(xmlSchemaParse(parser.get()));
     if (!schema)
-        throwParseError(context, problems);
+        throwParseError(context, errors);
     return schema;
 }
 
@@ -413,16 +327,14 @@ int readPiece(void *source, char *buffer, int size)
 JSValue validateXml(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const NativeArguments arguments(context, argc, argv);
-    const Owned<xmlSchema> schema = schemaFrom(context, arguments);
+    const libxml::Ptr<xmlSchema> schema = schemaFrom(context, arguments);
     const auto text = schema ? xmlArgument(context, arguments, 2) : std::nullopt;
     if (!text)
         return JS_EXCEPTION;
-    Problems problems;
-    const Owned<xmlDoc> document = parse(*text, nullptr, problems);
+    const libxml::ErrorCapture errors;
+    const libxml::Ptr<xmlDoc> document = libxml::parse(*text);
     if (document) {
-        const Owned<xmlSchemaValidCtxt> validation(xmlSchemaNewValidCtxt(schema.get()));
-        xmlSchemaSetValidStructuredErrors(
-            validation.get(), [](void *list, auto error) { addProblem(list, error); }, &problems);
+        const libxml::Ptr<xmlSchemaValidCtxt> validation(xmlSchemaNewValidCtxt(schema.get()));
         const QByteArray bare = withoutDeclaration(*text);
         TextInPieces pieces{bare, Host::of(context)};
         const int result = document->intSubset // the tree has its entities replaced
@@ -436,13 +348,14 @@ JSValue validateXml(JSContext *context, JSValueConst, int argc, JSValueConst *ar
             return JS_ThrowInternalError(context,
                                          "interrupted"); // the next poll of QuickJS ends the script
         if (result < 0
-            || (result > 0 && problems.empty())) // else the document would be taken for valid
+            || (result > 0
+                && errors.entries().empty())) // else the document would be taken for valid
             return throwJava(context, "org.xml.sax.SAXException",
                              u"The document could not be validated (libxml2: %1)"_s.arg(result));
     }
     const JSValue array = JS_NewArray(context);
     uint32_t index = 0;
-    for (const Problem &problem : problems) {
+    for (const libxml::ErrorCapture::Entry &problem : errors.entries()) {
         const JSValue entry = JS_NewArray(context);
         put(context, entry, 0, JS_NewInt32(context, problem.line));
         put(context, entry, 1, js::newUtf8(context, problem.message));

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/xml/xpath_query.h"
+
+#include "engine/base/literals.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+struct XPathProblem
+{
+    QString message;
+    qsizetype position = 0;
+};
+
+libxml::Ptr<xmlXPathObject> evaluateXPath(const QByteArray &expression, xmlDoc &document)
+{
+    const libxml::Ptr<xmlXPathContext> context(q_check_ptr(xmlXPathNewContext(&document)));
+    context->node = reinterpret_cast<xmlNode *>(&document);
+    return libxml::Ptr<xmlXPathObject>(xmlXPathEval(libxml::chars(expression), context.get()));
+}
+
+// Evaluates a call with placeholder arguments and returns the libxml2 error code.
+int tryXPathCall(const QString &function, int argumentCount)
+{
+    const libxml::ErrorCapture errors;
+    const libxml::Ptr<xmlDoc> document(q_check_ptr(xmlNewDoc(nullptr)));
+    evaluateXPath(function.toUtf8() + '(' + QByteArray(",.").repeated(argumentCount).mid(1) + ')',
+                  *document);
+    return errors.entries().empty() ? int(XML_ERR_OK) : errors.entries().front().code;
+}
+
+// libxml2 resolves names only when evaluation reaches them. Checking them here reports a typo at
+// deployment instead of failing some later batch.
+std::optional<XPathProblem> checkXPathNames(const QString &query)
+{
+    constexpr size_t maxNesting = 200;
+    static const QRegularExpression tokens(
+        uR"re("[^"]*"|'[^']*'|::|([\p{L}_][\p{L}\p{N}_.-]*)(\s*\()?|\S)re"_s);
+    static const QRegularExpression keywords(
+        u"^(and|or|div|mod|node|text|comment|processing-instruction)$"_s);
+    struct Parenthesis
+    {
+        QString function;
+        int argumentCount = 0;
+    };
+    std::vector<Parenthesis> open;
+    for (const QRegularExpressionMatch &match : tokens.globalMatch(query)) {
+        const QString token = match.captured();
+        if (token == u'$')
+            return XPathProblem{u"there are no variables"_s, match.capturedStart()};
+        if (token == u':') {
+            return XPathProblem{u"prefixes have no meaning here; use local-name()"_s,
+                                match.capturedStart()};
+        }
+        if (!open.empty() && token == u')') {
+            const auto [function, count] = open.back();
+            open.pop_back();
+            if (!function.isEmpty() && tryXPathCall(function, count) == XML_XPATH_INVALID_ARITY) {
+                return XPathProblem{u"%1() has the wrong number of arguments"_s.arg(function),
+                                    match.capturedEnd()};
+            }
+        } else if (!open.empty() && (token == u',' || open.back().argumentCount == 0)) {
+            ++open.back().argumentCount;
+        }
+        if (!token.endsWith(u'('))
+            continue;
+        const QString function = match.captured(1).remove(keywords);
+        if (function == u"id"_s
+            || (!function.isEmpty() && tryXPathCall(function, 0) == XML_XPATH_UNKNOWN_FUNC_ERROR)) {
+            return XPathProblem{u"the function %1() is not known"_s.arg(function),
+                                match.capturedEnd(1)};
+        }
+        if (open.size() == maxNesting)
+            return XPathProblem{u"it is nested too deeply"_s, match.capturedStart()};
+        open.push_back({function});
+    }
+    if (!open.empty())
+        return XPathProblem{u"a ) is missing"_s, query.size()};
+    return std::nullopt;
+}
+
+// `expression` is the query in parentheses. The position is relative to the query.
+std::optional<XPathProblem> checkXPathSyntax(const QByteArray &expression)
+{
+    const libxml::ErrorCapture errors;
+    const libxml::Ptr<xmlXPathContext> context(q_check_ptr(xmlXPathNewContext(nullptr)));
+    const libxml::Ptr<xmlXPathCompExpr> compiled(
+        xmlXPathCtxtCompile(context.get(), libxml::chars(expression)));
+    if (errors.entries().empty())
+        return std::nullopt;
+    const libxml::ErrorCapture::Entry &error = errors.entries().front();
+    const qsizetype offset = std::clamp<qsizetype>(error.offset, 1, expression.size() - 1);
+    QString message = QString::fromUtf8(error.message);
+    if (error.code == XML_XPATH_INVALID_PREDICATE_ERROR)
+        message = u"a ] is missing"_s;
+    else if (error.code == XML_XPATH_EXPR_ERROR && error.offset == expression.size() - 1)
+        message = u"a name is missing"_s;
+    else if (error.code == XML_XPATH_EXPR_ERROR)
+        message = u"this was not expected"_s;
+    return XPathProblem{message, QString::fromUtf8(expression.sliced(1, offset - 1)).size()};
+}
+
+} // namespace
+
+Result<XPathQuery> XPathQuery::parse(const QString &query)
+{
+    // The parentheses keep libxml2 from using its pattern matcher, which has a looser grammar.
+    const QByteArray expression = '(' + query.toUtf8() + ')';
+    std::optional<XPathProblem> problem = checkXPathNames(query);
+    if (!problem)
+        problem = checkXPathSyntax(expression);
+    if (!problem)
+        return XPathQuery(expression);
+    return Error{ErrorCode::Invalid,
+                 u"%1, at character %2 of \"%3\""_s.arg(
+                     problem->message, QString::number(problem->position + 1), query)};
+}
+
+Result<libxml::Ptr<xmlXPathObject>> XPathQuery::select(xmlDoc &document) const
+{
+    const auto failure = [](const QString &reason) {
+        return Error{ErrorCode::Invalid, u"The XPath query cannot be evaluated: "_s + reason};
+    };
+    const libxml::ErrorCapture errors;
+    // Do not call xmlXPathOrderDocElems(): with that index, libxml2 sorts the text that follows an
+    // element before that element's descendants.
+    libxml::Ptr<xmlXPathObject> result = evaluateXPath(m_expression, document);
+    // At its size limit, libxml2 reports an error but may still return a truncated node-set.
+    if (!errors.entries().empty())
+        return failure(QString::fromUtf8(errors.entries().front().message));
+    if (!result || result->type != XPATH_NODESET)
+        return failure(u"nodes are needed where there are none"_s);
+    return result;
+}
+
+} // namespace millrace
